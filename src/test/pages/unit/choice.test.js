@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { page, rememberSeat } from '/student/page.js';
-import { best, favourites, nearestTo, preferences, together, toggleFavourite } from '/student/seats/choice.js';
+import {
+  bestSeat,
+  favourites,
+  nearestTo,
+  preferences,
+  adjacentFreeSeats,
+  toggleFavourite,
+} from '/student/seats/choice.js';
 
 /** Six seats in a row. There is an aisle between 3 and 4. Seat 1 is accessible. */
 const area = [0, 100, 200, 600, 700, 800].map((x, at) => ({
@@ -23,20 +30,20 @@ beforeEach(() => {
 
 test('the best seat is a free favourite, or else the nearest to the last seat', () => {
   rememberSeat(6);
-  assert.equal(best(seats(2, 3, 4)).seat.id, 4);
+  assert.equal(bestSeat(seats(2, 3, 4)).seat.id, 4);
   toggleFavourite(2);
-  assert.equal(best(seats(2, 3, 4)).seat.id, 2);
+  assert.equal(bestSeat(seats(2, 3, 4)).seat.id, 2);
   toggleFavourite(2);
   assert.deepEqual(favourites(), []);
-  assert.equal(best([]), undefined);
+  assert.equal(bestSeat([]), undefined);
 });
 
 test('accessible desks and rooms are suggested last, unless the user sat there before', () => {
-  assert.equal(best([room, ...seats(1, 6)]).seat.id, 6);
-  assert.equal(best([room, ...seats(1)]).seat.id, 1);
-  assert.equal(best([room]).seat.id, 9);
+  assert.equal(bestSeat([room, ...seats(1, 6)]).seat.id, 6);
+  assert.equal(bestSeat([room, ...seats(1)]).seat.id, 1);
+  assert.equal(bestSeat([room]).seat.id, 9);
   rememberSeat(1);
-  assert.equal(best(seats(1, 6)).seat.id, 1);
+  assert.equal(bestSeat(seats(1, 6)).seat.id, 1);
 });
 
 test('a seat in the same area is nearer than any other', () => {
@@ -45,15 +52,15 @@ test('a seat in the same area is nearer than any other', () => {
 });
 
 test('seats together are not separated by an aisle or a taken seat', () => {
-  assert.deepEqual(ids(together(3, { area, free: seats(2, 3, 4, 5, 6) })), [4, 5, 6]);
-  assert.equal(together(2, { area, free: seats(3, 4, 6) }), undefined);
-  assert.deepEqual(ids(together(2, { area, free: area, chosen: area[5] })), [5, 6]);
-  assert.deepEqual(ids(together(2, { area, free: seats(1, 2, 4) })), [1, 2]);
+  assert.deepEqual(ids(adjacentFreeSeats(3, { area, free: seats(2, 3, 4, 5, 6) })), [4, 5, 6]);
+  assert.equal(adjacentFreeSeats(2, { area, free: seats(3, 4, 6) }), undefined);
+  assert.deepEqual(ids(adjacentFreeSeats(2, { area, free: area, chosen: area[5] })), [5, 6]);
+  assert.deepEqual(ids(adjacentFreeSeats(2, { area, free: seats(1, 2, 4) })), [1, 2]);
 });
 
 test('without a plan, neighbours follow the order of the list', () => {
   const list = [10, 30, 20, 40].map((id) => ({ seat: { id, area: 'Hall' } }));
-  assert.deepEqual(ids(together(2, { area: list, free: [list[0], list[2], list[3]] })), [20, 40]);
+  assert.deepEqual(ids(adjacentFreeSeats(2, { area: list, free: [list[0], list[2], list[3]] })), [20, 40]);
 });
 
 test('a request prefers three favourites, then the area, then the branch', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { canonical, readList } from '/draw/list.js';
+import { canonicalNumber, readList } from '/draw/list.js';
 import { orderOf, placesOf } from '/draw/method.js';
 import { sha256 } from '/draw/sha256.js';
 
@@ -23,14 +23,14 @@ test('a frozen list has terms, places and tickets', () => {
 });
 
 test('lottery numbers are sorted, whatever their separators', () => {
-  const read = (text) => canonical(text, { count: 3 });
+  const read = (text) => canonicalNumber(text, { count: 3 });
   assert.deepEqual(['10, 02 – 7', '１０、７、２'].map(read), ['2-7-10', '2-7-10']);
   assert.deepEqual(['1 2', '1 2 3 4', '1 2 x', ''].map(read), ['', '', '', '']);
 });
 
 test('a beacon value is read from hex digits or from its JSON', () => {
   const digits = 'ab'.repeat(32);
-  const read = (text) => canonical(text, {});
+  const read = (text) => canonicalNumber(text, {});
   assert.deepEqual(
     [`0x${digits.toUpperCase()}`, `{"round": 1, "randomness": "${digits}"}`, digits.slice(1)].map(read),
     [digits, digits, ''],

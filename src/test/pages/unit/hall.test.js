@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressField, printedAddress } from '/hall/address.js';
-import { Hours, periods } from '/hall/hours.js';
+import { Hours, mergedPeriods } from '/hall/hours.js';
 import { Visit } from '/hall/visit.js';
 import { say } from '/words.js';
 import { markupOf } from './environment.js';
@@ -13,7 +13,7 @@ test('a screen joins opening periods across midnight, and an area inherits those
   const hours = new Hours('Main');
   hours.periods.set(
     '',
-    periods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {}, day('07T08:00', '07T20:00')]),
+    mergedPeriods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {}, day('07T08:00', '07T20:00')]),
   );
   hours.periods.set('Attic', []);
   assert.deepEqual(hours.closes('Hall', at('04T08:00')), at('05T02:00'));

@@ -1,9 +1,16 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { page } from '/student/page.js';
-import { minutesMore, possibleEnds } from '/student/reservations/slots.js';
-import { starts } from '/student/reservations/starts.js';
-import { canHave, canStartNow, fitStart, lengths, rulesOn, wanted } from '/student/reservations/wish.js';
+import { extensionMinutesFor, possibleEnds } from '/student/reservations/slots.js';
+import { startsByDate } from '/student/reservations/starts.js';
+import {
+  canReserve,
+  canStartNow,
+  fitStart,
+  possibleDurations,
+  rulesOn,
+  requestedPeriod,
+} from '/student/reservations/wish.js';
 import { timeOfDay, useZone } from '/times.js';
 import { setNow } from './environment.js';
 
@@ -25,7 +32,7 @@ beforeEach(() => {
 
 /** Returns one line for each day, with the start times in UTC. */
 const offered = (open, rules, now) =>
-  [...starts(open, rules, at(now))].map(([day, all]) =>
+  [...startsByDate(open, rules, at(now))].map(([day, all]) =>
     [day.slice(8), ...all.map((each) => each.toJSON().slice(11, 16))].join(' '),
   );
 
@@ -71,13 +78,13 @@ test('a reservation ends with one of the back-to-back slots, also after midnight
 });
 
 test('an extension is the next slot, or whole steps', () => {
-  const more = (rules) => minutesMore(rules, at('04T12:00'), 30);
+  const more = (rules) => extensionMinutesFor(rules, at('04T12:00'), 30);
   assert.deepEqual([{}, { length_step_minutes: 20 }, { slots: '08:00-12:00, 12:00-16:00' }].map(more), [30, 40, 240]);
 });
 
 function wantedWith(settings) {
   Object.assign(page, settings);
-  const { from, until } = wanted();
+  const { from, until } = requestedPeriod();
   return `${timeOfDay(from)}-${timeOfDay(until)}`;
 }
 
@@ -128,11 +135,13 @@ test('a partly free seat offers durations up to its next reservation, and at lea
   page.start = at('04T12:00');
   const freeUntil = (time) => ({ kind: 'short', until: at(time) });
   assert.deepEqual(
-    lengths(wanted(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${timeOfDay(end)}`),
+    possibleDurations(requestedPeriod(), freeUntil('04T14:30')).map(
+      ({ minutes, end }) => `${minutes} ${timeOfDay(end)}`,
+    ),
     ['60 13:00', '120 14:00', '0 14:30'],
   );
   assert.deepEqual(
-    ['04T12:14', '04T12:15'].map((time) => canHave({ now: freeUntil(time) }, wanted())),
+    ['04T12:14', '04T12:15'].map((time) => canReserve({ now: freeUntil(time) }, requestedPeriod())),
     [false, true],
   );
 });

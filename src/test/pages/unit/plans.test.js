@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as hall from '/hall/layout.js';
-import { arrange, onPicture, separate, shortNames } from '/room.js';
+import { arrange, onPicture, separateOverlapping, shortNames } from '/room.js';
 import { Draft } from '/staff/seats/draft.js';
 import { labelAfter } from '/staff/seats/labels.js';
 
@@ -51,7 +51,7 @@ for (const moved of [800, 1000, 1199, 1200]) {
 }
 
 test('hundreds of seats at one position are moved apart', () => {
-  assert.equal(smallestDistance(separate(Array(500).fill({ x: 7, y: 7 }), 400)), 400);
+  assert.equal(smallestDistance(separateOverlapping(Array(500).fill({ x: 7, y: 7 }), 400)), 400);
 });
 
 test('the hall screen turns a wide plan for an upright display, if it may', () => {

@@ -29,8 +29,8 @@ test('a table is imported as UTF-8', () => {
 test('occupancy sums the areas, accepts numbers as strings, and is zero while closed', () => {
   const areas = [{ past_open_minutes: '600', used_minutes: '300', used: 3, no_shows: 1 }, { past_open_minutes: 400 }];
   const totals = figures.totals({ areas });
-  assert.deepEqual([figures.use(totals), figures.missed(totals)], [0.3, 0.25]);
-  assert.equal(figures.use({ past_open_minutes: '0', used_minutes: '0' }), 0);
+  assert.deepEqual([figures.occupancyOf(totals), figures.noShowRate(totals)], [0.3, 0.25]);
+  assert.equal(figures.occupancyOf({ past_open_minutes: '0', used_minutes: '0' }), 0);
 });
 
 test('the week merges the hours of all areas in order, without closed hours', () => {
@@ -44,7 +44,7 @@ test('the week merges the hours of all areas in order, without closed hours', ()
     { hours: [hour(2, 8, '60', '10'), hour(1, 23, 60, 5)] },
     { hours: [hour(2, 8, '60', '20'), hour(3, 8, 0, 0)] },
   ];
-  assert.deepEqual(figures.week(areas), [hour(1, 23, 60, 5), hour(2, 8, 120, 30)]);
+  assert.deepEqual(figures.hourlyTotals(areas), [hour(1, 23, 60, 5), hour(2, 8, 120, 30)]);
 });
 
 test('a report has every day of its period, including closed ones', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { closes, opensNext, standing, stillWaits } from '/standing.js';
+import { nextClosing, nextOpening, availability, stillWaits } from '/standing.js';
 import { setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-04T${time}Z`);
@@ -10,7 +10,7 @@ const wish = { from: at('10:00'), until: at('12:00'), closing: at('20:00') };
 setNow('2026-03-04T10:00:30Z');
 
 function check(seat, kind, until, mine = []) {
-  assert.deepEqual(standing({ id: 1, ...seat }, wish, mine), { kind, until: until && at(until) });
+  assert.deepEqual(availability({ id: 1, ...seat }, wish, mine), { kind, until: until && at(until) });
 }
 
 test('a seat is free until its next reservation or closing time', () => {
@@ -30,7 +30,7 @@ test('a seat is taken until the end of back-to-back reservations', () => {
 
 test('a newly taken seat is not partly free, although the search starts in the previous minute', () => {
   const seat = { id: 1, taken: [period('10:00:29', '11:00')] };
-  assert.equal(standing(seat, { ...wish, from: at('09:59') }, []).kind, 'taken');
+  assert.equal(availability(seat, { ...wish, from: at('09:59') }, []).kind, 'taken');
 });
 
 test('offers, closures and loans have kinds of their own', () => {
@@ -39,7 +39,7 @@ test('offers, closures and loans have kinds of their own', () => {
   check({ state: 'CLOSED', lent: true, taken: [period('10:00', '11:00', { lent: true })] }, 'lent', '11:00');
   check({ state: 'CLOSED' }, 'closed', undefined);
   check({ state: 'CLOSED', closing: period('06:00', '07:00') }, 'closed', undefined);
-  assert.equal(standing({ id: 1 }, { ...wish, closing: at('11:59') }, []).kind, 'closed');
+  assert.equal(availability({ id: 1 }, { ...wish, closing: at('11:59') }, []).kind, 'closed');
 });
 
 test('a seat is yours only if your reservation of it overlaps the period', () => {
@@ -50,16 +50,16 @@ test('a seat is yours only if your reservation of it overlaps the period', () =>
 test('back-to-back opening periods close once, and a closed area closes immediately', () => {
   const open = [period('08:00', '12:00'), period('12:00', '14:00'), period('16:00', '20:00')];
   assert.deepEqual(
-    ['09:00', '14:00', '16:00'].map((time) => closes(open, at(time))),
+    ['09:00', '14:00', '16:00'].map((time) => nextClosing(open, at(time))),
     [at('14:00'), at('14:00'), at('20:00')],
   );
-  assert.deepEqual([opensNext(open, at('15:00')), opensNext(open, at('16:00'))], [at('16:00'), undefined]);
+  assert.deepEqual([nextOpening(open, at('15:00')), nextOpening(open, at('16:00'))], [at('16:00'), undefined]);
 });
 
 test('the end of the loaded opening hours is no closing time', () => {
   const open = [{ start_time: '2026-03-04T00:00:00Z', end_time: '2026-03-18T00:00:00Z' }];
-  const closing = closes(open, wish.from);
-  assert.deepEqual(standing({ id: 1 }, { ...wish, closing }, []), { kind: 'free', until: undefined });
+  const closing = nextClosing(open, wish.from);
+  assert.deepEqual(availability({ id: 1 }, { ...wish, closing }, []), { kind: 'free', until: undefined });
 });
 
 test('a waitlist entry waits until it is notified or its period is over', () => {

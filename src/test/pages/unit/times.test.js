@@ -39,23 +39,23 @@ test('a long period past midnight names its last day', () => {
 });
 
 test('a time has a date unless it is today', () => {
-  assert.equal(times.when(moment('2026-03-04', '23:59')), '23:59');
-  assert.equal(simplified(times.when(moment('2026-03-05', '10:00'))), 'Thu 5 Mar 10:00');
+  assert.equal(times.formatTimeOrDate(moment('2026-03-04', '23:59')), '23:59');
+  assert.equal(simplified(times.formatTimeOrDate(moment('2026-03-05', '10:00'))), 'Thu 5 Mar 10:00');
 });
 
 test('a deadline at midnight is shown as the last minute of the day before', () => {
-  assert.equal(times.dueAt('2026-03-04T23:00:00Z'), '23:59');
-  assert.equal(times.dueAt('2026-03-04T22:00:00Z'), '23:00');
+  assert.equal(times.formatDeadline('2026-03-04T23:00:00Z'), '23:59');
+  assert.equal(times.formatDeadline('2026-03-04T22:00:00Z'), '23:00');
   assert.equal(times.deadline(new Date('2027-01-09T15:00:00Z'), 'Asia/Tokyo').toJSON(), '2027-01-09T14:59:00.000Z');
   assert.equal(times.lastDay(moment('2026-04-01', '00:00')), '31 Mar 2026');
 });
 
 test('durations omit zero hours and zero minutes', () => {
-  assert.deepEqual([45, 60, 90].map(times.span).map(simplified), ['45 min', '1 h', '1 h 30 min']);
+  assert.deepEqual([45, 60, 90].map(times.formatMinutes).map(simplified), ['45 min', '1 h', '1 h 30 min']);
 });
 
 test('the remaining time is rounded down, and given in days from 24 hours on', () => {
-  const left = (seconds) => simplified(times.left(new Date(Date.now() + seconds * 1000)));
+  const left = (seconds) => simplified(times.formatTimeLeft(new Date(Date.now() + seconds * 1000)));
   assert.deepEqual([119, 86_399, 86_400, 259_199].map(left), ['1 min', '23 h 59 min', '1 day', '2 days']);
   assert.equal(left(59), left(-60));
 });

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { sentence } from '/refusals.js';
 import { ruleLists } from '/student/account/rules.js';
 import { useZone } from '/times.js';
-import { byName, count, localName, plain, say } from '/words.js';
+import { byName, count, localName, toSearchText, say } from '/words.js';
 import { importIn, markupOf, setNow, simplified } from './environment.js';
 
 test('the count selects the plural form of the language', async () => {
@@ -38,7 +38,7 @@ test('a local name falls back to the base language', () => {
 
 test('names are sorted naturally and searched without accents', () => {
   assert.deepEqual(['Floor 10', 'floor 2', 'Étage'].sort(byName), ['Étage', 'floor 2', 'Floor 10']);
-  assert.equal(plain(' Zoë Großkreutz-Łøkke '), 'zoe grosskreutz-lokke');
+  assert.equal(toSearchText(' Zoë Großkreutz-Łøkke '), 'zoe grosskreutz-lokke');
 });
 
 test('rules use the singular for every number', () => {

@@ -71,7 +71,7 @@ async function awaitServer() {
   } while (document.hidden || !(await send('/v1/library', { credentials: 'omit' }, slowReadMillisMax)).status);
 }
 
-const attempts = 3;
+const attemptsMax = 3;
 
 /** How long a persistent write is retried. It covers the election of a new leader under load. */
 const persistentMillisMax = 30_000;
@@ -86,7 +86,7 @@ const unansweredMillisMax = 120_000;
  * key, because a new request could reserve a second seat.
  * @type {{action: string, request: RequestInit, until: number} | undefined}
  */
-let unanswered;
+let unansweredWrite;
 
 /** Storage key for the highest log index that this tab has seen. */
 const indexKey = 'dlsms.index';
@@ -115,13 +115,13 @@ const slowMillis = 60_000;
 let slowUntil = 0;
 
 /** The timeout for the response body. Long lists take time on a slow network. */
-const restMillisMax = 60_000;
+const bodyMillisMax = 60_000;
 
 /** The write timeout. It exceeds the ten seconds after which a node times out and reports the outcome. */
 const writeMillisMax = 12_000;
 
 /** The minimum upload speed that the write timeout allows for, in bytes per millisecond. */
-const bytesOfMilli = 10;
+const uploadBytesPerMilliMin = 10;
 
 /** @typedef {(error: Problem, path: string, what: NonNullable<Parameters<typeof ask>[1]>) => Promise<any>} Recovery */
 
@@ -150,7 +150,7 @@ export function onFailedWrite(handler) {
 export function ask(path, what = {}) {
   const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent } = what;
   /** @type {Record<string, string>} */
-  const headers = verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': key() };
+  const headers = verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': newIdempotencyKey() };
   if (token) {
     headers.Authorization = `Bearer ${token}`;
   }
@@ -172,19 +172,20 @@ export function ask(path, what = {}) {
     }
   };
   if (verb === 'GET') {
-    return repeat(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(
+    return sendWithRetries(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(
       noteDuration,
     );
   }
   const action = path + (intent ?? text);
-  const sent = unanswered?.action === action && Date.now() < unanswered.until ? unanswered.request : request;
-  unanswered = undefined;
+  const sent =
+    unansweredWrite?.action === action && Date.now() < unansweredWrite.until ? unansweredWrite.request : request;
+  unansweredWrite = undefined;
   return write(() =>
-    repeat(path, sent, writeMillisMax + (text?.length ?? 0) / bytesOfMilli, isPersistent)
+    sendWithRetries(path, sent, writeMillisMax + (text?.length ?? 0) / uploadBytesPerMilliMin, isPersistent)
       .finally(noteDuration)
       .catch((error) => {
         if (isPersistent && error.isTemporary) {
-          unanswered = { action, request: sent, until: Date.now() + unansweredMillisMax };
+          unansweredWrite = { action, request: sent, until: Date.now() + unansweredMillisMax };
         }
         throw error;
       }),
@@ -196,7 +197,7 @@ export function ask(path, what = {}) {
  * @param {RequestInit} request
  * @param {number} millisMax the timeout for the response headers
  */
-async function repeat(path, request, millisMax, isPersistent = false) {
+async function sendWithRetries(path, request, millisMax, isPersistent = false) {
   const end = Date.now() + (isPersistent ? persistentMillisMax : millisMax);
   for (let attempt = 1; ; attempt++) {
     const { status, answer } = await send(path, request, Math.min(millisMax, end - Date.now()));
@@ -208,12 +209,12 @@ async function repeat(path, request, millisMax, isPersistent = false) {
     const problem = isSlowRead ? new Problem(503, { reason: 'NOT_LEADER' }) : new Problem(status, answer);
     if (problem.reason === 'DRAW_UNDER_WAY') {
       // the old key would only get this refusal again
-      request.headers = { ...request.headers, 'Idempotency-Key': key() };
+      request.headers = { ...request.headers, 'Idempotency-Key': newIdempotencyKey() };
     }
     const persists = isPersistent && navigator.onLine && problem.isTemporary;
     const backoff = Math.min(300 * attempt, pauseMillisMax);
     const pause = persists ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0) : backoff;
-    if (!(persists || (problem.isPassing && attempt < attempts)) || Date.now() + pause >= end) {
+    if (!(persists || (problem.isPassing && attempt < attemptsMax)) || Date.now() + pause >= end) {
       throw problem;
     }
     await new Promise((resolve) => setTimeout(resolve, pause));
@@ -231,7 +232,7 @@ async function send(path, request, millisMax) {
   try {
     const response = await fetch(path, { ...request, signal: stop.signal });
     clearTimeout(timer);
-    timer = setTimeout(() => stop.abort(), restMillisMax);
+    timer = setTimeout(() => stop.abort(), bodyMillisMax);
     setClock(response.headers.get('Date'));
     setIndex(Math.max(seenIndex, Number(response.headers.get('X-Dlsms-Index'))));
     return { status: response.status, answer: await response.json() };
@@ -257,7 +258,7 @@ function useLocalNames(answer) {
 }
 
 /** Returns a random idempotency key. `randomUUID` is not used because it requires HTTPS. */
-export function key() {
+export function newIdempotencyKey() {
   return Array.from(crypto.getRandomValues(new Uint32Array(4)), (part) => part.toString(36)).join('-');
 }
 

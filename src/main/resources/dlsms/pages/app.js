@@ -4,20 +4,20 @@ import { Problem } from './api.js';
 import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
-import { comeBack } from './session.js';
+import { handleSignInRedirect } from './session.js';
 import { meTab } from './student/account/me.js';
 import { signIn } from './student/account/sign-in.js';
 import { enter, enterWithRetries, refreshMine } from './student/data.js';
 import { leaveSheet, recordView, restoreTime } from './student/history.js';
-import { keepPages, showKept } from './student/kept.js';
-import { loanCount } from './student/loans/loan-data.js';
+import { cachePages, showOfflineData } from './student/kept.js';
+import { loanAttentionCount } from './student/loans/loan-data.js';
 import { loansPage } from './student/loans/loans.js';
 import { lookAfterPhone } from './student/messages/phone.js';
 import { newsCount } from './student/news.js';
-import { arrive, drawWith, go, page, show } from './student/page.js';
+import { openFromUrl, setRenderer, go, page, show } from './student/page.js';
 import { deskPage } from './student/presence/desk.js';
 import { digitsPage, herePage } from './student/presence/here.js';
-import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
+import { isDigitsFormShown, scanNote, takeScan } from './student/presence/proof.js';
 import { scanTab } from './student/presence/scan.js';
 import { placeRefusal, refusalSlot } from './student/refusal.js';
 import { isDue } from './student/reservations/card.js';
@@ -25,24 +25,24 @@ import { mineTab } from './student/reservations/mine.js';
 import { undoBar } from './student/reservations/undo.js';
 import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
-import { seatsTab, settle } from './student/seats/seats.js';
+import { seatsTab, updatePlan } from './student/seats/seats.js';
 import { count, say } from './words.js';
 
 const minute = 60_000;
 
 /** After this time without a response, the page shows its saved data or reports that the server is slow. */
-const patienceMillis = 1_500;
+const slowResponseMillis = 1_500;
 
 /** The delay before non-essential requests, so that they don't slow down the first view. */
-const workLater = 2_000;
+const backgroundDelayMillis = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
 const pages = { seats: seatsTab, mine: mineTab, scan: scanTab, me: meTab, here: herePage, loans: loansPage };
 
-const currentPage = () => (asksDigits() ? digitsPage() : page.desk ? deskPage() : pages[page.tab]());
+const currentPage = () => (isDigitsFormShown() ? digitsPage() : page.desk ? deskPage() : pages[page.tab]());
 
-drawWith(() => {
+setRenderer(() => {
   const title = say('seats.title');
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
@@ -51,7 +51,7 @@ drawWith(() => {
     page.user
       ? shell(currentPage())
       : page.isSlow
-        ? waits()
+        ? loadingPage()
         : page.isKnown
           ? signIn([refusalSlot('top'), scanNote()])
           : nothing,
@@ -59,17 +59,17 @@ drawWith(() => {
   );
   placeRefusal();
   if (hadFocus && !root.contains(document.activeElement)) {
-    next()?.focus({ preventScroll: true });
+    nextFocusTarget()?.focus({ preventScroll: true });
   }
-  settle();
+  updatePlan();
   recordView();
-  probe();
+  probeConnection();
 });
 
 let wasLost = false;
 
 /** When the seat stream is lost, sends a request to check the connection. If that fails too, buttons are disabled. */
-function probe() {
+function probeConnection() {
   const isLost = Boolean(page.live?.isKnown && page.live.isOld());
   if (isLost && !wasLost) {
     refresh();
@@ -77,10 +77,11 @@ function probe() {
   wasLost = isLost;
 }
 
-const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
+const loadingPage = () =>
+  html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
 // Returns the button to focus after the focused button has disappeared.
-const next = () =>
+const nextFocusTarget = () =>
   ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
     .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each)))
     .find((each) => each);
@@ -113,7 +114,7 @@ const shell = (content) => html`
 function badge() {
   const number =
     newsCount()
-    + (page.isSettled ? loanCount() : 0)
+    + (page.isSettled ? loanAttentionCount() : 0)
     + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
   return number
     ? html`<b class="badge" aria-hidden="true">${number}</b>
@@ -122,10 +123,10 @@ function badge() {
 }
 
 /** Starts the non-essential requests, and stores this version for offline use. */
-async function prepare() {
+async function startBackgroundWork() {
   page.isSettled = true;
   show();
-  await keepPages().catch(() => {}); // if the browser refuses, the pages only work online
+  await cachePages().catch(() => {}); // if the browser refuses, the pages only work online
   lookAfterPhone();
 }
 
@@ -134,12 +135,12 @@ async function prepare() {
 window.addEventListener('popstate', () => {
   if (!leaveSheet()) {
     takeScan();
-    arrive();
+    openFromUrl();
   }
 });
-page.notice = comeBack();
+page.notice = handleSignInRedirect();
 takeScan();
-arrive();
+openFromUrl();
 restoreTime();
 
 // Render periodically, because the remaining time and the free seats depend on the clock.
@@ -155,7 +156,7 @@ const refresh = () => {
     (page.asOf || !page.branches.length ? enter() : refreshMine())
       .catch((error) => {
         if (error.status === 0) {
-          showKept();
+          showOfflineData();
           page.live?.renew(); // the event stream may have failed silently too
         }
       })
@@ -195,8 +196,8 @@ document.addEventListener('keydown', (event) => {
 });
 
 /** Shows the data saved at the last visit, or a message that the server is slow. */
-function wait() {
-  if (!page.user && showKept() && page.tab !== 'here' && page.tab !== 'loans') {
+function showSavedDataOrSlowNotice() {
+  if (!page.user && showOfflineData() && page.tab !== 'here' && page.tab !== 'loans') {
     page.tab = 'mine';
     page.desk = undefined;
   }
@@ -205,11 +206,11 @@ function wait() {
 }
 
 /** Requests the session, retrying until the server responds. A signed-in user stays signed in meanwhile. */
-async function begin() {
+async function loadSession() {
   const { visit, tab, desk } = page;
-  const slow = setTimeout(wait, patienceMillis);
+  const slow = setTimeout(showSavedDataOrSlowNotice, slowResponseMillis);
   try {
-    await enterWithRetries(wait);
+    await enterWithRetries(showSavedDataOrSlowNotice);
     if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
       Object.assign(page, { tab, desk }); // return from the saved data to the requested page
     }
@@ -222,7 +223,7 @@ async function begin() {
   if (!page.user) {
     loadLibrary(show);
   }
-  setTimeout(prepare, workLater);
+  setTimeout(startBackgroundWork, backgroundDelayMillis);
 }
 
-begin();
+loadSession();

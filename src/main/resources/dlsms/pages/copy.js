@@ -3,7 +3,7 @@
 import { html } from './lib/lit-html.js';
 import { loadTexts } from './words.js';
 
-const tell = await loadTexts('account');
+const accountText = await loadTexts('account');
 
 const confirmationMillis = 4_000;
 
@@ -26,7 +26,7 @@ async function copyText(source) {
 async function copy(event) {
   const button = /** @type {Element} */ (event.currentTarget);
   const isCopied = await copyText(/** @type {Element} */ (button.previousElementSibling));
-  const message = new Text(tell(isCopied ? 'copy.done' : 'copy.failed'));
+  const message = new Text(accountText(isCopied ? 'copy.done' : 'copy.failed'));
   button.nextElementSibling?.replaceChildren(message);
   if (isCopied) {
     setTimeout(() => message.remove(), confirmationMillis);
@@ -39,4 +39,4 @@ async function copy(event) {
  */
 export const copyable = (text, className = '') => html`<span class="copyable"><code class=${className}
   dir="ltr" translate="no">${text}</code><button type="button" aria-description=${text}
-  @click=${copy}>${tell('copy.button')}</button><small aria-live="polite"></small></span>`;
+  @click=${copy}>${accountText('copy.button')}</button><small aria-live="polite"></small></span>`;

@@ -2,13 +2,13 @@
 
 import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
-import { isFromUniversity, leaveUniversity, sessionEnds, staysSignedIn } from './session.js';
+import { isFromUniversity, signOutOfUniversity, sessionEnds, staysSignedIn } from './session.js';
 import { closeDialog, openDialog } from './staff/dialog.js';
 import { loadTexts, say } from './words.js';
 
 /** @typedef {NonNullable<Parameters<typeof ask>[1]>} Request */
 
-const tell = await loadTexts('account');
+const accountText = await loadTexts('account');
 
 /**
  * Shows a form until its input is accepted. Returns the result, or undefined if the user cancels.
@@ -17,7 +17,7 @@ const tell = await loadTexts('account');
  * @param {(values: Record<string, any>) => Promise<any>} send
  * @returns {Promise<any>}
  */
-const showForm = (title, fields, send, button = tell('factor.continue')) =>
+const showForm = (title, fields, send, button = accountText('factor.continue')) =>
   new Promise((resolve) => {
     const dialog = Object.assign(document.createElement('dialog'), { className: 'terms credentials' });
     const end = (/** @type {unknown} */ result) => {
@@ -53,7 +53,7 @@ const showForm = (title, fields, send, button = tell('factor.continue')) =>
       ${fields}
       ${problem ? html`<p class="alert" role="alert">${problem}</p>` : nothing}
       <button class="main wide">${button}</button>
-      <button class="quiet wide" type="button" @click=${cancel}>${tell('factor.cancel')}</button>
+      <button class="quiet wide" type="button" @click=${cancel}>${accountText('factor.cancel')}</button>
     </form>`,
         dialog,
       );
@@ -68,7 +68,7 @@ const showForm = (title, fields, send, button = tell('factor.continue')) =>
   });
 
 const codeField = () => html`
-  <label class="field">${tell('factor.code')}
+  <label class="field">${accountText('factor.code')}
     <input name="second_factor_code" dir="ltr" inputmode="numeric" autocomplete="one-time-code" required></label>`;
 
 const passwordField = () => html`
@@ -80,16 +80,16 @@ const passwordField = () => html`
  * @param {Request} request a sign-in with an ID and a password
  * @param {string} lead
  */
-async function setUp(request, lead) {
+async function setUpAuthenticator(request, lead) {
   const { student_id: id, password, cookie, stay_signed_in: stays } = /** @type {any} */ (request.body);
   const body = { student_id: id, password };
   const setup = await ask('/v1/sessions:beginSecondFactor', { ...request, body });
   return showForm(
-    tell('factor.set-up'),
+    accountText('factor.set-up'),
     html`
     <p>${lead}</p>
-    <img alt=${tell('factor.picture')} src="data:image/svg+xml,${encodeURIComponent(setup.qr_code)}">
-    <p>${tell('factor.secret')} <code dir="ltr">${setup.secret.match(/.{4}/g).join(' ')}</code></p>
+    <img alt=${accountText('factor.picture')} src="data:image/svg+xml,${encodeURIComponent(setup.qr_code)}">
+    <p>${accountText('factor.secret')} <code dir="ltr">${setup.secret.match(/.{4}/g).join(' ')}</code></p>
     ${codeField()}`,
     (values) =>
       ask('/v1/sessions', {
@@ -103,12 +103,12 @@ async function setUp(request, lead) {
 export async function signInAgain() {
   if (isFromUniversity()) {
     await showForm(
-      tell('again.title'),
-      html`<p>${tell('again.university')}</p>`,
+      accountText('again.title'),
+      html`<p>${accountText('again.university')}</p>`,
       async () => {
         await ask('/v1/sessions/current', { verb: 'DELETE' });
         sessionEnds();
-        leaveUniversity();
+        signOutOfUniversity();
       },
       say('sign-out'),
     );
@@ -116,8 +116,10 @@ export async function signInAgain() {
   }
   const { user } = await ask('/v1/sessions/current');
   return Boolean(
-    await showForm(tell('again.title'), html`<p>${tell('again.password')}</p>${passwordField()}`, (values) =>
-      ask('/v1/sessions', { verb: 'POST', body: { student_id: user.student_id, ...values, cookie: true } }),
+    await showForm(
+      accountText('again.title'),
+      html`<p>${accountText('again.password')}</p>${passwordField()}`,
+      (values) => ask('/v1/sessions', { verb: 'POST', body: { student_id: user.student_id, ...values, cookie: true } }),
     ),
   );
 }
@@ -128,20 +130,20 @@ export async function signInAgain() {
  * @param {string} path
  * @param {Request} request
  */
-export async function complete(refusal, path, request) {
+export async function retryWithCredentials(refusal, path, request) {
   let response;
   if (refusal.reason === 'SIGN_IN_AGAIN') {
     response = (await signInAgain()) && (await ask(path, request));
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
-    response = await setUp(request, tell('factor.required'));
+    response = await setUpAuthenticator(request, accountText('factor.required'));
     if (path.endsWith(':redeem')) {
       // the code is used up, also if the user has cancelled
       refusal.message = `${say('me.password-set')} ${refusal.message}`;
     }
   } else {
     response = await showForm(
-      tell('factor.title'),
-      html`${codeField()}<p class="small">${tell('factor.lost')}</p>`,
+      accountText('factor.title'),
+      html`${codeField()}<p class="small">${accountText('factor.lost')}</p>`,
       (values) => ask(path, { ...request, body: { ...request.body, ...values } }),
     );
   }
@@ -158,8 +160,12 @@ export async function complete(refusal, path, request) {
 export async function addSecondFactor(id) {
   const body = { student_id: id, cookie: true, stay_signed_in: staysSignedIn() || undefined };
   let session;
-  await showForm(tell('factor.set-up'), html`<p>${tell('again.password')}</p>${passwordField()}`, async (values) => {
-    session = await setUp({ verb: 'POST', body: { ...body, ...values } }, tell('factor.how'));
-  });
+  await showForm(
+    accountText('factor.set-up'),
+    html`<p>${accountText('again.password')}</p>${passwordField()}`,
+    async (values) => {
+      session = await setUpAuthenticator({ verb: 'POST', body: { ...body, ...values } }, accountText('factor.how'));
+    },
+  );
   return Boolean(session);
 }

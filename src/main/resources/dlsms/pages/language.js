@@ -15,23 +15,23 @@ const storageKey = 'dlsms.language';
 const preferencesMax = 10;
 
 /** The language that the user has chosen on this device, followed by the browser's languages. */
-export const preferred = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
+export const preferredLanguages = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag))
   .slice(0, preferencesMax);
 
-const linked = document.getElementById('texts')?.getAttribute('href');
+const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href');
 const stored = localStorage.getItem(storageKey);
-const chosen = preferred.find((tag) => tag === stored && tag !== document.documentElement.lang);
+const chosen = preferredLanguages.find((tag) => tag === stored && tag !== document.documentElement.lang);
 
 /** The address of all the page's texts. The page links to those in the browser's language. */
-export const textsAddress = chosen ? linked?.replace(/[^/]+$/, `${chosen},$&`) : linked;
+export const textsAddress = chosen ? linkedTextsAddress?.replace(/[^/]+$/, `${chosen},$&`) : linkedTextsAddress;
 
 /** Falls back to the browser's language, because a language that was chosen offline is not stored. */
-const texts = textsAddress && import(textsAddress).catch(() => import(linked ?? ''));
+const texts = textsAddress && import(textsAddress).catch(() => import(linkedTextsAddress ?? ''));
 
 /** The HTML of earlier releases has no link to the texts. @param {string} name @returns {Promise<Section>} */
 export const loadSection = async (name) =>
-  texts ? (await texts).default[name] : (await import(`/texts/${preferred}/${name}.js`)).default;
+  texts ? (await texts).default[name] : (await import(`/texts/${preferredLanguages}/${name}.js`)).default;
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(
@@ -39,7 +39,7 @@ export const pageSections = Promise.all(
 );
 
 /** @param {string} tag */
-export function speak(tag) {
+export function switchLanguage(tag) {
   localStorage.setItem(storageKey, tag);
   location.reload();
 }

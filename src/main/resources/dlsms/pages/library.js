@@ -7,7 +7,7 @@ import { language, languages, say, speak } from './words.js';
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 
 /** @type {Library} */
-let known = {};
+let currentLibrary = {};
 
 /**
  * Loads the library's branding. Failures are ignored, because the pages work without it.
@@ -24,22 +24,22 @@ export async function loadLibrary(show) {
 
 /** @param {Library} library */
 export function useLibrary(library) {
-  known = library;
+  currentLibrary = library;
   document.documentElement.style.setProperty('--library', library.colour ?? '');
   document.documentElement.toggleAttribute('data-library', Boolean(library.colour));
 }
 
 /** @param {Library} library the branding from the overview, which has no logo */
-export const useLibraryExceptLogo = (library) => useLibrary({ ...library, logo: known.logo });
+export const useLibraryExceptLogo = (library) => useLibrary({ ...library, logo: currentLibrary.logo });
 
 /** Renders the library's name and logo. */
-export function brand(library = known) {
+export function brand(library = currentLibrary) {
   const logo = library.logo ? html`<img src=${library.logo} alt=${library.name ? '' : say('library.logo')}>` : nothing;
   return library.name || library.logo ? html`<p class="brand">${logo}${library.name}</p>` : nothing;
 }
 
 /** Renders the legally required links: imprint, privacy and accessibility. */
-export function links(library = known) {
+export function legalLinks(library = currentLibrary) {
   const all = /** @type {const} */ ([
     ['library.imprint', library.imprint_url],
     ['library.privacy', library.privacy_url],
@@ -61,7 +61,7 @@ export const languageButtons = () => html`
   </p>`;
 
 /** The id of the user whose language this page has reported. */
-let reported = 0;
+let languageReportedFor = 0;
 
 /**
  * Tells the server the page's language, if it is new and the user has chosen none for messages. The request follows
@@ -69,8 +69,8 @@ let reported = 0;
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {
-  if (user?.id && user.id !== reported && !user.language && language !== user.page_language) {
-    reported = user.id;
+  if (user?.id && user.id !== languageReportedFor && !user.language && language !== user.page_language) {
+    languageReportedFor = user.id;
     requestAnimationFrame(() =>
       setTimeout(() =>
         fetch('/v1/users/me/messageSettings', {

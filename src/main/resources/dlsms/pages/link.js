@@ -6,10 +6,10 @@
 import { ask, Problem } from './api.js';
 import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
-import { brand, links, loadLibrary } from './library.js';
+import { brand, legalLinks, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
 import { contextOf } from './standing.js';
-import { ending, time, useZone, when } from './times.js';
+import { formatEnd, time, useZone, formatTimeOrDate } from './times.js';
 import { localName, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
@@ -29,7 +29,7 @@ const texts = /** @type {const} */ ({
 });
 
 /** The refusal reasons for an offer that ended before its link was opened. */
-const tooLate = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
+const expiredOfferReasons = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
 
 /** @type {ActionLink | undefined} */
 let link;
@@ -70,10 +70,10 @@ function draw() {
     html`
     <main class="reads desk">
       ${brand()}
-      ${link ? shown(link) : title()}
+      ${link ? linkView(link) : title()}
       ${refused ? html`<p class="alert" role="alert">${refused}</p>` : nothing}
       ${refused && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
-      ${links()}
+      ${legalLinks()}
     </main>`,
     root,
   );
@@ -82,11 +82,11 @@ function draw() {
 const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
 
 /** @param {ActionLink} shown */
-function shown({ action, state, reason, text, details, ...seat }) {
+function linkView({ action, state, reason, text, details, ...seat }) {
   const [before, button, after] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
-    ? { from: when(time(seat.start_time)), until: ending(time(seat.end_time), time(seat.start_time)) }
+    ? { from: formatTimeOrDate(time(seat.start_time)), until: formatEnd(time(seat.end_time), time(seat.start_time)) }
     : {};
   values.context = contextOf(seat.group_room);
   const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
@@ -106,7 +106,7 @@ function shown({ action, state, reason, text, details, ...seat }) {
       <a class="main" href="/#mine">${say('mine.title')}</a>`
           : html`
       <p class="state" role="status">${
-        action === 'TAKE_SEAT' && tooLate.includes(reason ?? '')
+        action === 'TAKE_SEAT' && expiredOfferReasons.includes(reason ?? '')
           ? say('link.offer-over')
           : sentence({ reason, detail: text, details })
       }</p>

@@ -104,7 +104,7 @@ export class LiveSeats {
     }
     for (const seat of change.seats ?? []) {
       const id = seat.id ?? 0;
-      if (place(seat) !== place(this.seats.get(id))) {
+      if (positionKey(seat) !== positionKey(this.seats.get(id))) {
         this.layout += 1;
       }
       if (seat.retired) {
@@ -127,4 +127,4 @@ export class LiveSeats {
  * Returns a string that identifies a seat's area and position.
  * @param {Seat | undefined} seat
  */
-const place = (seat) => seat && !seat.retired && [seat.area, seat.position?.x, seat.position?.y].join();
+const positionKey = (seat) => seat && !seat.retired && [seat.area, seat.position?.x, seat.position?.y].join();

@@ -1,5 +1,5 @@
-// Says that the page's files haven't arrived, and reloads: on request, or by itself on a screen. This is part of each
-// page's HTML. The style sheet follows it, because one in the head would keep the page blank until it arrives.
+// Shows a notice with a reload button if the page's files don't load. Unattended screens reload automatically.
+// Inlined in each page before the style sheet, which in the head would keep the page blank until it has loaded.
 {
   const notice = /** @type {HTMLElement} */ (document.querySelector('.not-started'));
   setTimeout(() => {

@@ -1,6 +1,6 @@
 /** Turns a notice into a sentence. */
 
-import { clock, day, deadline, ending, time } from './times.js';
+import { clock, day, deadline, formatEnd, time } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
@@ -11,7 +11,7 @@ import { say } from './words.js';
  */
 export function sentence(notice, seat) {
   const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
-  const when = `${from} – ${ending(time(notice.end_time), time(notice.start_time))}`;
+  const when = `${from} – ${formatEnd(time(notice.end_time), time(notice.start_time))}`;
   const end = deadline(time(notice.end_time));
   const until = `${day(end)}, ${clock(end)}`;
   const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';

@@ -2,10 +2,10 @@
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { newPassword, signInWith } from './session.js';
+import { newPasswordOptions, signInWith } from './session.js';
 import { loadTexts, say } from './words.js';
 
-const tell = await loadTexts('account');
+const accountText = await loadTexts('account');
 
 /**
  * The sign-in page that shows the forms.
@@ -48,9 +48,9 @@ const focusNext = () => requestAnimationFrame(() => setTimeout(focusEmpty));
 /** @param {import('./api.js').Problem} error @returns {never} */
 function explain(error) {
   if (error.reason === 'CREDENTIALS_WRONG') {
-    error.message = tell('reset.wrong');
+    error.message = accountText('reset.wrong');
   } else if (error.details?.limit?.startsWith('passwordResets')) {
-    error.message = tell('reset.too-often');
+    error.message = accountText('reset.too-often');
   }
   throw error;
 }
@@ -92,30 +92,30 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   focusNext();
   return () => html`
     <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? request : redeem}>
-      <h2 id="reset-title">${tell('reset.title')}</h2>
-      <p role="status">${tell(leads[step])}</p>
-      <label class="field">${ways.password_reset && !isForStaff ? tell('reset.id-or-address') : idLabel}
+      <h2 id="reset-title">${accountText('reset.title')}</h2>
+      <p role="status">${accountText(leads[step])}</p>
+      <label class="field">${ways.password_reset && !isForStaff ? accountText('reset.id-or-address') : idLabel}
         <input name="student_id" autocomplete="username" autocapitalize="none" required .value=${id}></label>
       ${
         step === 'request'
           ? nothing
           : html`
-        <label class="field">${tell('reset.code')}
+        <label class="field">${accountText('reset.code')}
           <input name="code" dir="ltr" autocomplete="one-time-code" spellcheck="false" required></label>
-        <label class="field">${newPassword(ways).label}
-          <input name="password" type="password" autocomplete="new-password" minlength=${newPassword(ways).min}
+        <label class="field">${newPasswordOptions(ways).label}
+          <input name="password" type="password" autocomplete="new-password" minlength=${newPasswordOptions(ways).min}
             required></label>`
       }
-      <button class="main wide">${step === 'request' ? tell('reset.send') : say('enter.with-code')}</button>
-      ${step === 'sent' ? html`<p class="small">${tell('reset.not-received')}</p>` : nothing}
-      ${ways.university || ways.directory ? html`<p class="small">${tell('reset.university')}</p>` : nothing}
-      ${contact ? html`<p class="small">${tell('reset.contact', { contact })}</p>` : nothing}
+      <button class="main wide">${step === 'request' ? accountText('reset.send') : say('enter.with-code')}</button>
+      ${step === 'sent' ? html`<p class="small">${accountText('reset.not-received')}</p>` : nothing}
+      ${ways.university || ways.directory ? html`<p class="small">${accountText('reset.university')}</p>` : nothing}
+      ${contact ? html`<p class="small">${accountText('reset.contact', { contact })}</p>` : nothing}
     </form>
     ${
       step === 'request'
         ? html`
-      <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${tell('reset.skip')}</button>`
+      <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${accountText('reset.skip')}</button>`
         : nothing
     }
-    <button class="quiet" @click=${back}>${tell('reset.back')}</button>`;
+    <button class="quiet" @click=${back}>${accountText('reset.back')}</button>`;
 }

@@ -9,7 +9,7 @@ import { svg } from './lib/lit-html.js';
 /** @typedef {{width: number, height: number}} Size */
 
 /** A plan's width and height in the API. */
-export const whole = 10_000;
+export const apiPlanSize = 10_000;
 
 /** A hall screen runs for weeks, so a picture that failed to load is requested again after this time. */
 const retryMillis = 30_000;
@@ -25,7 +25,7 @@ export const addressOf = ({ hash }) => `/v1/pictures/${hash}`;
 export function extentOf(picture) {
   const { width = 1, height = 1 } = picture?.hash ? picture : {};
   const longer = Math.max(width, height);
-  return { width: (whole * width) / longer, height: (whole * height) / longer };
+  return { width: (apiPlanSize * width) / longer, height: (apiPlanSize * height) / longer };
 }
 
 /**
@@ -34,7 +34,7 @@ export function extentOf(picture) {
  * @param {Box} box
  * @param {Size} to
  */
-export function stretched(box, to, from = extentOf()) {
+export function rescaled(box, to, from = extentOf()) {
   const { x = 0, y = 0, width = 0, height = 0 } = box;
   const [across, down] = [to.width / from.width, to.height / from.height];
   return { ...box, x: x * across, y: y * down, width: width * across, height: height * down };

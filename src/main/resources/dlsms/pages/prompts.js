@@ -5,16 +5,16 @@
 
 import { ask, onFailedWrite } from './api.js';
 
-const incomplete = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
+const credentialRefusals = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
 
 onFailedWrite(async (error, path, what) => {
   const terms = error.reason === 'TERMS_NOT_ACCEPTED' && (await import('./terms.js').catch(() => {}));
   if (terms && (await terms.askToAccept(what.token))) {
     return ask(path, what);
   }
-  const credentials = incomplete.includes(error.reason) && (await import('./credentials.js').catch(() => {}));
+  const credentials = credentialRefusals.includes(error.reason) && (await import('./credentials.js').catch(() => {}));
   if (credentials) {
-    return credentials.complete(error, path, what);
+    return credentials.retryWithCredentials(error, path, what);
   }
   throw error;
 });

@@ -17,13 +17,13 @@ import { locale, say, texts } from './words.js';
  * @property {number} [retry_after_ms]
  */
 
-const minutesOfAnHour = 60;
+const minutesPerHour = 60;
 
 /**
  * Maps each limit with a dedicated message to that message's key suffix.
  * @type {Record<string, string>}
  */
-const cases = {
+const limitKeySuffixes = {
   directoryFailuresMax: 'directory',
   emailCodesMax: 'code',
   wrongEmailCodesMax: 'code',
@@ -47,7 +47,7 @@ export function sentence(refused) {
     return detail;
   }
   const count = details.max ?? details.limit ?? details.people_min ?? details.confirmations_min ?? details.people;
-  const values = { detail: detail ?? '', count, wait: wait(refused.retry_after_ms), ...valuesOf(details) };
+  const values = { detail: detail ?? '', count, wait: formatWaitTime(refused.retry_after_ms), ...valuesOf(details) };
   const said = say(text ?? 'NO_ANSWER', values);
   if (detail && /\{\w+\}/.test(said)) {
     // the response lacks a value that the sentence needs
@@ -67,7 +67,7 @@ export function sentence(refused) {
 /** @param {string} reason @param {Record<string, string>} details @returns {Text | undefined} */
 function textOf(reason, details) {
   const isPassword = details.field?.endsWith('password') || details.limit?.startsWith('loginFailures');
-  const part = details.account ?? (isPassword ? 'password' : cases[details.limit]);
+  const part = details.account ?? (isPassword ? 'password' : limitKeySuffixes[details.limit]);
   const found = [`${reason}-${part}`, reason].find((each) => each in texts || `${each}_other` in texts);
   return /** @type {Text | undefined} */ (found);
 }
@@ -86,7 +86,7 @@ const valuesOf = (details) =>
  */
 function valueOf(name, value, start) {
   if (name.endsWith('_time')) {
-    return when(time(value), name === 'end_time' && start ? time(start) : libraryNow());
+    return formatTimeNear(time(value), name === 'end_time' && start ? time(start) : libraryNow());
   }
   if (name === 'status') {
     return say(/** @type {Text} */ (`was-${value}`));
@@ -96,7 +96,7 @@ function valueOf(name, value, start) {
     return known in texts ? say(/** @type {Text} */ (known)) : value;
   }
   const unit = ['minute', 'hour', 'day'].find((each) => name.includes(`${each}s`));
-  return unit ? span(Number(value), unit) : value;
+  return unit ? formatDuration(Number(value), unit) : value;
 }
 
 /**
@@ -104,7 +104,7 @@ function valueOf(name, value, start) {
  * @param {Date} moment
  * @param {Date} known
  */
-const when = (moment, known) =>
+const formatTimeNear = (moment, known) =>
   date(moment) === date(known) ? clock(moment) : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) });
 
 /**
@@ -112,10 +112,10 @@ const when = (moment, known) =>
  * @param {number} count
  * @param {string} unit
  */
-function span(count, unit) {
-  const areHours = unit === 'minute' && count > minutesOfAnHour && count % minutesOfAnHour === 0;
+function formatDuration(count, unit) {
+  const areHours = unit === 'minute' && count > minutesPerHour && count % minutesPerHour === 0;
   return new Intl.NumberFormat(locale, { style: 'unit', unit: areHours ? 'hour' : unit, unitDisplay: 'long' }).format(
-    areHours ? count / minutesOfAnHour : count,
+    areHours ? count / minutesPerHour : count,
   );
 }
 
@@ -123,7 +123,7 @@ function span(count, unit) {
  * Formats a waiting time, such as “in 30 seconds”.
  * @param {number} [millis]
  */
-function wait(millis = 0) {
+function formatWaitTime(millis = 0) {
   const seconds = Math.max(Math.ceil(millis / 1000), 1);
   const format = new Intl.RelativeTimeFormat(locale);
   return seconds > 90 ? format.format(Math.ceil(seconds / 60), 'minute') : format.format(seconds, 'second');

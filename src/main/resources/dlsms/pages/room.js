@@ -1,9 +1,9 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from './lib/lit-html.js';
-import { backdrop, extentOf, stretched } from './plan-picture.js';
+import { backdrop, extentOf, rescaled } from './plan-picture.js';
 import { isRoom, nameOf } from './standing.js';
-import { clock, lastDay, libraryNow, shortDay, zoneNow } from './times.js';
+import { clock, lastDay, libraryNow, shortDay, currentZone } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -26,10 +26,10 @@ import { say } from './words.js';
 const seatDistance = 50;
 
 /** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
-const letters = 5;
+const labelCharsMax = 5;
 
 /** The maximum seat count at which a row layout uses large seats. */
-const few = 12;
+const largeSeatCountMax = 12;
 
 /** The size of a seat in the plan editor, unless the seats are closer together. */
 export const cellMax = 400;
@@ -44,14 +44,14 @@ export const cellOnPictureMax = 800;
 const columnsMax = 80;
 
 /** Times further ahead are shown with their date. Tomorrow's would otherwise look as if they had just passed. */
-const farMillis = 20 * 3_600_000;
+const showDateAfterMillis = 20 * 3_600_000;
 
 /**
  * Describes the state of a seat in words.
  * @param {import('./standing.js').Standing} now
  */
-export function words({ kind, until }) {
-  const isFar = until && until.getTime() - libraryNow().getTime() > farMillis;
+export function seatStateText({ kind, until }) {
+  const isFar = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;
   const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
   switch (kind) {
     case 'free':
@@ -73,21 +73,21 @@ export function words({ kind, until }) {
 
 /** Caches each seat's label, so that changing a filter does not rebuild thousands of labels. */
 /** @type {WeakMap<Seat, {kind: string, until: number | undefined, zone: string | undefined, text: string}>} */
-const labels = new WeakMap();
+const labelCache = new WeakMap();
 
 /** @param {Shown} shown */
 function label({ seat, now }) {
-  const known = labels.get(seat);
+  const known = labelCache.get(seat);
   const until = now.until?.getTime();
-  if (known?.kind === now.kind && known.until === until && known.zone === zoneNow()) {
+  if (known?.kind === now.kind && known.until === until && known.zone === currentZone()) {
     return known.text;
   }
   const text = say(isRoom(seat) ? 'room.label' : 'seats.label', {
     seat: nameOf(seat),
     people: seat.people ?? 1,
-    state: words(now),
+    state: seatStateText(now),
   });
-  labels.set(seat, { kind: now.kind, until, zone: zoneNow(), text });
+  labelCache.set(seat, { kind: now.kind, until, zone: currentZone(), text });
   return text;
 }
 
@@ -109,7 +109,7 @@ export const widthOf = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud
  * Abbreviates the long names among an area's seats, in the first style that tells most of them apart.
  * @param {string[]} names
  */
-export function shortNames(names, widthMax = letters) {
+export function shortNames(names, widthMax = labelCharsMax) {
   const fits = (/** @type {string} */ text) => widthOf(text) <= widthMax;
   if (names.every(fits)) {
     return names;
@@ -144,7 +144,7 @@ const hasPositions = (seats, area) =>
  * Returns an area's shapes in square units.
  * @param {Area} [area]
  */
-export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => stretched(each, extentOf(area?.picture)));
+export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => rescaled(each, extentOf(area?.picture)));
 
 /**
  * @param {Shown[]} seats
@@ -157,7 +157,7 @@ export function room(seats, chosen, area) {
   const isPlan = hasPositions(all, area);
   const names = isPlan ? shortNames(all.map(nameOf)) : all.map(nameOf);
   const picture = isPlan && area?.picture?.hash ? area.picture : undefined;
-  const shapes = isPlan ? shapesOf(area).map(drawn) : [];
+  const shapes = isPlan ? shapesOf(area).map(planShape) : [];
   return html`
     <div class=${picture ? 'floor on-picture' : 'floor'}>
       ${
@@ -177,7 +177,7 @@ export function room(seats, chosen, area) {
  * Renders a plan shape. A room's name goes at the top, because seats occupy the middle.
  * @param {Shape} shape
  */
-function drawn({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
+function planShape({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
   const label = !text
     ? nothing
     : kind === 'WALL'
@@ -202,17 +202,17 @@ export function arrange(floor, all, area) {
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
   const isPlan = hasPositions(all, area);
   list.classList.toggle('plan', isPlan);
-  list.classList.toggle('few', !isPlan && all.length <= few);
-  list.classList.toggle('long-names', !isPlan && all.some((seat) => widthOf(nameOf(seat)) > letters));
+  list.classList.toggle('few', !isPlan && all.length <= largeSeatCountMax);
+  list.classList.toggle('long-names', !isPlan && all.some((seat) => widthOf(nameOf(seat)) > labelCharsMax));
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
-  const { cell, seats, corners } = area?.picture?.hash ? onPicture(all, area) : withoutPicture(all, area);
+  const { cell, seats, corners } = area?.picture?.hash ? onPicture(all, area) : layoutWithoutPicture(all, area);
   const points = [...seats, ...corners];
-  const [left, right] = ends(points.map((each) => each.x));
-  const [top, bottom] = ends(points.map((each) => each.y));
+  const [left, right] = minAndMax(points.map((each) => each.x));
+  const [top, bottom] = minAndMax(points.map((each) => each.y));
   const scale = seatDistance / cell;
   seats.forEach(({ x, y }, at) => {
     items[at].style.left = `${(x - left) * scale}px`;
@@ -225,7 +225,7 @@ export function arrange(floor, all, area) {
   const margin = seatDistance / 2 / scale;
   shapes?.setAttribute('viewBox', [left - margin, top - margin, size.width / scale, size.height / scale].join(' '));
   shapes?.setAttribute('font-size', String(13 / scale));
-  const [[x, lastX], [y, lastY]] = [ends(seats.map((each) => each.x)), ends(seats.map((each) => each.y))];
+  const [[x, lastX], [y, lastY]] = [minAndMax(seats.map((each) => each.x)), minAndMax(seats.map((each) => each.y))];
   return !area?.picture?.hash
     ? size
     : {
@@ -247,15 +247,15 @@ export function arrange(floor, all, area) {
  */
 
 /** @param {Seat[]} all @param {Area} [area] @returns {Placed} */
-function withoutPicture(all, area) {
-  const given = all.map(place);
+function layoutWithoutPicture(all, area) {
+  const given = all.map(seatPosition);
   const corners = shapesOf(area).flatMap(({ x, y, width, height }) => [
     { x, y },
     { x: x + width, y: y + height },
   ]);
-  const [first, last] = ends([...given, ...corners].map((each) => each.x));
+  const [first, last] = minAndMax([...given, ...corners].map((each) => each.x));
   const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
-  return { cell, seats: separate(given, cell), corners };
+  return { cell, seats: separateOverlapping(given, cell), corners };
 }
 
 /**
@@ -267,12 +267,12 @@ function withoutPicture(all, area) {
  */
 export function onPicture(all, { picture }) {
   const extent = extentOf(picture);
-  const given = all.map((seat) => stretched(place(seat), extent));
+  const given = all.map((seat) => rescaled(seatPosition(seat), extent));
   const usual = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
   const { cell, seats } = [1, 0.8, 0.64, 0.5]
     .map((share) => Math.max(share * usual, cellMin))
     .map((size) => {
-      const spots = separate(given, size);
+      const spots = separateOverlapping(given, size);
       return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
     })
     .reduce((best, next) => (next.moved < best.moved ? next : best));
@@ -307,11 +307,11 @@ export function centreSeats(viewport, { seats }, zoom) {
  * Returns the minimum and the maximum.
  * @param {number[]} numbers
  */
-const ends = (numbers) =>
+const minAndMax = (numbers) =>
   numbers.reduce(([least, most], each) => [Math.min(least, each), Math.max(most, each)], [Infinity, -Infinity]);
 
 /** @param {Seat} seat */
-export const place = (seat) => ({ x: seat.position?.x ?? 0, y: seat.position?.y ?? 0 });
+export const seatPosition = (seat) => ({ x: seat.position?.x ?? 0, y: seat.position?.y ?? 0 });
 
 /** @param {Point} one @param {Point} other */
 const distance = (one, other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y));
@@ -347,7 +347,7 @@ export function typicalDistance(points) {
  * @param {number} cell the size of a seat, including its spacing
  * @param {Point} [limit] keeps the coordinates between 0 and these values, as long as there is room
  */
-export function separate(points, cell, limit = { x: 0, y: 0 }) {
+export function separateOverlapping(points, cell, limit = { x: 0, y: 0 }) {
   const isInside = (/** @type {Point} */ { x, y }) => x >= 0 && x <= limit.x && y >= 0 && y <= limit.y;
   const size = 0.9 * cell;
   /** @type {Map<number, Point>} a grid whose squares hold at most one seat each */

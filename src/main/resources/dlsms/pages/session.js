@@ -5,28 +5,28 @@ import { html } from './lib/lit-html.js';
 import { sentence } from './refusals.js';
 import { say } from './words.js';
 
-const key = 'dlsms.signed-in';
+const signedInKey = 'dlsms.signed-in';
 
 /** Storage key, set when the user signed in through the university's service and may still have a session there. */
-const fromUniversity = 'dlsms.from-university';
+const fromUniversityKey = 'dlsms.from-university';
 
 /** Storage key for the URL fragment, which is saved while the user signs in at another site. */
-const wantedPart = 'dlsms.wanted-part';
+const returnFragmentKey = 'dlsms.wanted-part';
 
 /**
  * Saves the URL fragment to return to after signing in at the university.
  * @param {string} part such as `#loans`, or empty
  */
-export const comeBackTo = (part) => sessionStorage.setItem(wantedPart, part);
+export const saveReturnFragment = (part) => sessionStorage.setItem(returnFragmentKey, part);
 
 /** Whether the user chose to stay signed in. The server sets this cookie, which outlasts Safari's local storage. */
 export const staysSignedIn = () => document.cookie.includes('dlsms_stays=yes');
 
-export const mayHaveSession = () => localStorage.getItem(key) !== null || staysSignedIn();
+export const mayHaveSession = () => localStorage.getItem(signedInKey) !== null || staysSignedIn();
 
 // If local storage was cleared, the sign-in method is unknown. The university's sign-out is harmless for other methods.
-if (staysSignedIn() && localStorage.getItem(key) === null) {
-  localStorage.setItem(fromUniversity, 'yes');
+if (staysSignedIn() && localStorage.getItem(signedInKey) === null) {
+  localStorage.setItem(fromUniversityKey, 'yes');
 }
 
 /** Whether the user has authenticated at the university but must still prove ownership of the matching account. */
@@ -36,36 +36,36 @@ export const needsLink = () => isUnlinked;
 
 export function sessionBegins() {
   isUnlinked = false;
-  localStorage.setItem(key, 'yes');
+  localStorage.setItem(signedInKey, 'yes');
   if (idleMinutes()) {
-    localStorage.setItem(activeKey, String(Date.now()));
+    localStorage.setItem(lastActivityKey, String(Date.now()));
   }
 }
 
 export function sessionEnds() {
-  localStorage.removeItem(key);
-  localStorage.removeItem(activeKey);
+  localStorage.removeItem(signedInKey);
+  localStorage.removeItem(lastActivityKey);
   document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
   document.cookie = 'dlsms_idle=; Path=/; Max-Age=0';
   document.cookie = 'dlsms_kept=; Path=/; Max-Age=0';
 }
 
-export const isFromUniversity = () => localStorage.getItem(fromUniversity) !== null;
+export const isFromUniversity = () => localStorage.getItem(fromUniversityKey) !== null;
 
 /** Returns the minutes without activity after which the session ends, or 0. The server sets this cookie. */
 export const idleMinutes = () => Number(document.cookie.match(/dlsms_idle=(\d+)/)?.[1] ?? 0);
 
 /** Storage key for the time at which any tab last told the server of activity. */
-const activeKey = 'dlsms.active';
+const lastActivityKey = 'dlsms.active';
 
 const minute = 60_000;
 
-const idleMillis = () => Date.now() - Number(localStorage.getItem(activeKey));
+const idleMillis = () => Date.now() - Number(localStorage.getItem(lastActivityKey));
 
 /** Keeps a session that ends when idle alive while its user works. */
 function noteActivity() {
   if (idleMinutes() && idleMillis() > minute) {
-    localStorage.setItem(activeKey, String(Date.now()));
+    localStorage.setItem(lastActivityKey, String(Date.now()));
     ask('/v1/sessions/current').catch(() => {});
   }
 }
@@ -75,7 +75,7 @@ function noteActivity() {
 // Reloading removes what the page shows, after the server has ended the session.
 setInterval(() => {
   if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
-    localStorage.setItem(activeKey, String(Date.now()));
+    localStorage.setItem(lastActivityKey, String(Date.now()));
     location.reload();
   }
 }, minute);
@@ -84,7 +84,7 @@ setInterval(() => {
  * Returns the label and the minimum length of a field for a new password.
  * @param {SignInWays} [here]
  */
-export const newPassword = (here) =>
+export const newPasswordOptions = (here) =>
   here?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
 
 /**
@@ -92,7 +92,7 @@ export const newPassword = (here) =>
  * already signed in, for example in another tab or before pressing the back button.
  * @returns {string} the refusal message, or an empty string if there is none
  */
-export function comeBack() {
+export function handleSignInRedirect() {
   const told = new URLSearchParams(location.search);
   const refused = told.get('refused');
   const reason = refused === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refused;
@@ -101,11 +101,11 @@ export function comeBack() {
   }
   isUnlinked = refused === 'LINK_NEEDS_PASSWORD';
   if (told.has('signed-in') || isUnlinked) {
-    localStorage.setItem(fromUniversity, 'yes');
+    localStorage.setItem(fromUniversityKey, 'yes');
   }
   if (told.has('signed-in') || refused) {
-    history.replaceState(null, '', location.pathname + (sessionStorage.getItem(wantedPart) || location.hash));
-    sessionStorage.removeItem(wantedPart);
+    history.replaceState(null, '', location.pathname + (sessionStorage.getItem(returnFragmentKey) || location.hash));
+    sessionStorage.removeItem(returnFragmentKey);
   }
   return reason ? sentence({ reason }) : '';
 }
@@ -114,26 +114,26 @@ export function comeBack() {
  * Signs the user out of the university's service after the local session has ended. Otherwise the next person at this
  * computer would be signed in as the same user. The service redirects back to this page.
  */
-export function leaveUniversity() {
-  if (localStorage.getItem(fromUniversity)) {
-    localStorage.removeItem(fromUniversity);
+export function signOutOfUniversity() {
+  if (localStorage.getItem(fromUniversityKey)) {
+    localStorage.removeItem(fromUniversityKey);
     location.assign(`/sign-out?to=${encodeURIComponent(location.pathname)}`);
   }
 }
 
 /** The latest sign-in form input as JSON. Empty unless a request is pending. */
-let typed = '';
+let pendingInput = '';
 
 /** Sends the sign-in request, and sends it again if the user corrected the input before the response arrived. */
-async function answer() {
+async function sendLatestInput() {
   for (;;) {
-    const tried = typed;
+    const tried = pendingInput;
     const { path, body } = JSON.parse(tried);
     try {
       const { user } = await ask(path, { verb: 'POST', body });
-      if (JSON.parse(typed).body.student_id === body.student_id) {
+      if (JSON.parse(pendingInput).body.student_id === body.student_id) {
         if (!isUnlinked) {
-          localStorage.removeItem(fromUniversity); // an earlier session may have ended without a sign-out
+          localStorage.removeItem(fromUniversityKey); // an earlier session may have ended without a sign-out
         }
         return user;
       }
@@ -143,7 +143,7 @@ async function answer() {
         // only this form has the button
         error.message = say('CREDENTIALS_WRONG-forgot');
       }
-      if (tried === typed) {
+      if (tried === pendingInput) {
         throw error;
       }
     }
@@ -158,13 +158,13 @@ async function answer() {
  * @param {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
  */
 export async function signInWith(path, body, attempt, enter) {
-  const isUnderWay = typed !== '';
-  typed = JSON.stringify({ path, body: { ...body, cookie: true } });
+  const isUnderWay = pendingInput !== '';
+  pendingInput = JSON.stringify({ path, body: { ...body, cookie: true } });
   if (!isUnderWay) {
     try {
-      await attempt(async () => enter(await answer()));
+      await attempt(async () => enter(await sendLatestInput()));
     } finally {
-      typed = '';
+      pendingInput = '';
     }
   }
 }
@@ -172,37 +172,37 @@ export async function signInWith(path, body, attempt, enter) {
 /** @typedef {import('dlsms/api').components['schemas']['SignInWays']} SignInWays */
 
 /** @type {SignInWays | undefined} */
-let ways;
-let isAsked = false;
+let cachedSignInMethods;
+let areMethodsRequested = false;
 
-const againMillis = 3_000;
+const retryMillis = 3_000;
 
 /**
  * Returns the available sign-in methods, or undefined while they are loading.
  * @param {() => void} known is called when they have loaded
  */
-export function signInWays(known) {
-  if (!isAsked) {
-    isAsked = true;
+export function signInMethods(known) {
+  if (!areMethodsRequested) {
+    areMethodsRequested = true;
     ask('/v1/sessions:ways')
       .catch(() => {
         // Retry later, and meanwhile assume password sign-in, which most libraries use.
         setTimeout(() => {
-          isAsked = false;
+          areMethodsRequested = false;
           known();
-        }, againMillis);
+        }, retryMillis);
         return { passwords: true };
       })
       .then((answer) => {
-        ways = answer;
+        cachedSignInMethods = answer;
         known();
       });
   }
-  return ways;
+  return cachedSignInMethods;
 }
 
 /** The link labels for a university with several sign-in services. */
-const services = /** @type {const} */ ({
+const serviceLabels = /** @type {const} */ ({
   '/sign-in': 'enter.university',
   '/sign-in/cas': 'enter.cas',
   '/sign-in/proxy': 'enter.institution',
@@ -229,6 +229,6 @@ export const universityLinks = ({ university_pages: found = ['/sign-in'] }, page
   found.map(
     (each) => html`
     <a class="main" href=${`${each}?to=${encodeURIComponent(page)}${stays ? '&stay=yes' : ''}`}>${say(
-      found.length > 1 ? services[/** @type {'/sign-in'} */ (each)] : 'enter.university',
+      found.length > 1 ? serviceLabels[/** @type {'/sign-in'} */ (each)] : 'enter.university',
     )}</a>`,
   );

@@ -26,15 +26,15 @@ import { libraryNow, time } from './times.js';
  * Caches each seat's parsed times, because parsing is the slowest step.
  * @type {WeakMap<Seat, Span[]>}
  */
-const spans = new WeakMap();
+const periodCache = new WeakMap();
 
 /**
  * Returns the periods in which the seat is taken, in order.
  * @param {Seat} seat
  * @returns {Span[]}
  */
-export function takenOf(seat) {
-  let known = spans.get(seat);
+export function takenPeriods(seat) {
+  let known = periodCache.get(seat);
   if (!known) {
     known = (seat.taken ?? []).map((each) => ({
       start: Date.parse(each.start_time ?? ''),
@@ -46,7 +46,7 @@ export function takenOf(seat) {
     if (seat.more_taken_from) {
       known.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
     }
-    spans.set(seat, known);
+    periodCache.set(seat, known);
   }
   return known;
 }
@@ -57,11 +57,11 @@ export function takenOf(seat) {
  * @param {Reservation[]} mine
  * @returns {Standing}
  */
-export function standing(seat, { from, until, closing }, mine) {
+export function availability(seat, { from, until, closing }, mine) {
   if (mine.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
     return { kind: 'yours', until: undefined };
   }
-  const taken = takenOf(seat);
+  const taken = takenPeriods(seat);
   const isClosedForGood =
     isClosed(seat) && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
   if (isClosedForGood || closing < until) {
@@ -70,13 +70,13 @@ export function standing(seat, { from, until, closing }, mine) {
   const inTheWay = taken.find((each) => each.start < until.getTime() && each.end > from.getTime());
   if (!inTheWay) {
     const next = taken.find((each) => each.start >= until.getTime());
-    return { kind: 'free', until: moment(Math.min(next?.start ?? Infinity, closing.getTime())) };
+    return { kind: 'free', until: dateUnlessNever(Math.min(next?.start ?? Infinity, closing.getTime())) };
   }
   if (inTheWay.start >= from.getTime() + minute && inTheWay.start > libraryNow().getTime()) {
-    return { kind: 'short', until: moment(inTheWay.start) };
+    return { kind: 'short', until: dateUnlessNever(inTheWay.start) };
   }
   const kind = inTheWay.lent ? 'lent' : inTheWay.closed ? 'closed' : inTheWay.offered ? 'offered' : 'taken';
-  return { kind, until: kind === 'offered' ? undefined : moment(freeFrom(taken, inTheWay.end)) };
+  return { kind, until: kind === 'offered' ? undefined : dateUnlessNever(freeFrom(taken, inTheWay.end)) };
 }
 
 /**
@@ -92,7 +92,7 @@ const minute = 60_000;
 const never = new Date(8.64e15);
 
 /** @param {number} at */
-const moment = (at) => (at < never.getTime() ? new Date(at) : undefined);
+const dateUnlessNever = (at) => (at < never.getTime() ? new Date(at) : undefined);
 
 /**
  * Returns when the seat is free again, skipping over back-to-back reservations.
@@ -108,7 +108,7 @@ const freeFrom = (taken, end) =>
  * @param {Date} from
  * @returns {Date} `from` itself if the area is closed at that time
  */
-export function closes(open, from) {
+export function nextClosing(open, from) {
   const follows = (/** @type {Date} */ last, /** @type {Period} */ each) =>
     time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last;
   const end = open ? open.reduce(follows, from) : never;
@@ -122,7 +122,7 @@ export function closes(open, from) {
  * @param {Period[]} open sorted by time
  * @param {Date} from
  */
-export function opensNext(open, from) {
+export function nextOpening(open, from) {
   const next = open.find((each) => time(each.start_time) > from);
   return next && time(next.start_time);
 }
@@ -143,7 +143,7 @@ export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;
  * @param {Seat} seat
  * @param {Date} at
  */
-export const lentAt = (seat, at) =>
+export const loanPeriodAt = (seat, at) =>
   seat.lent_periods?.find((each) => time(each.start_time) <= at && time(each.end_time) > at);
 
 /**
@@ -179,7 +179,7 @@ export const stillWaits = (entry) =>
  * Returns a fingerprint of the current waitlist offers, used to detect changes.
  * @param {Seat[]} seats
  */
-export const offersOf = (seats) =>
+export const offersFingerprint = (seats) =>
   seats
     .flatMap((seat) => (seat.taken ?? []).filter((each) => each.offered).map((each) => `${seat.id} ${each.start_time}`))
     .join();

@@ -5,13 +5,13 @@
  */
 
 /** The minimum time that a user needs to notice a new button and decide to press it. */
-const seeMillis = 400;
+const reactionMillis = 400;
 
 /** The time window in which a change at the tapped position is attributed to the tap. */
-const watchMillis = 5_000;
+const attributionMillis = 5_000;
 
-const controls = 'button, a, summary';
-const surroundings = 'li, tr, form, section, dialog';
+const controlSelector = 'button, a, summary';
+const containerSelector = 'li, tr, form, section, dialog';
 
 /**
  * The last accepted tap.
@@ -26,7 +26,7 @@ const surroundings = 'li, tr, form, section, dialog';
  * @property {string} now the fingerprint of the control that is now at that position
  */
 /** @type {Tap | undefined} */
-let last;
+let lastTap;
 let seenAt = 0;
 let writing = 0;
 
@@ -34,55 +34,55 @@ let writing = 0;
  * Returns a control's fingerprint. It includes the label, because a relabelled control has a different action.
  * @param {Element | null | undefined} control
  */
-const looks = (control) =>
+const fingerprint = (control) =>
   control
     ? ['aria-label', 'aria-pressed', 'aria-expanded', 'href', 'value'].map((each) => control.getAttribute(each)).join()
       + control.textContent?.trim()
     : '';
 
 /** @param {Tap} tap */
-function atPlaceOf({ box, isKey, writes }) {
+function controlAt({ box, isKey, writes }) {
   const found = isKey
     ? document.activeElement
     : document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-  const control = found?.closest(controls);
-  return looks(control) + (writes ? control?.closest(surroundings)?.textContent : '');
+  const control = found?.closest(controlSelector);
+  return fingerprint(control) + (writes ? control?.closest(containerSelector)?.textContent : '');
 }
 
 const observer = new MutationObserver(() => {
-  if (!last || performance.now() - last.at > watchMillis + writing * watchMillis) {
+  if (!lastTap || performance.now() - lastTap.at > attributionMillis + writing * attributionMillis) {
     observer.disconnect();
     return;
   }
-  const now = atPlaceOf(last);
-  if (now !== last.now) {
-    last.now = now;
-    seenAt = performance.now() + seeMillis;
+  const now = controlAt(lastTap);
+  if (now !== lastTap.now) {
+    lastTap.now = now;
+    seenAt = performance.now() + reactionMillis;
   }
 });
 
 /** @param {MouseEvent} event @param {boolean} isKey */
-const isThere = ({ clientX: x, clientY: y }, isKey) =>
-  last?.isKey === isKey
-  && (isKey || (x >= last.box.left && x <= last.box.right && y >= last.box.top && y <= last.box.bottom));
+const isAtLastTap = ({ clientX: x, clientY: y }, isKey) =>
+  lastTap?.isKey === isKey
+  && (isKey || (x >= lastTap.box.left && x <= lastTap.box.right && y >= lastTap.box.top && y <= lastTap.box.bottom));
 
 /** @param {MouseEvent} event */
-function tapped(event) {
-  const control = event.target instanceof Element ? event.target.closest(controls) : null;
+function onTap(event) {
+  const control = event.target instanceof Element ? event.target.closest(controlSelector) : null;
   if (!control || !event.isTrusted) {
     return;
   }
   const isKey = event.detail === 0;
-  const isTooSoon = event.timeStamp < seenAt || (last?.writes && writing > 0);
+  const isTooSoon = event.timeStamp < seenAt || (lastTap?.writes && writing > 0);
   if (
-    last
+    lastTap
     && isTooSoon
-    && isThere(event, isKey)
-    && (last.writes || control !== last.control || looks(control) !== last.looks)
+    && isAtLastTap(event, isKey)
+    && (lastTap.writes || control !== lastTap.control || fingerprint(control) !== lastTap.looks)
   ) {
     event.preventDefault();
     event.stopImmediatePropagation();
-    show(control);
+    markIgnored(control);
     return;
   }
   remember(control, isKey, event.timeStamp);
@@ -90,17 +90,17 @@ function tapped(event) {
 
 /** @param {Element} control @param {boolean} isKey @param {number} at */
 function remember(control, isKey, at) {
-  last = {
+  lastTap = {
     control,
-    looks: looks(control),
+    looks: fingerprint(control),
     box: control.getBoundingClientRect(),
     isKey,
     at,
     writes: false,
     now: '',
   };
-  last.now = atPlaceOf(last);
-  seenAt = last.at + seeMillis;
+  lastTap.now = controlAt(lastTap);
+  seenAt = lastTap.at + reactionMillis;
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
 }
 
@@ -108,13 +108,13 @@ function remember(control, isKey, at) {
  * Briefly marks a control to show that its tap was ignored.
  * @param {Element} control
  */
-function show(control) {
+function markIgnored(control) {
   control.setAttribute('data-too-soon', '');
-  setTimeout(() => control.removeAttribute('data-too-soon'), seeMillis);
+  setTimeout(() => control.removeAttribute('data-too-soon'), reactionMillis);
 }
 
 /** @param {KeyboardEvent} event */
-function pressed(event) {
+function onKeyPress(event) {
   const isPress = event.key === 'Enter' || event.key === ' ';
   const { target } = event;
   if (event.key === 'Enter' && target instanceof HTMLInputElement && !event.repeat) {
@@ -123,7 +123,7 @@ function pressed(event) {
     addEventListener(
       'keyup',
       () => {
-        if (!last || last.at < at) {
+        if (!lastTap || lastTap.at < at) {
           remember(target, true, at);
         }
       },
@@ -131,19 +131,19 @@ function pressed(event) {
     );
   } else if (event.key === 'Enter' && event.repeat && !(target instanceof HTMLTextAreaElement)) {
     event.preventDefault(); // holding a key down counts as one press
-  } else if (!isPress && last?.isKey) {
-    last = undefined; // after another key, the next press is deliberate
+  } else if (!isPress && lastTap?.isKey) {
+    lastTap = undefined; // after another key, the next press is deliberate
   }
 }
 
 /** Forgets the last tap when the user types, because the next tap is then deliberate. */
-function typed() {
-  last = undefined;
+function onTyping() {
+  lastTap = undefined;
 }
 
-addEventListener('click', tapped, true);
-addEventListener('keydown', pressed, true);
-addEventListener('input', typed, true);
+addEventListener('click', onTap, true);
+addEventListener('keydown', onKeyPress, true);
+addEventListener('input', onTyping, true);
 
 /**
  * Runs a write request and attributes it to the last tap.
@@ -151,15 +151,15 @@ addEventListener('input', typed, true);
  * @param {() => Promise<T>} work
  */
 export async function write(work) {
-  if (last && performance.now() - last.at < watchMillis) {
-    last.writes = true;
-    last.now = atPlaceOf(last);
+  if (lastTap && performance.now() - lastTap.at < attributionMillis) {
+    lastTap.writes = true;
+    lastTap.now = controlAt(lastTap);
   }
   writing += 1;
   try {
     return await work();
   } finally {
     writing -= 1;
-    seenAt = performance.now() + seeMillis;
+    seenAt = performance.now() + reactionMillis;
   }
 }

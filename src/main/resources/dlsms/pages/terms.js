@@ -7,15 +7,15 @@ import { loadTexts, localName } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
 
-const tell = await loadTexts('account');
+const accountText = await loadTexts('account');
 
-export const title = tell('terms.title');
+export const title = accountText('terms.title');
 
 /**
  * Returns the tag of the translation that the user reads, or undefined for the main text.
  * @param {Terms['translations']} translations
  */
-const shownIn = (translations = {}) =>
+const translationTag = (translations = {}) =>
   localName(Object.fromEntries(Object.keys(translations).map((tag) => [tag, tag])));
 
 /**
@@ -28,8 +28,8 @@ export const termsText = ({ text, url, translations }) => html`
     url
       ? html`<p>${
           document.querySelector('.kiosk')
-            ? tell('terms.address', { url })
-            : html`<a href=${url} target="_blank" rel="noopener">${tell('terms.link')}</a>`
+            ? accountText('terms.address', { url })
+            : html`<a href=${url} target="_blank" rel="noopener">${accountText('terms.link')}</a>`
         }</p>`
       : nothing
   }`;
@@ -55,10 +55,10 @@ const showDialog = (terms, haveChanged) =>
     render(
       html`
     <h2 id="terms-title" tabindex="-1">${title}</h2>
-    <p>${tell(haveChanged ? 'terms.changed' : 'terms.first')}</p>
+    <p>${accountText(haveChanged ? 'terms.changed' : 'terms.first')}</p>
     ${termsText(terms)}
-    <button class="main wide" @click=${answer(true)}>${tell('terms.accept')}</button>
-    <button class="quiet wide" @click=${answer(false)}>${tell('terms.decline')}</button>`,
+    <button class="main wide" @click=${answer(true)}>${accountText('terms.accept')}</button>
+    <button class="quiet wide" @click=${answer(false)}>${accountText('terms.decline')}</button>`,
       dialog,
     );
     document.body.append(dialog);
@@ -80,7 +80,7 @@ export async function askToAccept(token) {
       return false;
     }
     try {
-      const body = { version: terms.version, language: shownIn(terms.translations) };
+      const body = { version: terms.version, language: translationTag(terms.translations) };
       await ask('/v1/terms:accept', { verb: 'POST', body, token, isPersistent: true });
       return true;
     } catch (error) {

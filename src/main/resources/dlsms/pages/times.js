@@ -23,7 +23,7 @@ export function useZone(name) {
 }
 
 /** Returns the time zone that is used for formatting. */
-export const zoneNow = () => zone;
+export const currentZone = () => zone;
 
 /**
  * @param {Date} moment
@@ -145,19 +145,19 @@ export function moment(date, time) {
 }
 
 /** Clock offsets up to this value are ignored, because nodes report the time only to the second. */
-const errorMillisMax = 3_000;
+const ignoredOffsetMillisMax = 3_000;
 
 /** The server's clock minus this device's clock, in milliseconds. */
-let ahead = 0;
+let clockOffsetMillis = 0;
 
 /** Returns the current server time, which is authoritative for deadlines. A phone's clock may be minutes off. */
-export const libraryNow = () => new Date(Date.now() + ahead);
+export const libraryNow = () => new Date(Date.now() + clockOffsetMillis);
 
 /** @param {string | null} date the `Date` header of a response */
 export function setClock(date) {
   const difference = Date.parse(date ?? '') - Date.now();
   if (!Number.isNaN(difference)) {
-    ahead = Math.abs(difference) > errorMillisMax ? difference : 0;
+    clockOffsetMillis = Math.abs(difference) > ignoredOffsetMillisMax ? difference : 0;
   }
 }
 
@@ -172,7 +172,7 @@ const minute = 60_000;
 export const dayMillis = 1440 * minute;
 
 /** @param {number} minutes */
-export function span(minutes) {
+export function formatMinutes(minutes) {
   const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
   if (!hours) {
     return say('span.minutes', { minutes: rest });
@@ -184,7 +184,7 @@ export function span(minutes) {
  * Formats a time, adding the date unless it is today.
  * @param {Date} moment
  */
-export const when = (moment) =>
+export const formatTimeOrDate = (moment) =>
   date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`;
 
 /**
@@ -192,7 +192,7 @@ export const when = (moment) =>
  * "09:00 – 10:00" would be read as one hour. Emails follow the same rule.
  * @param {Date} until @param {Date} from
  */
-export function ending(until, from = libraryNow()) {
+export function formatEnd(until, from = libraryNow()) {
   const isLong = until.getTime() - from.getTime() >= 720 * minute;
   return isLong && date(new Date(until.getTime() - 1)) !== date(from)
     ? `${shortDay(until)}, ${clock(until)}`
@@ -200,25 +200,25 @@ export function ending(until, from = libraryNow()) {
 }
 
 /** @param {Date} from @param {Date} until */
-export const period = (from, until) => `${when(from)} – ${ending(until, from)}`;
+export const period = (from, until) => `${formatTimeOrDate(from)} – ${formatEnd(until, from)}`;
 
 /**
  * Formats a period from the API, always with its first day.
  * @param {string | undefined} start @param {string | undefined} end
  */
 export const datedPeriod = (start, end) =>
-  `${shortDay(time(start))}, ${clock(time(start))} – ${ending(time(end), time(start))}`;
+  `${shortDay(time(start))}, ${clock(time(start))} – ${formatEnd(time(end), time(start))}`;
 
 /**
  * Formats the time remaining until `moment`.
  * @param {Date} moment
  */
-export function left(moment) {
+export function formatTimeLeft(moment) {
   const minutes = Math.floor((moment.getTime() - libraryNow().getTime()) / minute);
   if (minutes < 1) {
     return say('span.soon');
   }
-  return minutes < 1440 ? span(minutes) : count('span.days', Math.floor(minutes / 1440));
+  return minutes < 1440 ? formatMinutes(minutes) : count('span.days', Math.floor(minutes / 1440));
 }
 
 /**
@@ -241,4 +241,4 @@ export function deadline(moment, timeZone = zone) {
  * Formats a deadline from the API, adding the date unless it is today.
  * @param {string | undefined} text
  */
-export const dueAt = (text) => when(deadline(time(text)));
+export const formatDeadline = (text) => formatTimeOrDate(deadline(time(text)));

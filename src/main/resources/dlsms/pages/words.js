@@ -1,8 +1,8 @@
 /** Provides the texts in the user's language. See docs/contributing/translating.md. */
 
-import { loadSection, pageSections, preferred } from './language.js';
+import { loadSection, pageSections, preferredLanguages } from './language.js';
 
-export { speak } from './language.js';
+export { switchLanguage as speak } from './language.js';
 
 /** @typedef {typeof import('../languages/en.json')} English */
 /**
@@ -35,7 +35,8 @@ Object.assign(document.documentElement, { lang: language, dir: sections[0].direc
 
 function regionalLocale() {
   try {
-    const region = new Intl.Locale(preferred[0]).region ?? new Intl.Locale(navigator.language).maximize().region;
+    const region =
+      new Intl.Locale(preferredLanguages[0]).region ?? new Intl.Locale(navigator.language).maximize().region;
     const wanted = `${new Intl.Locale(language, { region })}`;
     return new Intl.DateTimeFormat(wanted).resolvedOptions().locale === wanted ? wanted : undefined;
   } catch {
@@ -44,8 +45,8 @@ function regionalLocale() {
 }
 
 const englishPlurals = sections.flatMap((each) => each.englishPlurals);
-const ownRules = new Intl.PluralRules(language);
-const englishRules = new Intl.PluralRules('en');
+const pluralRules = new Intl.PluralRules(language);
+const englishPluralRules = new Intl.PluralRules('en');
 
 /**
  * Keeps a right-to-left sentence from reordering the parts of a value, such as the ticket 42-AB.
@@ -71,7 +72,7 @@ const withoutRepeatedNoun = (text, label) =>
 
 /** @param {Record<string, string>} from @param {string} key @param {Values} values */
 function translate(from, key, values, inEnglish = englishPlurals) {
-  const plural = inEnglish.includes(key) ? englishRules : ownRules;
+  const plural = inEnglish.includes(key) ? englishPluralRules : pluralRules;
   const text =
     from[`${key}_${values.context}`]
     ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`]
@@ -125,16 +126,16 @@ export const byName = new Intl.Collator(locale, { numeric: true, sensitivity: 'b
  * Replacements for the letters that Unicode normalisation does not decompose.
  * @type {Record<string, string>}
  */
-const letters = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', þ: 'th', æ: 'ae', œ: 'oe' };
+const letterReplacements = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', þ: 'th', æ: 'ae', œ: 'oe' };
 
 /**
  * Normalises a string for searching: lower case, without accents.
  * @param {string} text
  */
-export const plain = (text) =>
+export const toSearchText = (text) =>
   text
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\u0300-\u036f]+/g, '')
-    .replace(/[ßıøđðłħþæœ]/g, (letter) => letters[letter])
+    .replace(/[ßıøđðłħþæœ]/g, (letter) => letterReplacements[letter])
     .trim();

@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { copyable } from '../copy.js';
 import { locale } from '../words.js';
 import { decidingSource, isFrozenAfter } from './list.js';
-import { applyBy, figure, moment, periodOf, sourceLink, tell } from './words.js';
+import { applicationDeadline, formatNumber, formatDateTime, periodOf, sourceLink, drawText } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
 
@@ -15,33 +15,35 @@ const joined = (parts) => new Intl.ListFormat(locale, { style: 'narrow' }).forma
 export function announcement(allocation) {
   const { terms, time_zone: zone } = allocation;
   const source = (/** @type {import('./list.js').NumberSource} */ each) => html`${sourceLink(each)}
-    <small>${moment(each.time, zone)} ·
-      ${tell(each.count ? 'terms.whole' : 'terms.hex', { count: each.count })}</small>`;
-  const weights = terms.weights.map(({ group, weight }) => tell('terms.weight', { group, weight }));
+    <small>${formatDateTime(each.time, zone)} ·
+      ${drawText(each.count ? 'terms.whole' : 'terms.hex', { count: each.count })}</small>`;
+  const weights = terms.weights.map(({ group, weight }) => drawText('terms.weight', { group, weight }));
   /** @type {[import('./words.js').Text, unknown][]} */
   const facts = [
-    ['terms.places', figure(allocation.place_count)],
+    ['terms.places', formatNumber(allocation.place_count)],
     ['terms.period', periodOf(allocation)],
-    ['terms.apply-until', moment(applyBy(allocation), zone)],
+    ['terms.apply-until', formatDateTime(applicationDeadline(allocation), zone)],
     [
       'terms.who',
-      html`${terms.groups.length ? joined(terms.groups) : tell('terms.everybody')}
-      <small>${tell(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`,
+      html`${terms.groups.length ? joined(terms.groups) : drawText('terms.everybody')}
+      <small>${drawText(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`,
     ],
     [
       'terms.weights',
-      weights.length ? html`${joined(weights)}<small>${tell('terms.weights-mean')}</small>` : tell('terms.no-weights'),
+      weights.length
+        ? html`${joined(weights)}<small>${drawText('terms.weights-mean')}</small>`
+        : drawText('terms.no-weights'),
     ],
     ['terms.number', source(terms.number)],
-    ['terms.substitute', html`${source(terms.substitute)}<small>${tell('terms.substitute-counts')}</small>`],
-    ['terms.answer', figure(terms.answer_hours)],
-    ['terms.extension', terms.extension_days ? figure(terms.extension_days) : tell('terms.no-extension')],
+    ['terms.substitute', html`${source(terms.substitute)}<small>${drawText('terms.substitute-counts')}</small>`],
+    ['terms.answer', formatNumber(terms.answer_hours)],
+    ['terms.extension', terms.extension_days ? formatNumber(terms.extension_days) : drawText('terms.no-extension')],
   ];
   return html`
     <section class="card" id="terms" aria-labelledby="terms-title">
-      <h2 id="terms-title">${tell('terms.title')}</h2>
+      <h2 id="terms-title">${drawText('terms.title')}</h2>
       ${terms.note ? html`<p class="note">${terms.note}</p>` : nothing}
-      <dl>${facts.map(([name, value]) => html`<dt>${tell(name)}</dt><dd>${value}</dd>`)}</dl>
+      <dl>${facts.map(([name, value]) => html`<dt>${drawText(name)}</dt><dd>${value}</dd>`)}</dl>
     </section>`;
 }
 
@@ -56,46 +58,51 @@ export function announcement(allocation) {
 /** @param {Allocation} allocation */
 export function history(allocation) {
   const steps = [
-    { at: allocation.create_time, what: tell('history.announced') },
+    { at: allocation.create_time, what: drawText('history.announced') },
     ...listSteps(allocation),
     ...numberSteps(allocation),
     ...(allocation.cancel_time ? [{ at: allocation.cancel_time, what: cancellation(allocation) }] : []),
   ];
   return html`
     <section class="card" id="history" aria-labelledby="history-title">
-      <h2 id="history-title">${tell('history.title')}</h2>
+      <h2 id="history-title">${drawText('history.title')}</h2>
       <ol class="steps">${steps.map(
         (/** @type {Step} */ { at, what, isAhead }) => html`
-        <li class=${isAhead ? 'ahead' : ''}><small>${moment(at, allocation.time_zone)}</small>${what}</li>`,
+        <li class=${isAhead ? 'ahead' : ''}><small>${formatDateTime(at, allocation.time_zone)}</small>${what}</li>`,
       )}</ol>
       ${
         allocation.mismatch_count
-          ? html`<p>${tell('history.mismatches', {
-              count: figure(allocation.mismatch_count),
+          ? html`<p>${drawText('history.mismatches', {
+              count: formatNumber(allocation.mismatch_count),
               quantity: allocation.mismatch_count,
             })}</p>`
           : nothing
       }
-      <small>${tell('history.zone', { zone: allocation.time_zone })}</small>
+      <small>${drawText('history.zone', { zone: allocation.time_zone })}</small>
     </section>`;
 }
 
 /** @param {Allocation} allocation */
-export const cancellation = ({ cancel_reason: reason }) => html`${tell('history.cancelled')} ${reasonOf(reason)}`;
+export const cancellation = ({ cancel_reason: reason }) => html`${drawText('history.cancelled')} ${reasonOf(reason)}`;
 
 /** @param {string} reason */
 export const reasonOf = (reason) =>
-  html`<span class="reason">${reason ? tell('changes.reason', { reason }) : tell('changes.no-reason')}</span>`;
+  html`<span class="reason">${reason ? drawText('changes.reason', { reason }) : drawText('changes.no-reason')}</span>`;
 
 /** @param {Allocation} allocation @returns {Step[]} */
 function listSteps(allocation) {
   const { terms, freeze_time: at, cancel_time: cancelled, ticket_count: count, list_sha256: hash } = allocation;
   if (!at) {
-    return cancelled ? [] : [{ at: applyBy(allocation), what: tell('history.will-freeze'), isAhead: true }];
+    return cancelled
+      ? []
+      : [{ at: applicationDeadline(allocation), what: drawText('history.will-freeze'), isAhead: true }];
   }
   const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
-  const what = html`${tell('history.frozen', { count: figure(count), quantity: count })}${copyable(hash, 'sha256')}
-    ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${tell(late)}</p>` : nothing}`;
+  const what = html`${drawText('history.frozen', {
+    count: formatNumber(count),
+    quantity: count,
+  })}${copyable(hash, 'sha256')}
+    ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${drawText(late)}</p>` : nothing}`;
   return [{ at, what }];
 }
 
@@ -108,19 +115,19 @@ function numberSteps(allocation) {
       ? [
           {
             at: terms.substitute.time,
-            what: html`${tell('history.substituted')} ${sourceLink(terms.number)}`,
+            what: html`${drawText('history.substituted')} ${sourceLink(terms.number)}`,
           },
         ]
       : [];
   if (drawn) {
-    const what = html`${tell('history.drawn')} ${sourceLink(source)}${copyable(allocation.number, 'number')}`;
+    const what = html`${drawText('history.drawn')} ${sourceLink(source)}${copyable(allocation.number, 'number')}`;
     return [...missed, { at: drawn, what }];
   }
   if (!['OPEN', 'FROZEN', 'AWAITS_NUMBER'].includes(allocation.stage) || isFrozenAfter(allocation, source)) {
     return missed;
   }
   const isAhead = allocation.stage !== 'AWAITS_NUMBER';
-  const what = html`${tell(isAhead ? 'history.will-come' : 'history.awaited')} ${sourceLink(source)}`;
-  const fallback = { at: terms.substitute.time, what: tell('history.will-substitute'), isAhead: true };
+  const what = html`${drawText(isAhead ? 'history.will-come' : 'history.awaited')} ${sourceLink(source)}`;
+  const fallback = { at: terms.substitute.time, what: drawText('history.will-substitute'), isAhead: true };
   return [...missed, { at: source.time, what, isAhead }, ...(isAhead || substituted ? [] : [fallback])];
 }

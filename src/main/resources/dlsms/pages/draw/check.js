@@ -3,9 +3,9 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { copyable } from '../copy.js';
 import { saveFile } from '../save-file.js';
-import { canonical, decidingSource } from './list.js';
+import { canonicalNumber, decidingSource } from './list.js';
 import { verify } from './verify.js';
-import { figure, sourceLink, tell } from './words.js';
+import { formatNumber, sourceLink, drawText } from './words.js';
 
 /** @typedef {'hash' | 'number'} Compared */
 
@@ -37,7 +37,7 @@ export class Check {
         this.show();
       });
     } catch (error) {
-      this.failure = tell('check.failed', { error: String(error) });
+      this.failure = drawText('check.failed', { error: String(error) });
     }
     this.isRunning = false;
     this.show();
@@ -48,27 +48,29 @@ export class Check {
     return draw.list
       ? html`
       <section class="card" id="check" aria-labelledby="check-title">
-        <h2 id="check-title">${tell('check.title')}</h2>
-        <p>${tell(isDrawn ? 'check.about' : 'check.about-list')}</p>
-        ${isSecureContext ? nothing : html`<p class="warning">${tell('check.plain-http')}</p>`}
+        <h2 id="check-title">${drawText('check.title')}</h2>
+        <p>${drawText(isDrawn ? 'check.about' : 'check.about-list')}</p>
+        ${isSecureContext ? nothing : html`<p class="warning">${drawText('check.plain-http')}</p>`}
         <button class="main wide" aria-disabled=${this.isRunning} @click=${() => this.run()}>
-          ${tell(isDrawn ? 'check.run' : 'check.run-list')}</button>
+          ${drawText(isDrawn ? 'check.run' : 'check.run-list')}</button>
         <div role="status">${this.verdict()}</div>
         ${
-          this.isRunning ? html`<progress aria-label=${tell('check.running')} value=${this.share}></progress>` : nothing
+          this.isRunning
+            ? html`<progress aria-label=${drawText('check.running')} value=${this.share}></progress>`
+            : nothing
         }
         ${
           this.findings.length
             ? html`<ul class="findings">${this.findings.map((each) => this.finding(each))}</ul>`
             : nothing
         }
-        <h3>${tell('compare.title')}</h3>
-        <p>${tell('compare.about')}</p>
+        <h3>${drawText('compare.title')}</h3>
+        <p>${drawText('compare.about')}</p>
         ${this.comparison('hash')}
         ${
           isDrawn
             ? html`${this.comparison('number')}
-          <small>${tell('compare.source')} ${sourceLink(decidingSource(allocation))}</small>`
+          <small>${drawText('compare.source')} ${sourceLink(decidingSource(allocation))}</small>`
             : nothing
         }
         ${this.files()}
@@ -78,12 +80,12 @@ export class Check {
 
   verdict() {
     if (this.isRunning || this.failure) {
-      return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || tell('check.running')}</p>`;
+      return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || drawText('check.running')}</p>`;
     }
     const agrees = this.findings.every((each) => !each.differences.length);
     return this.findings.length
       ? html`<p class=${agrees ? 'verdict agrees' : 'verdict differs'}>
-      ${tell(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
+      ${drawText(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
       : nothing;
   }
 
@@ -91,15 +93,15 @@ export class Check {
   finding({ step, differences }) {
     const { list, draw } = this.record;
     const counts = {
-      tickets: figure(list.tickets.length),
-      places: figure(list.places.length),
-      rounds: figure(draw.rounds),
+      tickets: formatNumber(list.tickets.length),
+      places: formatNumber(list.places.length),
+      rounds: formatNumber(draw.rounds),
     };
     return differences.length
       ? html`
-      <li class="differs" data-step=${step}><b>${tell(`fails.${step}`)}</b>
+      <li class="differs" data-step=${step}><b>${drawText(`fails.${step}`)}</b>
         <ul>${differences.map((each) => html`<li>${each}</li>`)}</ul></li>`
-      : html`<li class="agrees" data-step=${step}>${tell(`holds.${step}`, counts)}</li>`;
+      : html`<li class="agrees" data-step=${step}>${drawText(`holds.${step}`, counts)}</li>`;
   }
 
   /** @param {Compared} what */
@@ -107,13 +109,13 @@ export class Check {
     const { allocation } = this.record;
     const source = decidingSource(allocation);
     const pasted = this.pasted[what];
-    const value = canonical(pasted, what === 'hash' ? { ...source, count: 0 } : source);
+    const value = canonicalNumber(pasted, what === 'hash' ? { ...source, count: 0 } : source);
     const agrees = value === (what === 'hash' ? allocation.list_sha256 : allocation.number);
     const incomplete = what === 'number' && source.count ? 'compare.not-whole' : 'compare.not-hex';
-    const said = tell(value ? `compare.${agrees ? 'same' : 'other'}-${what}` : incomplete, { count: source.count });
+    const said = drawText(value ? `compare.${agrees ? 'same' : 'other'}-${what}` : incomplete, { count: source.count });
     return html`
       <div class="comparison" id=${`compare-${what}`}>
-        <label>${tell(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
+        <label>${drawText(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
           @input=${(/** @type {Event} */ event) => {
             this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
             this.show();
@@ -127,15 +129,15 @@ export class Check {
     const { draw, allocation, isDrawn } = this.record;
     const [list, record] = [`list-${allocation.id}.txt`, `draw-${allocation.id}.json`];
     return html`
-      <h3>${tell('files.title')}</h3>
+      <h3>${drawText('files.title')}</h3>
       <p class="buttons">
         <button class="save-list" @click=${() => saveFile(list, new Blob([draw.list], { type: 'text/plain' }))}>
-          ${tell('files.list')}</button>
+          ${drawText('files.list')}</button>
         <button class="save-record"
           @click=${() => saveFile(record, new Blob([JSON.stringify(draw)], { type: 'application/json' }))}>
-          ${tell('files.record')}</button>
+          ${drawText('files.record')}</button>
       </p>
-      <p>${tell('files.hash')}${copyable(`sha256sum ${list}`)}</p>
-      ${isDrawn ? html`<p>${tell('files.python')}${copyable(`python3 check-draw.py ${record}`)}</p>` : nothing}`;
+      <p>${drawText('files.hash')}${copyable(`sha256sum ${list}`)}</p>
+      ${isDrawn ? html`<p>${drawText('files.python')}${copyable(`python3 check-draw.py ${record}`)}</p>` : nothing}`;
   }
 }

@@ -94,7 +94,7 @@ export const isFrozenAfter = ({ freeze_time: frozen }, source) => Date.parse(fro
  * @param {string} pasted
  * @param {NumberSource} source
  */
-export function canonical(pasted, { count }) {
+export function canonicalNumber(pasted, { count }) {
   const text = pasted
     .normalize('NFKC')
     .replace(/\p{Cf}/gu, '')

@@ -5,42 +5,44 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { brand, languageButtons, links, loadLibrary } from '../library.js';
+import { brand, languageButtons, legalLinks, loadLibrary } from '../library.js';
 import { announcement, history } from './announcement.js';
 import { Check } from './check.js';
 import { DrawRecord } from './record.js';
 import { Tickets } from './tickets.js';
-import { periodOf, stageOf, tell } from './words.js';
+import { periodOf, stageOf, drawText } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
 
 const root = /** @type {HTMLElement} */ (document.getElementById('draw'));
-const number = location.pathname.split('/')[2];
+const allocationId = location.pathname.split('/')[2];
 
 /** A longer request timeout, because thousands of applicants open the page at the same time. */
-const millisMax = 20_000;
+const requestMillisMax = 20_000;
 
 /** @type {{record: DrawRecord, tickets: Tickets, check: Check} | undefined} */
-let one;
+let currentDraw;
 /** @type {Allocation[] | undefined} */
-let all;
+let allAllocations;
 /** @type {Problem | undefined} */
 let problem;
 /**
  * The branch names in the user's language, by id.
  * @type {Map<string, string>}
  */
-let branches = new Map();
+let branchNames = new Map();
 
 async function load() {
   problem = undefined;
   show();
   try {
-    if (number) {
-      const record = new DrawRecord(await ask(`/v1/allocations/${number}/draw`, { token: '', millisMax }));
-      one = { record, tickets: new Tickets(record, show), check: new Check(record, show) };
+    if (allocationId) {
+      const record = new DrawRecord(
+        await ask(`/v1/allocations/${allocationId}/draw`, { token: '', millisMax: requestMillisMax }),
+      );
+      currentDraw = { record, tickets: new Tickets(record, show), check: new Check(record, show) };
     } else {
-      all = (await ask('/v1/allocations', { token: '' })).allocations;
+      allAllocations = (await ask('/v1/allocations', { token: '' })).allocations;
     }
   } catch (error) {
     if (!(error instanceof Problem)) {
@@ -49,43 +51,43 @@ async function load() {
     problem = error;
     error.afterOutage(() => problem === error && load());
   }
-  arrive();
+  showLinkedTicket();
 }
 
 /** Loads the branch names. If that fails, the page shows branch ids instead. */
 async function loadBranches() {
   const found = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
-  branches = new Map(found.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]));
+  branchNames = new Map(found.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]));
   show();
 }
 
 /** Shows the ticket that is named in the URL fragment. */
-function arrive() {
-  one?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
+function showLinkedTicket() {
+  currentDraw?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
   show();
   goTo('ticket');
 }
 
 function show() {
-  const title = one?.record.allocation.terms.title ?? tell('title');
+  const title = currentDraw?.record.allocation.terms.title ?? drawText('title');
   document.title = title;
   render(
     html`
     <main>
       ${brand()}
-      ${number ? html`<a class="back" href="/draw">${tell('all')}</a>` : nothing}
+      ${allocationId ? html`<a class="back" href="/draw">${drawText('all')}</a>` : nothing}
       <h1>${title}</h1>
       ${
-        one
-          ? allocationPage(one)
-          : all
-            ? overview(all)
+        currentDraw
+          ? allocationPage(currentDraw)
+          : allAllocations
+            ? overview(allAllocations)
             : problem
               ? refusal(problem)
-              : html`<p role="status">${tell('loading')}</p>`
+              : html`<p role="status">${drawText('loading')}</p>`
       }
       ${languageButtons()}
-      ${links()}
+      ${legalLinks()}
     </main>`,
     root,
   );
@@ -95,16 +97,16 @@ function show() {
 const refusal = (refused) =>
   refused.isPassing || refused.status === 429
     ? html`
-  <p class="alert" role="alert">${refused.message}</p><button @click=${load}>${tell('again')}</button>`
-    : html`<p class="alert" role="alert">${refused.status < 500 ? tell('unknown') : refused.message}</p>`;
+  <p class="alert" role="alert">${refused.message}</p><button @click=${load}>${drawText('again')}</button>`
+    : html`<p class="alert" role="alert">${refused.status < 500 ? drawText('unknown') : refused.message}</p>`;
 
 /** @param {Allocation} allocation */
 const whereAndWhen = (allocation) =>
-  html`<small>${branches.get(allocation.terms.branch) || allocation.terms.branch} · ${periodOf(allocation)}</small>`;
+  html`<small>${branchNames.get(allocation.terms.branch) || allocation.terms.branch} · ${periodOf(allocation)}</small>`;
 
 /** @param {Allocation[]} allocations */
 const overview = (allocations) => html`
-  <p>${tell('about')}</p>
+  <p>${drawText('about')}</p>
   ${
     allocations.length
       ? html`<ul class="allocations">${allocations.map(
@@ -112,19 +114,19 @@ const overview = (allocations) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
       ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`,
         )}</ul>`
-      : html`<p class="card">${tell('none')}</p>`
+      : html`<p class="card">${drawText('none')}</p>`
   }`;
 
 /** Renders the table of contents. It uses buttons instead of links because the URL fragment names a ticket. */
-const contents = () => html`
-  <nav class="buttons" aria-label=${tell('contents')}>${
+const tableOfContents = () => html`
+  <nav class="buttons" aria-label=${drawText('contents')}>${
     /** @type {const} */ ([
       ['check', 'check.title'],
       ['tickets', 'contents.tickets'],
       ['places', 'terms.places'],
       ['changes', 'contents.changes'],
       ['terms', 'terms.title'],
-    ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${tell(text)}</button>`)
+    ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${drawText(text)}</button>`)
   }</nav>`;
 
 /** @param {string} id */
@@ -135,13 +137,13 @@ function goTo(id) {
   section?.scrollIntoView();
 }
 
-/** @param {NonNullable<typeof one>} parts */
+/** @param {NonNullable<typeof currentDraw>} parts */
 const allocationPage = ({ record: { allocation, draw }, tickets, check }) => html`
   ${whereAndWhen(allocation)}
   <p class="stage" data-stage=${allocation.stage}>${stageOf(allocation)}</p>
-  ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${tell('apply')}</a>` : nothing}
+  ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${drawText('apply')}</a>` : nothing}
   ${tickets.chosen()}
-  ${draw.list ? contents() : announcement(allocation)}
+  ${draw.list ? tableOfContents() : announcement(allocation)}
   ${history(allocation)}
   ${check.section()}
   ${tickets.changeList()}
@@ -149,22 +151,22 @@ const allocationPage = ({ record: { allocation, draw }, tickets, check }) => htm
   ${tickets.placeList()}
   ${draw.list ? announcement(allocation) : nothing}
   <section class="card" id="method" aria-labelledby="method-title">
-    <h2 id="method-title">${tell('method.title')}</h2>
+    <h2 id="method-title">${drawText('method.title')}</h2>
     <ol>${
       /** @type {const} */ (['list', 'number', 'order', 'places', 'rounds']).map(
         (step) => html`
-      <li>${tell(`method.${step}`)}</li>`,
+      <li>${drawText(`method.${step}`)}</li>`,
       )
     }</ol>
-    <p>${tell('method.limits')}</p>
+    <p>${drawText('method.limits')}</p>
   </section>`;
 
-window.addEventListener('hashchange', arrive);
+window.addEventListener('hashchange', showLinkedTicket);
 
 // Clicking a link to the current ticket fires no `hashchange` event, so handle that click here.
 root.addEventListener('click', ({ target }) => {
   if (target instanceof HTMLAnchorElement && target.hash && target.href === location.href) {
-    setTimeout(arrive);
+    setTimeout(showLinkedTicket);
   }
 });
 

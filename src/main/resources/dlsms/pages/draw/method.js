@@ -13,7 +13,7 @@ import { sha256 } from './sha256.js';
 const workMillisMax = 30;
 
 /** Tickets are hashed in batches of this size. The computation can yield after each batch. */
-const ticketsAtOnce = 100;
+const ticketBatchSize = 100;
 
 /**
  * Returns a function that reports progress and yields to the browser when the time slice is used up.
@@ -42,10 +42,10 @@ function pacer(progress) {
 export async function orderOf(number, tickets, progress) {
   const pause = pacer(progress);
   const hashed = [];
-  for (let at = 0; at < tickets.length; at += ticketsAtOnce) {
+  for (let at = 0; at < tickets.length; at += ticketBatchSize) {
     hashed.push(
       ...(await Promise.all(
-        tickets.slice(at, at + ticketsAtOnce).map(async (ticket) => {
+        tickets.slice(at, at + ticketBatchSize).map(async (ticket) => {
           const copies = Array.from({ length: ticket.weight }, (_, copy) =>
             sha256(`${number} ${ticket.code} ${copy + 1}`),
           );
@@ -101,7 +101,7 @@ export async function placesOf(draw, order, places, progress) {
       const free = new Set(places.filter((place) => !out.has(place)));
       claims.forEach((claim) => free.delete(claim.place));
       const inLine = claims.filter((claim) => claim.leavesAfter > done && !claim.isKept);
-      await fill(inLine, free, () => pause(done / draw.rounds));
+      await runRound(inLine, free, () => pause(done / draw.rounds));
     }
     await pause(done / draw.rounds);
   }
@@ -134,7 +134,7 @@ export function changePlaces(out, changes) {
  * @param {Set<number>} free
  * @param {() => Promise<void>} pause
  */
-async function fill(claims, free, pause) {
+async function runRound(claims, free, pause) {
   /**
    * Maps each place to the index of the first ticket that would rather have it than its current place.
    * @type {Map<number, number>}
@@ -143,7 +143,7 @@ async function fill(claims, free, pause) {
   for (let at = 0; at < claims.length && free.size; at++) {
     const claim = claims[at];
     const old = claim.place;
-    claim.place = best(claim, free, (wish) => missedAt.set(wish, Math.min(at, missedAt.get(wish) ?? at)));
+    claim.place = bestFreePlace(claim, free, (wish) => missedAt.set(wish, Math.min(at, missedAt.get(wish) ?? at)));
     free.delete(claim.place);
     if (old && old !== claim.place) {
       free.add(old);
@@ -154,7 +154,7 @@ async function fill(claims, free, pause) {
 }
 
 /** @param {Claim} claim @param {Set<number>} free @param {(wish: number) => void} missed */
-function best({ ticket, place }, free, missed) {
+function bestFreePlace({ ticket, place }, free, missed) {
   for (const wish of ticket.wishes) {
     if (wish === place || free.has(wish)) {
       return wish;

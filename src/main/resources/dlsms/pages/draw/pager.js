@@ -1,9 +1,9 @@
 /** A paginated list with a search field. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { figure, tell } from './words.js';
+import { formatNumber, drawText } from './words.js';
 
-const rowsOfPage = 20;
+const rowsPerPage = 20;
 
 /** @template Row */
 export class Pager {
@@ -28,7 +28,7 @@ export class Pager {
    */
   turnTo(row) {
     this.search('');
-    this.page = Math.floor(this.rows.indexOf(row) / rowsOfPage);
+    this.page = Math.floor(this.rows.indexOf(row) / rowsPerPage);
   }
 
   /** @param {number} page */
@@ -51,15 +51,22 @@ export class Pager {
 
   /** @param {(row: Row) => unknown} item renders a row as an `li` */
   list(item) {
-    const first = this.page * rowsOfPage;
-    const shown = this.rows.slice(first, first + rowsOfPage);
-    const last = Math.ceil(this.rows.length / rowsOfPage) - 1;
-    const range = { from: figure(first + 1), to: figure(first + shown.length), all: figure(this.rows.length) };
+    const first = this.page * rowsPerPage;
+    const shown = this.rows.slice(first, first + rowsPerPage);
+    const last = Math.ceil(this.rows.length / rowsPerPage) - 1;
+    const range = {
+      from: formatNumber(first + 1),
+      to: formatNumber(first + shown.length),
+      all: formatNumber(this.rows.length),
+    };
     const button = (/** @type {'first' | 'previous' | 'next' | 'last'} */ name, /** @type {number} */ page) => html`
       <button class=${name} ?disabled=${page < 0 || page > last || page === this.page}
-        @click=${() => this.turn(page)}>${tell(`pages.${name}`)}</button>`;
+        @click=${() => this.turn(page)}>${drawText(`pages.${name}`)}</button>`;
     return html`
-      <p class="count small" role="status" tabindex="-1">${tell(shown.length ? 'pages.range' : 'pages.none', range)}</p>
+      <p class="count small" role="status" tabindex="-1">${drawText(
+        shown.length ? 'pages.range' : 'pages.none',
+        range,
+      )}</p>
       <ul class="rows">${shown.map(item)}</ul>
       ${
         last > 0

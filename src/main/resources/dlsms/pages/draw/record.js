@@ -1,6 +1,6 @@
 /** Combines, indexes and searches an allocation's public record. */
 
-import { byName, plain } from '../words.js';
+import { byName, toSearchText } from '../words.js';
 import { readList } from './list.js';
 import { changePlaces } from './method.js';
 
@@ -76,13 +76,13 @@ export class DrawRecord {
    * @param {string} query
    */
   findTickets(query) {
-    const [text, digits] = [plain(query), digitsOf(query)];
+    const [text, digits] = [toSearchText(query), digitsOf(query)];
     if (!text) {
       return this.tickets;
     }
     const places = new Set(
       this.places
-        .filter(({ id, label }) => plain(label) === text || plain(this.nameOf(id)) === text)
+        .filter(({ id, label }) => toSearchText(label) === text || toSearchText(this.nameOf(id)) === text)
         .map(({ id }) => id),
     );
     const isCode = digits.length >= codeDigitsMin || !places.size;
@@ -98,7 +98,9 @@ export class DrawRecord {
 
   /** @param {string} query */
   findPlaces(query) {
-    const text = plain(query);
-    return text ? this.places.filter(({ area, label }) => plain(`${area} / ${label}`).includes(text)) : this.places;
+    const text = toSearchText(query);
+    return text
+      ? this.places.filter(({ area, label }) => toSearchText(`${area} / ${label}`).includes(text))
+      : this.places;
   }
 }

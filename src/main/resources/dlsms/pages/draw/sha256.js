@@ -35,10 +35,10 @@ for (let number = 2; primes.length < 64; number++) {
 const fraction = (root) => ((root % 1) * 2 ** 32) | 0;
 
 const constants = primes.map((prime) => fraction(Math.cbrt(prime))); // FIPS 180-4 §4.2.2
-const firstState = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime))); // §5.3.3
+const initialState = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime))); // §5.3.3
 
 /** @param {number} word @param {number} bits */
-const turn = (word, bits) => (word >>> bits) | (word << (32 - bits));
+const rotateRight = (word, bits) => (word >>> bits) | (word << (32 - bits));
 
 /** @param {Uint8Array} bytes */
 function digest(bytes) {
@@ -47,7 +47,7 @@ function digest(bytes) {
   padded[bytes.length] = 0x80;
   const message = new DataView(padded.buffer);
   message.setBigUint64(padded.length - 8, BigInt(bytes.length * 8));
-  let state = firstState;
+  let state = initialState;
   for (let block = 0; block < padded.length; block += 64) {
     state = compress(state, message, block);
   }
@@ -74,12 +74,17 @@ function compress(state, message, block) {
       const y = words[t - 2];
       words[t] =
         words[t - 16]
-        + (turn(x, 7) ^ turn(x, 18) ^ (x >>> 3))
+        + (rotateRight(x, 7) ^ rotateRight(x, 18) ^ (x >>> 3))
         + words[t - 7]
-        + (turn(y, 17) ^ turn(y, 19) ^ (y >>> 10));
+        + (rotateRight(y, 17) ^ rotateRight(y, 19) ^ (y >>> 10));
     }
-    const first = h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + ((e & f) ^ (~e & g)) + constants[t] + words[t];
-    const second = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+    const first =
+      h
+      + (rotateRight(e, 6) ^ rotateRight(e, 11) ^ rotateRight(e, 25))
+      + ((e & f) ^ (~e & g))
+      + constants[t]
+      + words[t];
+    const second = (rotateRight(a, 2) ^ rotateRight(a, 13) ^ rotateRight(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
     [a, b, c, d, e, f, g, h] = [(first + second) | 0, a, b, c, (d + first) | 0, e, f, g];
   }
   return [a, b, c, d, e, f, g, h].map((word, at) => (word + state[at]) | 0);

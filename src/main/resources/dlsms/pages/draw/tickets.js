@@ -4,13 +4,13 @@ import { html, nothing } from '../lib/lit-html.js';
 import { time } from '../times.js';
 import { cancellation, reasonOf } from './announcement.js';
 import { Pager } from './pager.js';
-import { figure, moment, tell } from './words.js';
+import { formatNumber, formatDateTime, drawText } from './words.js';
 
 /** @typedef {import('./record.js').Ticket} Ticket */
 /** @typedef {import('./words.js').Text} Text */
 
 /** The staff-initiated reasons for leaving the draw. Excludes cancellation, which is listed once for all tickets. */
-const byStaff = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
+const staffLeavingReasons = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 
 /** @param {Ticket} ticket */
 const link = ({ code }) => html`<a class="code" href=${`#${code}`}>${code}</a>`;
@@ -52,8 +52,8 @@ export class Tickets {
     return wanted
       ? html`
       <section class="card" id="ticket" aria-labelledby="ticket-title" tabindex="-1">
-        <h2 id="ticket-title">${tell('ticket.title', { code: ticket?.code ?? wanted })}</h2>
-        ${ticket ? this.details(ticket) : html`<p class="fate">${tell(why)}</p>`}
+        <h2 id="ticket-title">${drawText('ticket.title', { code: ticket?.code ?? wanted })}</h2>
+        ${ticket ? this.details(ticket) : html`<p class="fate">${drawText(why)}</p>`}
       </section>`
       : nothing;
   }
@@ -68,36 +68,38 @@ export class Tickets {
       ${
         leaving
           ? html`<p>${this.at(leaving.time)}${
-              byStaff.includes(leaving.why) ? html` · ${reasonOf(leaving.reason)}` : nothing
+              staffLeavingReasons.includes(leaving.why) ? html` · ${reasonOf(leaving.reason)}` : nothing
             }</p>`
           : nothing
       }
-      <p>${rank ? tell('ticket.rank', { rank: figure(rank), all: figure(record.tickets.length) }) : nothing}
-        ${tell('ticket.weighs', { weight: ticket.weight })}
+      <p>${
+        rank ? drawText('ticket.rank', { rank: formatNumber(rank), all: formatNumber(record.tickets.length) }) : nothing
+      }
+        ${drawText('ticket.weighs', { weight: ticket.weight })}
         ${
           this.isRunning && !ticket.place_id && !leaving
-            ? tell('ticket.ahead', { count: figure(ahead), quantity: ahead })
+            ? drawText('ticket.ahead', { count: formatNumber(ahead), quantity: ahead })
             : nothing
         }</p>
-      ${ticket.kept_after.map((round) => html`<p>${tell('ticket.kept', { round })}</p>`)}
-      ${leaving?.after_round ? html`<p>${tell('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
-      <h3>${tell('ticket.wishes')}</h3>
+      ${ticket.kept_after.map((round) => html`<p>${drawText('ticket.kept', { round })}</p>`)}
+      ${leaving?.after_round ? html`<p>${drawText('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
+      <h3>${drawText('ticket.wishes')}</h3>
       <ol class="wishes">
         ${ticket.wishes.map((wish) => html`<li><b>${record.nameOf(wish)}</b> ${this.holder(wish, ticket)}</li>`)}
-        ${ticket.anyOther ? html`<li>${tell('ticket.any')}</li>` : nothing}
+        ${ticket.anyOther ? html`<li>${drawText('ticket.any')}</li>` : nothing}
       </ol>`;
   }
 
   /** @param {Ticket} ticket */
   fate({ leaving, place_id: id, offered }) {
     if (leaving) {
-      return tell(/** @type {Text} */ (`left.${leaving.why}`));
+      return drawText(/** @type {Text} */ (`left.${leaving.why}`));
     }
     if (id) {
-      return tell(offered ? 'fate.offered' : 'fate.accepted', { place: this.record.nameOf(id) });
+      return drawText(offered ? 'fate.offered' : 'fate.accepted', { place: this.record.nameOf(id) });
     }
     const isUndecided = ['FROZEN', 'AWAITS_NUMBER'].includes(this.record.allocation.stage);
-    return tell(this.isRunning ? 'fate.waits' : isUndecided ? 'fate.listed' : 'fate.none');
+    return drawText(this.isRunning ? 'fate.waits' : isUndecided ? 'fate.listed' : 'fate.none');
   }
 
   /**
@@ -108,12 +110,14 @@ export class Tickets {
   holder(id, own) {
     const ticket = this.record.holders.get(id);
     if (!ticket) {
-      return this.record.out.has(id) ? tell('place.out') : this.record.isDrawn ? tell('place.free') : nothing;
+      return this.record.out.has(id) ? drawText('place.out') : this.record.isDrawn ? drawText('place.free') : nothing;
     }
     return ticket === own
-      ? tell('place.own')
-      : html`${tell(ticket.offered ? 'place.offered' : 'place.accepted')}
-      ${link(ticket)} <span class="small holder-rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</span>`;
+      ? drawText('place.own')
+      : html`${drawText(ticket.offered ? 'place.offered' : 'place.accepted')}
+      ${link(ticket)} <span class="small holder-rank">${drawText('tickets.rank', {
+        rank: formatNumber(ticket.rank),
+      })}</span>`;
   }
 
   ticketList() {
@@ -124,17 +128,21 @@ export class Tickets {
     return record.tickets.length
       ? html`
       <section class="card" id="tickets" aria-labelledby="tickets-title">
-        <h2 id="tickets-title">${tell(record.isDrawn ? 'tickets.drawn' : 'tickets.listed')}</h2>
-        ${this.tickets.field(tell('tickets.search'))}
+        <h2 id="tickets-title">${drawText(record.isDrawn ? 'tickets.drawn' : 'tickets.listed')}</h2>
+        ${this.tickets.field(drawText('tickets.search'))}
         ${this.tickets.list(
           (ticket) => html`
           <li aria-current=${ticket === chosen} data-code=${ticket.code}>
-            ${ticket.rank ? html`<b class="rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</b>` : nothing}
+            ${
+              ticket.rank
+                ? html`<b class="rank">${drawText('tickets.rank', { rank: formatNumber(ticket.rank) })}</b>`
+                : nothing
+            }
             ${link(ticket)}
             <span class=${ticket.place_id ? 'fate has' : 'fate'}>${this.fate(ticket)}</span>
-            <small class="wished">${tell('tickets.wishes', { weight: ticket.weight })}
+            <small class="wished">${drawText('tickets.wishes', { weight: ticket.weight })}
               ${ticket.wishes.map((id) => wish(ticket, id))}
-              ${ticket.anyOther ? html`<span>${tell('ticket.any')}</span>` : nothing}</small>
+              ${ticket.anyOther ? html`<span>${drawText('ticket.any')}</span>` : nothing}</small>
           </li>`,
         )}
       </section>`
@@ -145,11 +153,11 @@ export class Tickets {
     return this.record.places.length
       ? html`
       <section class="card" id="places" aria-labelledby="places-title">
-        <h2 id="places-title">${tell('terms.places')}</h2>
-        ${this.places.field(tell('places.search'))}
+        <h2 id="places-title">${drawText('terms.places')}</h2>
+        ${this.places.field(drawText('places.search'))}
         ${this.places.list(
           ({ id, area, label, kind }) => html`
-          <li><b>${label}</b> <span class="small">${tell(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
+          <li><b>${label}</b> <span class="small">${drawText(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
             <span class="fate">${this.holder(id)}</span></li>`,
         )}
       </section>`
@@ -161,11 +169,11 @@ export class Tickets {
       ? nothing
       : html`
       <section class="card" id="changes" aria-labelledby="changes-title">
-        <h2 id="changes-title">${tell('changes.title')}</h2>
+        <h2 id="changes-title">${drawText('changes.title')}</h2>
         ${
           this.changes.rows.length
             ? this.changes.list(({ at, what }) => html`<li><p><small>${this.at(at)}</small>${what()}</p></li>`)
-            : html`<p>${tell('changes.none')}</p>`
+            : html`<p>${drawText('changes.none')}</p>`
         }
       </section>`;
   }
@@ -176,12 +184,12 @@ export class Tickets {
     const { allocation } = record;
     const places = record.draw.changes.map(({ kind, place_id: id, time: at, reason }) => ({
       at,
-      what: () => html`${tell(/** @type {Text} */ (`changes.${kind}`), { place: record.nameOf(id) })}
+      what: () => html`${drawText(/** @type {Text} */ (`changes.${kind}`), { place: record.nameOf(id) })}
         ${reasonOf(reason)}`,
     }));
     const tickets = record.tickets.flatMap((ticket) => {
       const { leaving } = ticket;
-      return leaving && byStaff.includes(leaving.why)
+      return leaving && staffLeavingReasons.includes(leaving.why)
         ? [{ at: leaving.time, what: () => html`${link(ticket)} ${this.fate(ticket)} ${reasonOf(leaving.reason)}` }]
         : [];
     });
@@ -191,6 +199,6 @@ export class Tickets {
 
   /** @param {string} at */
   at(at) {
-    return moment(at, this.record.allocation.time_zone);
+    return formatDateTime(at, this.record.allocation.time_zone);
   }
 }

@@ -1,10 +1,10 @@
 /** Compares the library's record of an allocation with what this browser computes from the frozen list. */
 
 import { libraryNow, time } from '../times.js';
-import { canonical, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
+import { canonicalNumber, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
 import { orderOf, placesOf } from './method.js';
 import { sha256 } from './sha256.js';
-import { figure, tell } from './words.js';
+import { formatNumber, drawText } from './words.js';
 
 /** @typedef {import('./record.js').DrawRecord} DrawRecord */
 /** @typedef {'list' | 'terms' | 'places' | 'tickets' | 'number' | 'order' | 'rounds'} Step */
@@ -31,7 +31,7 @@ export async function verify(record, progress) {
   const hash = await sha256(draw.list);
   const codes = draw.tickets.map((ticket) => ticket.code);
   const findings = [
-    finding('list', hash === allocation.list_sha256 ? [] : [tell('differs.list', { hash })]),
+    finding('list', hash === allocation.list_sha256 ? [] : [drawText('differs.list', { hash })]),
     finding('terms', unmatched(list.termLines, termLines(allocation))),
     finding('places', unmatched(list.placeLines, placeLines(allocation))),
     finding('tickets', [
@@ -48,7 +48,7 @@ export async function verify(record, progress) {
   const order = await orderOf(allocation.number, list.tickets, (share) => progress(share / 2));
   const due = { ...draw, rounds: roundsDue(draw) };
   const places = await placesOf(due, order, list.places, (share) => progress((1 + share) / 2));
-  const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : tell('differs.none'));
+  const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : drawText('differs.none'));
   return [
     ...findings,
     finding('number', numberDifferences(allocation)),
@@ -57,7 +57,7 @@ export async function verify(record, progress) {
       order.flatMap(({ code }, at) =>
         code === codes[at]
           ? []
-          : [tell('differs.order', { rank: at + 1, computed: code, shown: codes[at] ?? tell('differs.none') })],
+          : [drawText('differs.order', { rank: at + 1, computed: code, shown: codes[at] ?? drawText('differs.none') })],
       ),
     ),
     finding(
@@ -66,7 +66,7 @@ export async function verify(record, progress) {
         const computed = places.get(code) ?? 0;
         return computed === shown
           ? []
-          : [tell('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
+          : [drawText('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
       }),
     ),
   ];
@@ -77,7 +77,7 @@ function wrongWeights({ list, allocation }) {
   const announced = [1, ...allocation.terms.weights.map(({ weight }) => weight)];
   return list.tickets
     .filter(({ weight }) => !announced.includes(weight))
-    .map(({ code, weight }) => tell('differs.weight', { code, weight }));
+    .map(({ code, weight }) => drawText('differs.weight', { code, weight }));
 }
 
 /**
@@ -95,7 +95,7 @@ function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
 /** @param {Step} step @param {string[]} all @returns {Finding} */
 function finding(step, all) {
   const more = all.length - differencesMax;
-  const rest = more > 0 ? [tell('differs.more', { count: figure(more), quantity: more })] : [];
+  const rest = more > 0 ? [drawText('differs.more', { count: formatNumber(more), quantity: more })] : [];
   return { step, differences: [...all.slice(0, differencesMax), ...rest] };
 }
 
@@ -111,7 +111,7 @@ function unmatched(listed, shown) {
   shown.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) - 1));
   return [...surplus]
     .filter(([, count]) => count)
-    .map(([line, count]) => tell(count > 0 ? 'differs.only-list' : 'differs.only-page', { line }));
+    .map(([line, count]) => drawText(count > 0 ? 'differs.only-list' : 'differs.only-page', { line }));
 }
 
 /**
@@ -124,8 +124,8 @@ function numberDifferences(allocation) {
   const source = decidingSource(allocation);
   const isLate = drawn >= time(terms.substitute.time);
   return [
-    number && canonical(number, source) === number ? '' : tell('differs.spelling'),
-    drawn >= time(source.time) && isLate === substituted ? '' : tell('differs.source'),
-    isFrozenAfter(allocation, source) ? tell('differs.frozen-late') : '',
+    number && canonicalNumber(number, source) === number ? '' : drawText('differs.spelling'),
+    drawn >= time(source.time) && isLate === substituted ? '' : drawText('differs.source'),
+    isFrozenAfter(allocation, source) ? drawText('differs.frozen-late') : '',
   ].filter(Boolean);
 }

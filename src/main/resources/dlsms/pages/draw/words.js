@@ -6,27 +6,27 @@ import { loadTexts, locale } from '../words.js';
 
 /** @typedef {import('../words.js').TextOf<'draw'>} Text */
 
-export const tell = await loadTexts('draw');
+export const drawText = await loadTexts('draw');
 
-export const figure = new Intl.NumberFormat(locale).format;
+export const formatNumber = new Intl.NumberFormat(locale).format;
 
 /**
  * Formats a date and time, including the year.
  * @param {string | undefined} at
  * @param {string} zone
  */
-export const moment = (at, zone) =>
+export const formatDateTime = (at, zone) =>
   time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
 
 /** Returns the application deadline as it is displayed. @param {import('./list.js').Allocation} allocation */
-export const applyBy = ({ terms, time_zone: zone }) =>
+export const applicationDeadline = ({ terms, time_zone: zone }) =>
   deadline(time(terms.apply_until_time), zone || undefined).toISOString();
 
 /** @param {import('./list.js').Allocation} allocation */
 export const periodOf = ({ terms }) => `${calendarDay(terms.first_day)} – ${calendarDay(terms.last_day)}`;
 
 /** @param {import('./list.js').Allocation} allocation */
-export const stageOf = ({ stage }) => tell(/** @type {Text} */ (`stage.${stage}`));
+export const stageOf = ({ stage }) => drawText(/** @type {Text} */ (`stage.${stage}`));
 
 /**
  * Renders a link to the site that publishes the public number.

@@ -6,7 +6,7 @@
 
 import { ask, Problem } from '../api.js';
 
-const kept = 'dlsms.screen';
+const accountStorageKey = 'dlsms.screen';
 const renewMillis = 3_600_000;
 
 /** @type {{token: string, end: number} | undefined} */
@@ -18,7 +18,7 @@ let session;
  */
 let isRefused = false;
 
-export const hasAccount = () => localStorage.getItem(kept) !== null;
+export const hasAccount = () => localStorage.getItem(accountStorageKey) !== null;
 
 export const isSetUp = () => hasAccount() && !isRefused;
 
@@ -27,16 +27,16 @@ export const isSetUp = () => hasAccount() && !isRefused;
  * @param {string} name the name that staff see
  */
 export async function setUp(name) {
-  const account = { student_id: `screen-${secret().slice(0, 10)}`, password: secret() };
-  take(await ask('/v1/users:register', { verb: 'POST', body: { ...account, name }, token: '' }));
-  localStorage.setItem(kept, JSON.stringify(account));
+  const account = { student_id: `screen-${randomSecret().slice(0, 10)}`, password: randomSecret() };
+  useSession(await ask('/v1/users:register', { verb: 'POST', body: { ...account, name }, token: '' }));
+  localStorage.setItem(accountStorageKey, JSON.stringify(account));
 }
 
-const secret = () =>
+const randomSecret = () =>
   Array.from(crypto.getRandomValues(new Uint8Array(24)), (each) => (each % 36).toString(36)).join('');
 
 /** @param {import('dlsms/api').components['schemas']['Session']} answer */
-function take(answer) {
+function useSession(answer) {
   isRefused = false;
   session = { token: answer.token ?? '', end: Date.parse(answer.expire_time ?? '') };
   return session.token;
@@ -48,8 +48,8 @@ export async function token() {
     return session.token;
   }
   try {
-    const body = JSON.parse(localStorage.getItem(kept) ?? '{}');
-    return take(await ask('/v1/sessions', { verb: 'POST', body, token: '' }));
+    const body = JSON.parse(localStorage.getItem(accountStorageKey) ?? '{}');
+    return useSession(await ask('/v1/sessions', { verb: 'POST', body, token: '' }));
   } catch (error) {
     isRefused ||= error instanceof Problem && error.reason === 'CREDENTIALS_WRONG';
     throw error;
@@ -57,7 +57,7 @@ export async function token() {
 }
 
 /** Discards a refused token, so that the next request signs in again. */
-export function forget() {
+export function discardToken() {
   session = undefined;
 }
 
@@ -67,7 +67,7 @@ export async function read(path) {
     return await ask(path, { token: await token() });
   } catch (error) {
     if (error instanceof Problem && error.status === 401) {
-      forget();
+      discardToken();
     }
     throw error;
   }

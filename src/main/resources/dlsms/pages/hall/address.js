@@ -6,22 +6,22 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { say } from '../words.js';
 
-const kept = 'dlsms.codes-address';
+const addressStorageKey = 'dlsms.codes-address';
 
 /** The maximum host name length. A longer name makes the QR code too dense to scan from a chair. */
-const hostMax = 150;
+const hostCharsMax = 150;
 
-const thisComputer = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
+const loopbackHost = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
 
 /** Private IP addresses, and names that only a local network resolves. */
-const thisNetwork = [
+const privateHost = [
   /^(10\.\d+|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$/,
   /^\[(f[cd]..|fe80):/,
   /^[^.:]+$/,
   /\.(local|lan|internal|home\.arpa)$/,
 ];
 
-const typed = () => localStorage.getItem(kept) ?? location.origin;
+const enteredAddress = () => localStorage.getItem(addressStorageKey) ?? location.origin;
 
 /**
  * Returns the base URL to print, without a path.
@@ -29,8 +29,8 @@ const typed = () => localStorage.getItem(kept) ?? location.origin;
  */
 export function printedAddress() {
   try {
-    const url = new URL(typed());
-    return /^https?:$/.test(url.protocol) && url.host.length <= hostMax ? new URL(url.origin) : undefined;
+    const url = new URL(enteredAddress());
+    return /^https?:$/.test(url.protocol) && url.host.length <= hostCharsMax ? new URL(url.origin) : undefined;
   } catch {
     return undefined;
   }
@@ -40,9 +40,9 @@ function warning() {
   const host = printedAddress()?.hostname;
   return !host
     ? 'codes-bad-address'
-    : thisComputer.test(host)
+    : loopbackHost.test(host)
       ? 'codes-local'
-      : thisNetwork.some((each) => each.test(host))
+      : privateHost.some((each) => each.test(host))
         ? 'codes-network'
         : undefined;
 }
@@ -54,12 +54,12 @@ function warning() {
 export function addressField(changed) {
   const flaw = warning();
   const take = (/** @type {Event} */ event) => {
-    localStorage.setItem(kept, /** @type {HTMLInputElement} */ (event.target).value.trim());
+    localStorage.setItem(addressStorageKey, /** @type {HTMLInputElement} */ (event.target).value.trim());
     changed();
   };
   return html`
     <label class="field address">${say('codes-address')}
-      <input type="url" name="address" .value=${typed()} aria-invalid=${!printedAddress()}
+      <input type="url" name="address" .value=${enteredAddress()} aria-invalid=${!printedAddress()}
         aria-describedby=${flaw ? 'address-flaw' : nothing} @change=${take}></label>
     ${flaw ? html`<p id="address-flaw" class="alert address" role="alert">${say(flaw)}</p>` : nothing}`;
 }

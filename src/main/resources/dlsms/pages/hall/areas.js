@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
-import { lentAt } from '../standing.js';
+import { loanPeriodAt } from '../standing.js';
 import { clock } from '../times.js';
 import { count, say } from '../words.js';
 import { contextOfAll, nextFree, summary } from './free.js';
@@ -19,7 +19,7 @@ import { contextOfAll, nextFree, summary } from './free.js';
 const cardsMax = 9;
 
 /** How long each group of cards is shown if the areas don't fit on one screen. */
-const turnMillis = 15_000;
+const rotationMillis = 15_000;
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing']);
 
@@ -34,7 +34,7 @@ export function areaCards(areas, seats, hours, times, address) {
   const isWall = matchMedia('(min-width: 700px) and (min-height: 500px)').matches;
   const turns = isWall ? Math.ceil(areas.length / cardsMax) : 1;
   const size = Math.ceil(areas.length / turns);
-  const turn = Math.floor(times.now.getTime() / turnMillis) % turns;
+  const turn = Math.floor(times.now.getTime() / rotationMillis) % turns;
   const shown = areas.slice(turn * size, (turn + 1) * size);
   const columns = Math.ceil(Math.sqrt(shown.length));
   return html`
@@ -61,22 +61,26 @@ function card(area, seats, hours, { now, known }, address) {
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
       <div><h2><a href=${address(id)}>${area.name}</a></h2>
-        <p>${[floorName(area.floor), about(kind, seats, hours, known, closes)].filter(Boolean).join(' · ')}<span
-          class="features">${kind === 'full' ? nothing : shared(seats).map((each) => ` · ${each}`)}</span></p></div>
+        <p>${[floorName(area.floor), availabilityText(kind, seats, hours, known, closes)]
+          .filter(Boolean)
+          .join(' · ')}<span
+          class="features">${
+            kind === 'full' ? nothing : commonFeatures(seats).map((each) => ` · ${each}`)
+          }</span></p></div>
       <strong>${says}</strong>
       <progress aria-hidden="true" max=${Math.max(all, 1)} value=${kind === 'closed' ? 0 : all - free}></progress>
     </section>`;
 }
 
 /** @param {string} kind @param {Seat[]} seats @param {Hours} hours @param {Date} now @param {Date} [closes] */
-function about(kind, seats, hours, now, closes) {
+function availabilityText(kind, seats, hours, now, closes) {
   if (kind === 'full') {
     const next = nextFree(seats, now);
     return next && closes && next < closes
       ? say('hall-next', { time: clock(next), context: contextOfAll(seats) })
       : say('hall-none-today');
   }
-  const lent = seats.filter((seat) => lentAt(seat, now)).length;
+  const lent = seats.filter((seat) => loanPeriodAt(seat, now)).length;
   return [
     count(contextOfAll(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
     ...(lent ? [say('hall-lent', { count: lent })] : []),
@@ -87,7 +91,7 @@ function about(kind, seats, hours, now, closes) {
  * Names up to two features that all of the seats have.
  * @param {Seat[]} seats
  */
-const shared = (seats) =>
+const commonFeatures = (seats) =>
   features
     .filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
     .slice(0, 2)

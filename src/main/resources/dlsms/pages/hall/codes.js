@@ -11,7 +11,7 @@ import { addressField, printedAddress, slipWarning } from './address.js';
 /** @typedef {{id: string, name: string}} Place */
 
 const root = /** @type {HTMLElement} */ (document.getElementById('codes'));
-const wanted = new URLSearchParams(location.search);
+const urlParameters = new URLSearchParams(location.search);
 
 const page = {
   /** @type {Place[]} */
@@ -20,8 +20,8 @@ const page = {
   areas: [],
   /** @type {Seat[]} */
   seats: [],
-  branch: wanted.get('branch') ?? '',
-  area: wanted.get('area') ?? '',
+  branch: urlParameters.get('branch') ?? '',
+  area: urlParameters.get('area') ?? '',
   notice: '',
   isKnown: false,
   isSignedOut: false,

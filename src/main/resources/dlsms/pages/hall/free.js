@@ -6,10 +6,10 @@ import { contextOf, isClosed, isRoom } from '../standing.js';
 import { time } from '../times.js';
 
 /** A seat does not count as free if a reservation starts within this time. */
-const usefulMillis = 15 * 60_000;
+const freeMillisMin = 15 * 60_000;
 
 /** An area is shown as nearly full if at most this fraction of its seats is free. */
-const fewShare = 0.1;
+const nearlyFullFraction = 0.1;
 
 /**
  * Returns the `context` for a text about an area, which is that of rooms if it has nothing else.
@@ -18,12 +18,12 @@ const fewShare = 0.1;
 export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every(isRoom));
 
 /** @param {Seat} seat @param {Date} now */
-export const isFree = (seat, now) => !isClosed(seat) && !inTheWay(seat, now.getTime());
+export const isFree = (seat, now) => !isClosed(seat) && !blockingPeriod(seat, now.getTime());
 
 /** @param {Seat} seat @param {number} from */
-const inTheWay = (seat, from) =>
+const blockingPeriod = (seat, from) =>
   (seat.taken ?? []).find(
-    (each) => time(each.start_time).getTime() < from + usefulMillis && time(each.end_time).getTime() > from,
+    (each) => time(each.start_time).getTime() < from + freeMillisMin && time(each.end_time).getTime() > from,
   );
 
 /**
@@ -37,7 +37,7 @@ export function nextFree(seats, now) {
     .filter((seat) => !isClosed(seat))
     .map((seat) => {
       let from = now.getTime();
-      for (let taken = inTheWay(seat, from); taken; taken = inTheWay(seat, from)) {
+      for (let taken = blockingPeriod(seat, from); taken; taken = blockingPeriod(seat, from)) {
         from = time(taken.end_time).getTime();
       }
       return from;
@@ -52,7 +52,7 @@ export function nextFree(seats, now) {
  */
 export function summary(seats, now, isOpen) {
   const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
-  const few = Math.max(1, seats.length * fewShare);
+  const few = Math.max(1, seats.length * nearlyFullFraction);
   const kind = !isOpen ? 'closed' : free === 0 ? 'full' : free <= few && free < seats.length ? 'few' : 'free';
   return { free, kind, all: seats.length };
 }

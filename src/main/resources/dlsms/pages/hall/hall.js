@@ -3,14 +3,14 @@
 import { say } from '../words.js';
 
 const root = /** @type {HTMLElement} */ (document.getElementById('hall'));
-const wanted = new URLSearchParams(location.search);
+const urlParameters = new URLSearchParams(location.search);
 
-if (wanted.has('kiosk')) {
+if (urlParameters.has('kiosk')) {
   document.title = say('kiosk-title');
   const { Kiosk } = await import('./kiosk.js');
-  await new Kiosk(root, wanted.get('branch') ?? '').begin();
+  await new Kiosk(root, urlParameters.get('branch') ?? '').begin();
 } else {
   document.title = say('hall-title');
   const { Screen } = await import('./screen.js');
-  await new Screen(root, wanted).begin();
+  await new Screen(root, urlParameters).begin();
 }

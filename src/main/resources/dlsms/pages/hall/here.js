@@ -8,29 +8,29 @@ import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { day, libraryNow, time } from '../times.js';
 import { say } from '../words.js';
-import { renew } from './version.js';
+import { reloadIfChanged } from './version.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScreenCode']} ScreenCode */
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} FreePlace */
 
-const keptKey = 'dlsms.screen-key';
+const deviceKeyStorageKey = 'dlsms.screen-key';
 const stepMillis = 30_000;
 
 /** The maximum polling interval, short enough to keep the free-seat counts current. */
-const askMillisMax = 10_000;
-const againMillis = 3_000;
+const pollMillisMax = 10_000;
+const retryMillis = 3_000;
 const pictureMillisMax = 3_000;
 
 /** How long an outdated code stays on the screen while the next one is loading. */
 const graceMillis = 5_000;
 
 /** The screen starts showing a warning two weeks before its key expires. */
-const warnMillis = 14 * 24 * 3_600_000;
+const expiryWarningMillis = 14 * 24 * 3_600_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('here'));
 
 const state = {
-  key: localStorage.getItem(keptKey) ?? '',
+  key: localStorage.getItem(deviceKeyStorageKey) ?? '',
   isInvalid: false,
   isLost: false,
   /** @type {ScreenCode | undefined} */
@@ -47,13 +47,13 @@ const state = {
 };
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
-let next;
+let refreshTimer;
 
 /** @param {string} text a screen key, or a URL that contains one */
 function useKey(text) {
   state.key = text.replace(/^.*#key=/, '').trim();
   Object.assign(state, { isInvalid: false, isLost: false, code: undefined });
-  localStorage.setItem(keptKey, state.key);
+  localStorage.setItem(deviceKeyStorageKey, state.key);
 }
 
 /** Starts the screen. Removes the key from the URL, where passers-by could read it. */
@@ -67,7 +67,7 @@ function begin() {
 }
 
 async function refresh() {
-  clearTimeout(next);
+  clearTimeout(refreshTimer);
   const round = ++state.round;
   show();
   if (!state.key) {
@@ -78,12 +78,12 @@ async function refresh() {
     return;
   }
   if (state.isLost && !found.isLost) {
-    renew();
+    reloadIfChanged();
   }
   Object.assign(state, found);
   const left = Math.max(state.changeAt - performance.now(), 0);
-  const wait = state.isInvalid ? stepMillis : state.isLost ? againMillis : Math.min(left + 100, askMillisMax);
-  next = setTimeout(refresh, wait);
+  const wait = state.isInvalid ? stepMillis : state.isLost ? retryMillis : Math.min(left + 100, pollMillisMax);
+  refreshTimer = setTimeout(refresh, wait);
   show();
   fetchFree();
 }
@@ -131,7 +131,7 @@ async function fetchFree() {
 function show() {
   document.title = say('screen-title');
   root.className = new URLSearchParams(location.search).has('light') ? 'wall here light' : 'wall here';
-  render(state.key && !state.isInvalid ? html`${header()}${middle()}${footer()}` : keyForm(), root);
+  render(state.key && !state.isInvalid ? html`${header()}${codePanel()}${footer()}` : keyForm(), root);
 }
 
 function header() {
@@ -154,7 +154,7 @@ function header() {
     </header>`;
 }
 
-function middle() {
+function codePanel() {
   const left = state.changeAt - performance.now();
   if (!state.code || left < -graceMillis) {
     return html`<main class="shown"><div role="status">${
@@ -179,7 +179,7 @@ function middle() {
 
 function footer() {
   const end = time(state.code?.key_expire_time);
-  const endsSoon = state.code && end.getTime() - libraryNow().getTime() < warnMillis;
+  const endsSoon = state.code && end.getTime() - libraryNow().getTime() < expiryWarningMillis;
   return html`
     <footer>
       <p>${say('here.staff')}</p>
@@ -188,7 +188,7 @@ function footer() {
 }
 
 /** @param {SubmitEvent} event */
-function pasted(event) {
+function onKeySubmit(event) {
   event.preventDefault();
   useKey(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('key')));
   refresh();
@@ -199,7 +199,7 @@ const keyForm = () => html`
     <h1>${say('screen-title')}</h1>
     ${state.isInvalid ? html`<p class="alert" role="alert">${say('screen-invalid')}</p>` : nothing}
     <p>${say('screen-welcome')}</p>
-    <form @submit=${pasted}>
+    <form @submit=${onKeySubmit}>
       <label>${say('screen-key')}
         <input name="key" required autocomplete="off" autocapitalize="off" spellcheck="false"></label>
       <button class="main wide">${say('screen-start')}</button>

@@ -25,7 +25,7 @@ export class Hours {
       const query = new URLSearchParams({ day_count: String(daysAhead), area });
       const answer = await read(`/v1/branches/${encodeURIComponent(this.branch)}/openDays?${query}`);
       useZone(answer.time_zone);
-      this.periods.set(area, periods(answer.days));
+      this.periods.set(area, mergedPeriods(answer.days));
     }
   }
 
@@ -68,7 +68,7 @@ export class Hours {
  * Merges back-to-back opening periods, such as consecutive 24-hour days.
  * @param {OpenDay[]} days
  */
-export function periods(days) {
+export function mergedPeriods(days) {
   /** @type {{start: number, end: number}[]} */
   const joined = [];
   for (const { start_time: start, end_time: end } of days.flatMap((day) => day.open_periods ?? [])) {

@@ -8,9 +8,9 @@ import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { languageButtons } from '../library.js';
 import { sentence } from '../refusals.js';
-import { signInWays, universityLinks } from '../session.js';
+import { signInMethods, universityLinks } from '../session.js';
 import { language, say, speak } from '../words.js';
-import { isServed, renew } from './version.js';
+import { isServerReachable, reloadIfChanged } from './version.js';
 import { Visit } from './visit.js';
 
 const idleSecondsMax = 15;
@@ -27,10 +27,10 @@ const renewMillis = 600_000;
 const defaultLanguageKey = 'dlsms.kiosk-language';
 
 /** Storage key for the kiosk's query string, which is restored after a sign-in at the university. */
-const ownAddress = 'dlsms.kiosk-address';
+const queryStorageKey = 'dlsms.kiosk-address';
 
 /** Whether CSS can mask a text field. The kiosk avoids password fields, because browsers offer to save passwords. */
-const hidesText = CSS.supports('-webkit-text-security', 'disc');
+const canMaskText = CSS.supports('-webkit-text-security', 'disc');
 
 export class Kiosk {
   /**
@@ -63,7 +63,7 @@ export class Kiosk {
     }
     setInterval(() => this.tick(), 1000);
     const told = new URLSearchParams(location.search);
-    const own = sessionStorage.getItem(ownAddress);
+    const own = sessionStorage.getItem(queryStorageKey);
     const isBack = told.has('signed-in') || told.has('refused');
     if (isBack) {
       // This page ends the session that the sign-in has created at a CAS server.
@@ -73,7 +73,7 @@ export class Kiosk {
       history.replaceState(null, '', own);
       this.branch = new URLSearchParams(own).get('branch') ?? '';
     }
-    sessionStorage.setItem(ownAddress, location.search);
+    sessionStorage.setItem(queryStorageKey, location.search);
     this.notice = told.has('refused') ? sentence({ reason: told.get('refused') ?? '' }) : '';
     this.show();
     this.focus();
@@ -106,7 +106,7 @@ export class Kiosk {
       this.startAgain();
       if (Date.now() - this.renewedAt > renewMillis) {
         this.renewedAt = Date.now();
-        renew();
+        reloadIfChanged();
       }
     } else if (this.visit) {
       this.show();
@@ -130,7 +130,7 @@ export class Kiosk {
     this.focus();
     const own = sessionStorage.getItem(defaultLanguageKey) ?? language;
     if (own !== language) {
-      isServed().then((isIt) => isIt && speak(own));
+      isServerReachable().then((isIt) => isIt && speak(own));
     }
   }
 
@@ -149,7 +149,7 @@ export class Kiosk {
   }
 
   start() {
-    const here = signInWays(() => this.show());
+    const here = signInMethods(() => this.show());
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
@@ -157,7 +157,9 @@ export class Kiosk {
         <form novalidate autocomplete="off" @submit=${(/** @type {SubmitEvent} */ event) => this.signIn(event)}>
           <label>${say('kiosk-id')} <input name="student_id" autocomplete="off" autocapitalize="off" spellcheck="false"
             required></label>
-          <label>${say('field-password')} <input name="password" class="secret" type=${hidesText ? 'text' : 'password'}
+          <label>${say('field-password')} <input name="password" class="secret" type=${
+            canMaskText ? 'text' : 'password'
+          }
             autocomplete="off" autocapitalize="off" spellcheck="false" required></label>
           <button class="main wide" ?disabled=${this.isBusy}>${say('kiosk-next')}</button>
         </form>

@@ -1,7 +1,7 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
 import { extentOf } from '../plan-picture.js';
-import { cellMax, cellMin, onPicture, place, separate, shapesOf, typicalDistance } from '../room.js';
+import { cellMax, cellMin, onPicture, seatPosition, separateOverlapping, shapesOf, typicalDistance } from '../room.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {{x: number, y: number}} Point */
@@ -10,19 +10,19 @@ import { cellMax, cellMin, onPicture, place, separate, shapesOf, typicalDistance
 /** @typedef {Size & {places: (Point & {seat: Schemas['Seat']})[], shapes: Shape[]}} Layout */
 
 /** The size of a seat including its spacing, in SVG units. It is large because browsers don't render tiny fonts. */
-export const apart = 100;
+export const seatPitch = 100;
 
 /** The margin around a plan, so that its walls are not clipped. */
 const margin = 6;
 
-/** A picture that is more seats long than this is cropped, because its seats would be too small to read. */
-const wholeCellsMax = 30;
+/** A picture longer than this many seat widths is cropped, because its seats would be too small to read. */
+const uncroppedCellsMax = 30;
 
-/** How many seats wide the part of a cropped picture around the seats is. */
+/** The margin around the seats in a cropped picture, in seat widths. */
 const cropMarginCells = 2;
 
 /** A plan is rotated by 90 degrees only if that enlarges it by at least this factor. */
-const turnGain = 1.3;
+const rotationGainMin = 1.3;
 
 /**
  * @param {Schemas['Seat'][]} seats
@@ -38,16 +38,16 @@ export function arrange(seats, shapes, screen, mayTurn, picture) {
     !sorted.length || sorted.some((seat) => !seat.position)
       ? undefined
       : picture?.hash
-        ? withPicture(sorted, shapes, picture)
-        : asDrawn(sorted, shapes);
+        ? layoutOnPicture(sorted, shapes, picture)
+        : layoutFromPositions(sorted, shapes);
   // The fractions of the screen that hall.css leaves for the plan.
   const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
   const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
   const choices = (screen.width > screen.height ? [above, beside] : [above]).flatMap((room) =>
-    (drawn ? [drawn, ...(mayTurn ? [turned(drawn)] : [])] : [inRows(sorted, room)]).map((layout, at) => ({
+    (drawn ? [drawn, ...(mayTurn ? [rotated(drawn)] : [])] : [layoutInRows(sorted, room)]).map((layout, at) => ({
       ...layout,
       isBeside: room === beside,
-      worth: scaleIn(room, layout) / (at ? turnGain : 1),
+      worth: scaleIn(room, layout) / (at ? rotationGainMin : 1),
     })),
   );
   return choices.reduce((best, each) => (each.worth > best.worth ? each : best));
@@ -62,24 +62,24 @@ const scaleIn = (room, plan) => Math.min(room.width / plan.width, room.height / 
  * @param {Size} room
  * @returns {Layout}
  */
-function inRows(seats, room) {
+function layoutInRows(seats, room) {
   const sizeWith = (/** @type {number} */ columns) => ({
-    width: apart * columns,
-    height: apart * Math.max(1, Math.ceil(seats.length / columns)),
+    width: seatPitch * columns,
+    height: seatPitch * Math.max(1, Math.ceil(seats.length / columns)),
   });
   const columns = seats
     .map((_, at) => at + 1)
     .reduce((best, each) => (scaleIn(room, sizeWith(each)) > scaleIn(room, sizeWith(best)) ? each : best), 1);
   const places = seats.map((seat, at) => ({
     seat,
-    x: apart * ((at % columns) + 0.5),
-    y: apart * (Math.floor(at / columns) + 0.5),
+    x: seatPitch * ((at % columns) + 0.5),
+    y: seatPitch * (Math.floor(at / columns) + 0.5),
   }));
   return { ...sizeWith(columns), places, shapes: [] };
 }
 
 /** @param {Schemas['Seat'][]} seats @param {Schemas['PlanShape'][]} given @returns {Layout} */
-function asDrawn(seats, given) {
+function layoutFromPositions(seats, given) {
   const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) => ({
     x,
     y,
@@ -88,9 +88,9 @@ function asDrawn(seats, given) {
     kind,
     text,
   }));
-  const cell = seatSize(seats.map(place), shapes);
-  const points = separate(seats.map(place), cell);
-  return framed(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => around(each, cell))]);
+  const cell = seatSize(seats.map(seatPosition), shapes);
+  const points = separateOverlapping(seats.map(seatPosition), cell);
+  return scaledToSvg(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => squareAround(each, cell))]);
 }
 
 /**
@@ -99,17 +99,17 @@ function asDrawn(seats, given) {
  * @param {Schemas['Picture']} picture
  * @returns {Layout}
  */
-function withPicture(seats, given, picture) {
+function layoutOnPicture(seats, given, picture) {
   const area = { plan: { shapes: given }, picture };
   const { cell, seats: points } = onPicture(seats, area);
   const sheet = { x: 0, y: 0, ...extentOf(picture), picture };
-  const isWhole = Math.max(sheet.width, sheet.height) <= wholeCellsMax * cell;
-  const boxes = points.map((each) => around(each, isWhole ? cell : cell * (1 + 2 * cropMarginCells)));
-  return framed(seats, { cell, points, shapes: [sheet, ...shapesOf(area)] }, isWhole ? [sheet, ...boxes] : boxes);
+  const isWhole = Math.max(sheet.width, sheet.height) <= uncroppedCellsMax * cell;
+  const boxes = points.map((each) => squareAround(each, isWhole ? cell : cell * (1 + 2 * cropMarginCells)));
+  return scaledToSvg(seats, { cell, points, shapes: [sheet, ...shapesOf(area)] }, isWhole ? [sheet, ...boxes] : boxes);
 }
 
 /** @param {Point} centre @param {number} size */
-const around = ({ x, y }, size) => ({ x: x - size / 2, y: y - size / 2, width: size, height: size });
+const squareAround = ({ x, y }, size) => ({ x: x - size / 2, y: y - size / 2, width: size, height: size });
 
 /**
  * Scales a plan to SVG units.
@@ -118,8 +118,8 @@ const around = ({ x, y }, size) => ({ x: x - size / 2, y: y - size / 2, width: s
  * @param {(Point & Size)[]} boxes what must be visible
  * @returns {Layout}
  */
-function framed(seats, { cell, points, shapes }, boxes) {
-  const scale = apart / cell;
+function scaledToSvg(seats, { cell, points, shapes }, boxes) {
+  const scale = seatPitch / cell;
   const left = Math.min(...boxes.map((each) => each.x));
   const top = Math.min(...boxes.map((each) => each.y));
   const moved = (/** @type {Point} */ { x, y }) => ({ x: (x - left) * scale + margin, y: (y - top) * scale + margin });
@@ -152,7 +152,7 @@ function seatSize(points, shapes) {
  * @param {Layout} plan
  * @returns {Layout}
  */
-const turned = ({ width, height, places, shapes }) => ({
+const rotated = ({ width, height, places, shapes }) => ({
   width: height,
   height: width,
   places: places.map(({ seat, x, y }) => ({ seat, x: height - y, y: x })),

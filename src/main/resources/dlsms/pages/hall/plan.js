@@ -6,7 +6,7 @@ import { shortNames } from '../room.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
 import { contextOfAll, isFree, summary } from './free.js';
-import { apart } from './layout.js';
+import { seatPitch } from './layout.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -14,11 +14,11 @@ import { apart } from './layout.js';
 const edge = 7;
 
 /** The approximate width of a character relative to its height. Chinese characters are square. */
-const letterShare = 0.68;
+const charAspectRatio = 0.68;
 
 /** The maximum width and font size of a seat name. */
 const nameWidth = 68;
-const letterMax = 36;
+const fontSizeMax = 36;
 
 /** A seat name that is longer than this and contains a space is split into two lines. */
 const lineCharsMax = 6;
@@ -44,14 +44,14 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
       <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}>
-        ${shapes.map((each) => (each.picture ? sheet(each, each.picture) : outline(each)))}
+        ${shapes.map((each) => (each.picture ? backgroundPicture(each, each.picture) : outline(each)))}
         ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, letters))}</svg>
     </main>`;
 }
 
 /** @param {import('./layout.js').Shape} shape @param {import('../plan-picture.js').Picture} picture */
-const sheet = ({ x, y, width, height, isTurned }, picture) => svg`
+const backgroundPicture = ({ x, y, width, height, isTurned }, picture) => svg`
   <g class="sheet" transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}>
     ${backdrop(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;
 
@@ -74,7 +74,7 @@ function caption({ kind, x, y, width, height, text, isTurned }, letters) {
     return nothing;
   }
   const [along, across] = isTurned ? [height, width] : [width, height];
-  const size = kind === 'LABEL' ? letters : Math.min(letters, Math.max(14, along / (ems(text) + 1)));
+  const size = kind === 'LABEL' ? letters : Math.min(letters, Math.max(14, along / (widthInEms(text) + 1)));
   const isRoom = kind !== 'TABLE' && kind !== 'LABEL';
   return svg`<text class="caption ${isRoom ? 'of-room' : ''}" font-size=${size}
     transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}
@@ -85,7 +85,7 @@ function caption({ kind, x, y, width, height, text, isTurned }, letters) {
  * Estimates a string's width in em units.
  * @param {string} text
  */
-const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f' ? 1 : letterShare), 0);
+const widthInEms = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f' ? 1 : charAspectRatio), 0);
 
 /**
  * @param {Seat} seat
@@ -97,13 +97,13 @@ const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f'
 function seatPicture(seat, name, x, y, free) {
   const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
   const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];
-  const size = apart - 2 * edge;
+  const size = seatPitch - 2 * edge;
   return svg`<g class="seat ${free ? 'free' : 'taken'}" data-seat=${seat.id ?? 0}
-      transform="translate(${x - apart / 2} ${y - apart / 2})">
+      transform="translate(${x - seatPitch / 2} ${y - seatPitch / 2})">
     <rect x=${edge} y=${edge} width=${size} height=${size} rx="14"></rect>
     ${free ? nothing : svg`<line x1="30" x2="70" y1="79" y2="79"></line>`}
     ${lines.map(
       (line, at) => svg`<text x="50" y=${lines.length > 1 ? 29 + 28 * at : 50}
-      font-size=${Math.min(letterMax - 6 * (lines.length - 1), nameWidth / ems(line))}>${line}</text>`,
+      font-size=${Math.min(fontSizeMax - 6 * (lines.length - 1), nameWidth / widthInEms(line))}>${line}</text>`,
     )}</g>`;
 }

@@ -17,7 +17,7 @@ import { ScreenSeats, sleep } from './seats.js';
 
 const tickMillis = 1_000;
 const retryMillis = 5_000;
-const lookMillis = 15 * 60_000;
+const reloadMillis = 15 * 60_000;
 
 /** After this time without an update, the screen warns that the seat data may be stale. */
 const staleMillis = 60_000;
@@ -85,7 +85,7 @@ export class Screen {
     // When seats have moved, staff have probably moved tables and walls too.
     const hasMoved = this.wanted.has('area') && this.seats?.layout !== this.layout;
     this.layout = this.seats?.layout;
-    if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > lookMillis)) {
+    if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > reloadMillis)) {
       this.findAreas().catch(() => {}); // the loaded hours stay valid for days
     }
     this.show();

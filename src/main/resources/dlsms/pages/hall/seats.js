@@ -1,8 +1,8 @@
 /** Watches the seats of a branch for an unattended screen, and reconnects after every failure. */
 
 import { LiveSeats } from '../live.js';
-import { forget, token } from './account.js';
-import { renew } from './version.js';
+import { discardToken, token } from './account.js';
+import { reloadIfChanged } from './version.js';
 
 const pauseMillis = 1_000;
 const pauseMillisMax = 30_000;
@@ -58,11 +58,11 @@ export class ScreenSeats extends LiveSeats {
         signal: over.signal,
       });
       if (!response.ok || !response.body) {
-        forget();
+        discardToken();
         throw new Error(`refused: ${response.status}`);
       }
       if (this.heardAt) {
-        renew();
+        reloadIfChanged();
       }
       let text = '';
       const decoder = new TextDecoder();

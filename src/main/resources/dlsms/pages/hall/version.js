@@ -1,15 +1,15 @@
 /** Reloads an unattended page when the nodes serve a new version of it. */
 
-let loaded = tag().catch(() => '');
+let loaded = fetchETag().catch(() => '');
 
 /** Returns the page's ETag. The page names the versions of its files, so the tag changes with them. */
-async function tag() {
+async function fetchETag() {
   const answer = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
   return answer.ok ? answer.headers.get('ETag') : '';
 }
 
 /** Whether a node is reachable. If not, reloading would leave the screen on an error page. */
-export const isServed = () =>
+export const isServerReachable = () =>
   fetch(location.pathname, { method: 'HEAD' }).then(
     (answer) => answer.ok,
     () => false,
@@ -19,8 +19,8 @@ export const isServed = () =>
  * Reloads the page if its files have changed. Call this after a reconnect, because upgrading a node always drops its
  * connections.
  */
-export async function renew() {
-  const [before, now] = [await loaded, await tag().catch(() => '')];
+export async function reloadIfChanged() {
+  const [before, now] = [await loaded, await fetchETag().catch(() => '')];
   loaded = Promise.resolve(before || now);
   if (before && now && before !== now) {
     location.reload(); // safe, because a node has just responded

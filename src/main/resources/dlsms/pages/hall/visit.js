@@ -6,9 +6,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
 import { widthOf } from '../room.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
-import { clock, ending, libraryNow, time, useZone } from '../times.js';
+import { clock, formatEnd, libraryNow, time, useZone } from '../times.js';
 import { byName, say } from '../words.js';
-import { periods } from './hours.js';
+import { mergedPeriods } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -21,7 +21,7 @@ const minuteMillis = 60_000;
 /**
  * The durations offered for taking a seat, in hours. A stay ends earlier if the seat is reserved or the branch closes.
  */
-const lengths = [1, 2, 3];
+const durationHours = [1, 2, 3];
 
 /**
  * Returns a stay's end time, rounded to a quarter hour if the rules allow.
@@ -96,9 +96,11 @@ export class Visit {
         return { reservation, label: label || String(reservation.seat_id), actions };
       }),
     );
-    const { seats } = sitsNow(mine) ? { seats: [] } : await this.ask(`${place}/seats?available_only=true`);
+    const { seats } = hasStartedReservation(mine)
+      ? { seats: [] }
+      : await this.ask(`${place}/seats?available_only=true`);
     this.names = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
-    this.open = periods(hours.days);
+    this.open = mergedPeriods(hours.days);
     this.free = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) => byName(nameOf(one), nameOf(other)));
     const first = this.free.find((seat) => !isRoom(seat)) ?? this.free[0];
     this.area = this.free.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
@@ -122,7 +124,7 @@ export class Visit {
     return html`
       ${this.done ? html`<p class="done-now" role="status">✓ ${this.done}</p>` : nothing}
       ${this.mine.map((each) => this.card(each, isBusy, attempt))}
-      ${sitsNow(this.mine) ? nothing : this.freeSeats(isBusy, attempt)}`;
+      ${hasStartedReservation(this.mine) ? nothing : this.freeSeats(isBusy, attempt)}`;
   }
 
   /** @param {Visit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
@@ -135,7 +137,7 @@ export class Visit {
     const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
     const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
     const from = time(reservation.start_time);
-    const times = { from: clock(from), until: ending(time(reservation.end_time), from) };
+    const times = { from: clock(from), until: formatEnd(time(reservation.end_time), from) };
     return html`
       <section class="card">
         <h2>${say('kiosk-seat', { label, context: contextOf(reservation.group_room) })}</h2>
@@ -156,7 +158,7 @@ export class Visit {
   async act(reservation, kind, label, code) {
     const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
     const context = contextOf(after.group_room);
-    return this.look(say(`kiosk-${kind}-done`, { label, context, until: ending(time(after.end_time)) }));
+    return this.look(say(`kiosk-${kind}-done`, { label, context, until: formatEnd(time(after.end_time)) }));
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
@@ -178,7 +180,7 @@ export class Visit {
               })}>
             ${this.names.get(area)}</button>`,
         )}</p>
-        <p class="chips">${lengths.map(
+        <p class="chips">${durationHours.map(
           (hours) => html`
           <button class="chip" aria-pressed=${hours === this.hours}
             @click=${() =>
@@ -230,7 +232,7 @@ export class Visit {
     );
     const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString(), code });
     const [label, context] = [nameOf(seat), contextOf(isRoom(seat))];
-    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: ending(time(taken.end_time)) }));
+    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(time(taken.end_time)) }));
   }
 
   /**
@@ -249,4 +251,4 @@ export class Visit {
 }
 
 /** @param {Visit['mine']} mine */
-const sitsNow = (mine) => mine.some(({ reservation }) => time(reservation.start_time) <= libraryNow());
+const hasStartedReservation = (mine) => mine.some(({ reservation }) => time(reservation.start_time) <= libraryNow());

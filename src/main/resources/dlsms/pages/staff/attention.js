@@ -4,7 +4,7 @@
  */
 
 import { allRules, ask } from '../api.js';
-import { desk, glance, may, path } from './desk.js';
+import { desk, loadOptional, may, branchPath } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
 
@@ -16,34 +16,36 @@ import { desk, glance, may, path } from './desk.js';
  * @property {Schemas['AreaPresence'][]} screensOff
  */
 
-const everyMillis = 15_000;
+const pollMillis = 15_000;
 
 /** @type {Attention} */
-const none = { branch: '', needsApproval: false, screensOff: [] };
+const noAttention = { branch: '', needsApproval: false, screensOff: [] };
 
-let known = none;
+let known = noAttention;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
-const numbers = { asked: 0, answered: 0 };
+const requestNumbers = { asked: 0, answered: 0 };
 
-export const attention = () => (known.branch === desk.branch ? known : none);
+export const attention = () => (known.branch === desk.branch ? known : noAttention);
 
 export async function loadAttention() {
   const { branch } = desk;
   if (!branch || !may('desk')) {
     return;
   }
-  const number = ++numbers.asked;
+  const number = ++requestNumbers.asked;
   /** @type {[{reservations: import('./desk.js').Reservation[]}, Schemas['BookingRules'][]]} */
   const [{ reservations }, all] = await Promise.all([
-    may('manage') ? ask(`${path(branch)}/approvals`) : { reservations: [] },
+    may('manage') ? ask(`${branchPath(branch)}/approvals`) : { reservations: [] },
     allRules(),
   ]);
   const rules = all.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
-  const areas = rules.some((each) => each.presence === 'code') ? (await ask(`${path(branch)}/presence`)).areas : [];
-  if (number > numbers.answered) {
-    numbers.answered = number;
+  const areas = rules.some((each) => each.presence === 'code')
+    ? (await ask(`${branchPath(branch)}/presence`)).areas
+    : [];
+  if (number > requestNumbers.answered) {
+    requestNumbers.answered = number;
     known = {
       branch,
       approvals: reservations,
@@ -74,7 +76,7 @@ export async function loadLending() {
   /** @type {[{allocations: Schemas['Allocation'][]}, {loans: Schemas['Loan'][]}]} */
   const [{ allocations }, { loans }] = await Promise.all([
     ask('/v1/allocations'),
-    ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
+    ask(`${branchPath(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
   ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
   if (number > lending.answered) {
     lending.answered = number;
@@ -85,6 +87,6 @@ export async function loadLending() {
 
 export const lendingAttention = () => (lending.branch === desk.branch ? lending : { awaited: [], overdue: 0 });
 
-export const refreshAttention = () => Promise.all([glance(loadAttention), glance(loadLending)]);
+export const refreshAttention = () => Promise.all([loadOptional(loadAttention), loadOptional(loadLending)]);
 
-setInterval(() => !document.hidden && refreshAttention(), everyMillis);
+setInterval(() => !document.hidden && refreshAttention(), pollMillis);

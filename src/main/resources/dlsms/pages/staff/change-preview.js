@@ -10,9 +10,9 @@ import { desk, sayOfSeat, seatName } from './desk.js';
 /** @typedef {Partial<Schemas['ChangePreview']>} Preview */
 
 /** The effects for which the API doesn't refuse a change. */
-const others = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
+const nonBlockingEffects = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
 
-const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...others]);
+const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...nonBlockingEffects]);
 
 /** @param {Preview[]} previews @param {typeof counts[number]} name */
 const sum = (previews, name) => previews.reduce((total, each) => total + (each[`${name}_count`] ?? 0), 0);
@@ -25,7 +25,7 @@ export const affectedCount = (previews) =>
  * Returns a text about a seat of which the preview gives only the name.
  * @param {'staff.will-move' | 'staff.seat-named'} text
  */
-const named = (text, seat = '') =>
+const seatText = (text, seat = '') =>
   sayOfSeat(text, [...(desk.live?.seats.values() ?? [])].find((each) => seatName(each) === seat)?.id, { seat });
 
 /** @param {Schemas['AffectedReservation']} each */
@@ -34,7 +34,7 @@ function effect(each) {
     case 'SHORTENED':
       return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
     case 'MOVED':
-      return named('staff.will-move', each.new_seat);
+      return seatText('staff.will-move', each.new_seat);
     default:
       return say('staff.will-lose');
   }
@@ -53,7 +53,7 @@ export const effects = (previews) => html`
       .flatMap((preview) => preview.reservations ?? [])
       .map(
         (each) => html`
-      <li>${each.user_name} <small>${named('staff.seat-named', each.seat)},
+      <li>${each.user_name} <small>${seatText('staff.seat-named', each.seat)},
         ${datedPeriod(each.start_time, each.end_time)}</small>
         <span class="turns">→</span> ${effect(each)}</li>`,
       )}</ul>`
@@ -69,7 +69,7 @@ export const effects = (previews) => html`
 export function previewedHours(path, previewPath) {
   /** @type {Preview[]} */
   let previews = [];
-  const otherCounts = () => others.map((name) => sum(previews, name));
+  const otherCounts = () => nonBlockingEffects.map((name) => sum(previews, name));
   return {
     view: () =>
       desk.refusal === 'CLOSING_HITS_RESERVATIONS' || otherCounts().some(Boolean) ? effects(previews) : nothing,

@@ -5,7 +5,7 @@ import { rememberLanguage } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
-import { useZone, zoneNow } from '../times.js';
+import { useZone, currentZone } from '../times.js';
 import { byName, count, say } from '../words.js';
 import { closeDialog } from './dialog.js';
 
@@ -23,15 +23,15 @@ import { closeDialog } from './dialog.js';
  * @property {() => void} [drawn] called after each render
  */
 
-const lastBranch = 'dlsms.branch';
+const lastBranchKey = 'dlsms.branch';
 
 /** The busy indicator appears only if an action takes longer than this. */
-const patienceMillis = 200;
+const busyDelayMillis = 200;
 
-const saidMillis = 8_000;
+const confirmationMillis = 8_000;
 
 /** The delay before announcing a message after a dialog closes. Screen readers would miss an earlier announcement. */
-const returnMillis = 150;
+const announceDelayMillis = 150;
 
 export const desk = {
   isKnown: false,
@@ -67,7 +67,7 @@ export const desk = {
 let draw = () => {};
 
 /** @param {() => void} how */
-export function drawWith(how) {
+export function setRenderer(how) {
   draw = how;
 }
 
@@ -79,7 +79,7 @@ export const show = () => draw();
  * @param {string} name the name of the list in the response
  * @returns {Promise<any[]>}
  */
-export async function all(path, name) {
+export async function loadAllPages(path, name) {
   const found = [];
   let token = '';
   do {
@@ -91,48 +91,48 @@ export async function all(path, name) {
 }
 
 /** @param {string} branch */
-export const path = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
+export const branchPath = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 
-/** The error message of the last failed request in `look`. */
-let unseen = '';
+/** The error message of the last failed request in `refreshInBackground`. */
+let lastRefreshError = '';
 
-const againMillis = 3_000;
+const retryMillis = 3_000;
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
-let again;
+let retryTimer;
 
 /**
  * The pending requests that load page data.
  * @type {Set<Promise<void>>}
  */
-const underWay = new Set();
+const pendingReads = new Set();
 
 /** Waits for the pending page requests, so that signing out does not make them fail. */
-export const looked = () => Promise.allSettled(underWay);
+export const awaitPendingReads = () => Promise.allSettled(pendingReads);
 
 /**
  * Refreshes page data in the background, without blocking actions. After a transient failure, retries for as long as
  * the page is open.
  * @param {() => Promise<void>} work
  */
-export async function look(work) {
+export async function refreshInBackground(work) {
   const { page } = desk;
   const answered = work();
-  underWay.add(answered);
+  pendingReads.add(answered);
   try {
     await answered;
-    if (desk.problem === unseen) {
+    if (desk.problem === lastRefreshError) {
       desk.problem = ''; // the server is responding again
     }
   } catch (error) {
-    refused(error);
-    unseen = desk.problem;
+    showRefusal(error);
+    lastRefreshError = desk.problem;
     if (error instanceof Problem && error.isPassing) {
-      clearTimeout(again);
-      again = setTimeout(() => page === desk.page && look(work), againMillis);
+      clearTimeout(retryTimer);
+      retryTimer = setTimeout(() => page === desk.page && refreshInBackground(work), retryMillis);
     }
   } finally {
-    underWay.delete(answered);
+    pendingReads.delete(answered);
   }
   show();
 }
@@ -141,9 +141,9 @@ export async function look(work) {
  * Loads optional data, such as a hint. Failures are not shown, because the caller polls again soon.
  * @param {() => Promise<void>} work
  */
-export async function glance(work) {
+export async function loadOptional(work) {
   const answered = work();
-  underWay.add(answered);
+  pendingReads.add(answered);
   try {
     await answered;
     show();
@@ -152,12 +152,12 @@ export async function glance(work) {
       throw error;
     }
   } finally {
-    underWay.delete(answered);
+    pendingReads.delete(answered);
   }
 }
 
 /** The current action, and the button that was pressed for it. */
-let current = { done: Promise.resolve(), pressed: /** @type {Element | null} */ (null) };
+let currentAction = { done: Promise.resolve(), pressed: /** @type {Element | null} */ (null) };
 
 /**
  * Runs an action and shows any refusal. Only one action runs at a time: a second press of the same button is ignored,
@@ -167,15 +167,15 @@ let current = { done: Promise.resolve(), pressed: /** @type {Element | null} */ 
  */
 export async function attempt(work, said = '') {
   const pressed = document.activeElement;
-  if (desk.isBusy && pressed === current.pressed) {
+  if (desk.isBusy && pressed === currentAction.pressed) {
     return;
   }
   while (desk.isBusy) {
-    await current.done;
+    await currentAction.done;
   }
   desk.isBusy = true;
   let finish = () => {};
-  current = {
+  currentAction = {
     done: new Promise((resolve) => {
       finish = () => resolve(undefined);
     }),
@@ -188,19 +188,19 @@ export async function attempt(work, said = '') {
     desk.said = '';
     show();
   }
-  const slow = setTimeout(() => document.body.classList.add('slow'), patienceMillis);
+  const slow = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
   try {
     await work();
     desk.said ||= said;
   } catch (error) {
-    refused(error);
+    showRefusal(error);
   } finally {
     clearTimeout(slow);
     document.body.classList.remove('slow');
     desk.isBusy = false;
     finish();
     show();
-    forget(desk.said);
+    clearConfirmationLater(desk.said);
   }
 }
 
@@ -208,19 +208,19 @@ export async function attempt(work, said = '') {
  * Clears a confirmation message after a delay.
  * @param {string} said
  */
-function forget(said) {
+function clearConfirmationLater(said) {
   if (said) {
     setTimeout(() => {
       if (desk.said === said) {
         desk.said = '';
         show();
       }
-    }, saidMillis);
+    }, confirmationMillis);
   }
 }
 
 /** @param {unknown} error */
-export function refused(error) {
+export function showRefusal(error) {
   if (!(error instanceof Problem)) {
     throw error;
   }
@@ -255,7 +255,7 @@ export function close() {
   setTimeout(() => {
     desk.isReturning = false;
     show();
-  }, returnMillis);
+  }, announceDelayMillis);
   show();
   if (document.activeElement === document.body) {
     // If the previously focused element is gone, move the focus to the start of the page's content.
@@ -297,8 +297,8 @@ export async function enter(user) {
   rememberLanguage(user);
   if (isStaff()) {
     await refreshBranches();
-    const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranch));
-    await choose(last?.id ?? desk.branches[0]?.id ?? '');
+    const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranchKey));
+    await selectBranch(last?.id ?? desk.branches[0]?.id ?? '');
   } else {
     desk.page = undefined; // the page was opened before sign-in and has no data
   }
@@ -320,7 +320,7 @@ export async function refreshBranches() {
 }
 
 export async function refreshAreas() {
-  desk.areas = desk.branch ? (await ask(`${path(desk.branch)}/areas`)).areas : [];
+  desk.areas = desk.branch ? (await ask(`${branchPath(desk.branch)}/areas`)).areas : [];
 }
 
 /** @returns {Promise<Schemas['OpeningHours'][]>} */
@@ -334,20 +334,23 @@ export const zoneOf = (hours, branch = '') =>
   [branch, ''].map((id) => hours.find((each) => (each.branch ?? '') === id && !each.area)?.time_zone).find(Boolean);
 
 /** @param {string} branch the branch id, or empty if no branch exists yet */
-export async function choose(branch) {
+export async function selectBranch(branch) {
   desk.live?.close();
   desk.live = undefined;
   desk.branch = branch;
   desk.waiting = 0;
   desk.lacksZone = false;
   if (branch) {
-    localStorage.setItem(lastBranch, branch);
+    localStorage.setItem(lastBranchKey, branch);
     try {
-      useZone((await ask(`${path(branch)}/openDays?day_count=1`)).time_zone);
-      desk.lacksZone = zoneNow() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
+      useZone((await ask(`${branchPath(branch)}/openDays?day_count=1`)).time_zone);
+      desk.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
       await refreshAreas();
     } catch (error) {
-      setTimeout(() => desk.user && desk.branch === branch && !desk.live && glance(() => choose(branch)), againMillis);
+      setTimeout(
+        () => desk.user && desk.branch === branch && !desk.live && loadOptional(() => selectBranch(branch)),
+        retryMillis,
+      );
       throw error;
     }
     desk.live = new LiveSeats(branch, () => {

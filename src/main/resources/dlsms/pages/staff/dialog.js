@@ -4,7 +4,7 @@
  */
 
 /** @type {HTMLElement | null} */
-let before = null;
+let previousFocus = null;
 
 /** @param {HTMLDialogElement | null} dialog */
 export function openDialog(dialog) {
@@ -16,7 +16,7 @@ export function openDialog(dialog) {
     return;
   }
   const old = /** @type {HTMLElement} */ (dialog);
-  before = /** @type {HTMLElement | null} */ (document.activeElement);
+  previousFocus = /** @type {HTMLElement | null} */ (document.activeElement);
   old.setAttribute('open', '');
   old.setAttribute('role', 'dialog');
   old.setAttribute('aria-modal', 'true');
@@ -41,6 +41,6 @@ export function closeDialog(dialog) {
     dialog.close();
   } else if (dialog) {
     /** @type {HTMLElement} */ (dialog).removeAttribute('open');
-    before?.focus();
+    previousFocus?.focus();
   }
 }

@@ -4,7 +4,7 @@
 const namesMax = 500;
 
 /** @param {string} list @returns {string[]} */
-export const kept = (list) => localStorage.getItem(`dlsms.${list}`)?.split('\n').filter(Boolean) ?? [];
+export const storedList = (list) => localStorage.getItem(`dlsms.${list}`)?.split('\n').filter(Boolean) ?? [];
 
 /**
  * Adds a name to a list, or removes it.
@@ -12,7 +12,7 @@ export const kept = (list) => localStorage.getItem(`dlsms.${list}`)?.split('\n')
  * @param {string} name
  * @param {boolean} isIn
  */
-export function keep(list, name, isIn) {
-  const others = kept(list).filter((each) => each !== name);
+export function setInStoredList(list, name, isIn) {
+  const others = storedList(list).filter((each) => each !== name);
   localStorage.setItem(`dlsms.${list}`, (isIn ? [...others, name] : others).slice(-namesMax).join('\n'));
 }

@@ -4,7 +4,7 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { loadLibrary } from '../library.js';
-import { comeBack, leaveUniversity, mayHaveSession } from '../session.js';
+import { handleSignInRedirect, signOutOfUniversity, mayHaveSession } from '../session.js';
 import { signIn } from './account/sign-in.js';
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
@@ -14,21 +14,21 @@ import { healthNotice, refreshHealth } from './cluster/health.js';
 import {
   attempt,
   branchName,
-  choose,
+  selectBranch,
   close,
   desk,
-  drawWith,
+  setRenderer,
   enter,
   isStaff,
-  looked,
+  awaitPendingReads,
   may,
   show,
   signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
 import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
-import { problem, tabs, value } from './parts.js';
-import { needCount } from './reservations/needs.js';
+import { errorAlert, tabs, value } from './parts.js';
+import { attentionCount } from './reservations/needs.js';
 import { today } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
 import { hasFailedWith } from './view-state.js';
@@ -36,7 +36,7 @@ import { hasFailedWith } from './view-state.js';
 /** @typedef {import('./desk.js').Page} Page */
 
 /** After this time without a response, the page reports that the server is slow. */
-const patienceMillis = 1_500;
+const slowResponseMillis = 1_500;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
@@ -65,7 +65,7 @@ const pages = {
     needs: ['desk'],
     isOfLibrary: true,
     group: 'desk',
-    count: needCount,
+    count: attentionCount,
   },
   seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
   hours: {
@@ -163,26 +163,26 @@ const pages = {
 };
 
 /** @param {Entry} page */
-const isOpen = (page) => page.needs.some(may);
+const isPermitted = (page) => page.needs.some(may);
 
 /** Returns the page in the address. Any other address, such as `#approvals`, leads to the user's start page. */
-function chosen() {
+function requestedPage() {
   const name = location.hash.slice(1).split('/')[0];
-  const isThere = name in pages && (isOpen(pages[name]) || !desk.user);
-  return isThere ? name : (['today', 'reports', 'cluster'].find((each) => isOpen(pages[each])) ?? 'today');
+  const isThere = name in pages && (isPermitted(pages[name]) || !desk.user);
+  return isThere ? name : (['today', 'reports', 'cluster'].find((each) => isPermitted(pages[each])) ?? 'today');
 }
 
 /** The name of the visible page. A newly selected page may still be loading. */
-let shown = chosen();
+let visiblePage = requestedPage();
 
 const mayEnter = () => isStaff() || may('operate');
 
-async function turn() {
-  const name = chosen();
+async function showRequestedPage() {
+  const name = requestedPage();
   const page = await pages[name].page();
-  if (name === chosen() && desk.page !== page) {
+  if (name === requestedPage() && desk.page !== page) {
     desk.page = page;
-    shown = name;
+    visiblePage = name;
     desk.dialog = undefined;
     desk.problem = '';
     desk.said = '';
@@ -198,9 +198,17 @@ async function turn() {
   refreshHealth();
 }
 
-drawWith(() => {
+setRenderer(() => {
   render(
-    mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn(begin) : desk.isSlow ? waits() : nothing,
+    mayEnter()
+      ? workspace()
+      : desk.user
+        ? forStaffOnly()
+        : desk.isKnown
+          ? signIn(begin)
+          : desk.isSlow
+            ? loadingPage()
+            : nothing,
     root,
   );
   openDialog(root.querySelector('dialog'));
@@ -208,21 +216,21 @@ drawWith(() => {
   refreshStepsAfterAction();
 });
 
-const waits = () => html`
+const loadingPage = () => html`
   <main class="sign-in"><h1>${say('staff.desk')}</h1><p role="status">${say('slow')}</p></main>`;
 
 const signOut = () =>
   attempt(async () => {
-    await looked();
+    await awaitPendingReads();
     await ask('/v1/sessions/current', { verb: 'DELETE' });
     signedOut();
-    leaveUniversity();
+    signOutOfUniversity();
   });
 
 /** @param {import('./desk.js').User} user */
 async function begin(user) {
   await enter(user);
-  await turn(); // this user may have a different start page
+  await showRequestedPage(); // this user may have a different start page
 }
 
 const forStaffOnly = () => html`
@@ -236,12 +244,12 @@ const forStaffOnly = () => html`
 const welcome = () => html`
   <h1>${say('staff.welcome')}</h1>
   <p class="lead">${say('staff.no-branch')} <a href="#seats">${say('staff.seats')}</a></p>
-  ${isOpen(pages.start) ? stepList() : nothing}`;
+  ${isPermitted(pages.start) ? stepList() : nothing}`;
 
 /** @param {Event} event */
 const chooseBranch = (event) =>
   attempt(async () => {
-    await choose(value(event));
+    await selectBranch(value(event));
     refreshSteps();
     await refreshAttention();
   });
@@ -268,15 +276,15 @@ const entryOf = (name) => pages[name].tabOf ?? name;
 
 /** Renders the title and the tabs of a menu entry that has several pages. */
 function entryTabs() {
-  const { menuTitle } = pages[entryOf(shown)];
-  const names = Object.keys(pages).filter((name) => entryOf(name) === entryOf(shown));
+  const { menuTitle } = pages[entryOf(visiblePage)];
+  const names = Object.keys(pages).filter((name) => entryOf(name) === entryOf(visiblePage));
   return menuTitle
     ? html`
     <div class="title"><h1>${say(menuTitle)}</h1></div>
     ${tabs(
       say(menuTitle),
       names.map((name) => [`#${name}`, pages[name].title]),
-      `#${shown}`,
+      `#${visiblePage}`,
     )}`
     : nothing;
 }
@@ -288,21 +296,21 @@ function menuGroup(group) {
       (page.group ?? 'setup') === group
       && name !== 'start'
       && !page.tabOf
-      && isOpen(page)
-      && (name === shown || !page.isUnlisted),
+      && isPermitted(page)
+      && (name === visiblePage || !page.isUnlisted),
   );
   return entries.length
     ? html`
     <div role="group" aria-labelledby="menu-${group}"><p id="menu-${group}">${say(`staff.menu-${group}`)}</p>
       ${entries.map(
         ([name, page]) => html`
-        <a href="#${name}" aria-current=${name === entryOf(shown) ? 'page' : nothing}>
+        <a href="#${name}" aria-current=${name === entryOf(visiblePage) ? 'page' : nothing}>
           ${say(page.menuTitle ?? page.title)} <small>${page.count?.() || nothing}</small></a>`,
       )}</div>`
     : nothing;
 }
 
-const work = () => html`
+const workspace = () => html`
   <a class="skip" href="#content" @click=${(/** @type {Event} */ event) => {
     event.preventDefault();
     document.getElementById('content')?.focus();
@@ -323,7 +331,7 @@ const work = () => html`
     <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
-      ${isOpen(pages.start) ? stepsLink(shown === 'start') : nothing}
+      ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => speak(value(event))}>
@@ -334,7 +342,7 @@ const work = () => html`
       <button class="quiet" @click=${signOut}>${say('staff.sign-out')}</button>
     </footer>
   </aside>
-  <main id="content" tabindex="-1" class=${shown === 'today' && desk.branch ? 'at-today' : nothing}>
+  <main id="content" tabindex="-1" class=${visiblePage === 'today' && desk.branch ? 'at-today' : nothing}>
     ${
       desk.dialog
         ? nothing
@@ -343,13 +351,13 @@ const work = () => html`
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>`
           : hasFailedWith(desk.problem)
             ? nothing
-            : problem()
+            : errorAlert()
     }
     ${capacityNotice()}
-    ${shown === 'cluster' ? nothing : healthNotice()}
-    ${['start', 'today', 'seats', 'hours'].includes(shown) ? zoneNotice() : nothing}
+    ${visiblePage === 'cluster' ? nothing : healthNotice()}
+    ${['start', 'today', 'seats', 'hours'].includes(visiblePage) ? zoneNotice() : nothing}
     ${entryTabs()}
-    ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
+    ${!desk.branch && pages[visiblePage].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>
   ${
@@ -363,12 +371,12 @@ const work = () => html`
   }`;
 
 async function start() {
-  const refused = comeBack();
+  const refused = handleSignInRedirect();
   loadLibrary(show);
   const slow = setTimeout(() => {
     desk.isSlow = true;
     show();
-  }, patienceMillis);
+  }, slowResponseMillis);
   while (mayHaveSession()) {
     try {
       await enter((await ask('/v1/sessions/current')).user);
@@ -382,16 +390,16 @@ async function start() {
         break;
       }
       desk.user = undefined; // user data is incomplete
-      await new Promise((resolve) => setTimeout(resolve, patienceMillis));
+      await new Promise((resolve) => setTimeout(resolve, slowResponseMillis));
     }
   }
   clearTimeout(slow);
   desk.isKnown = true;
-  await turn();
+  await showRequestedPage();
   desk.problem ||= refused;
   show();
 }
 
 // Ignore navigation during startup. The page would be entered again when startup ends, and lose any input.
-addEventListener('hashchange', () => desk.isKnown && turn());
+addEventListener('hashchange', () => desk.isKnown && showRequestedPage());
 start();

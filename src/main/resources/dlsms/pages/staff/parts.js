@@ -29,7 +29,7 @@ export const valuesOf = (filled) =>
  * Returns the values of a submitted form, and prevents the browser's default submission.
  * @param {Event} event
  */
-export function fields(event) {
+export function submittedValues(event) {
   event.preventDefault();
   return valuesOf(/** @type {HTMLFormElement} */ (event.target));
 }
@@ -46,7 +46,7 @@ export const tabs = (label, all, shown) => html`
     <a href=${address} aria-current=${address === shown ? 'true' : nothing}>${say(title)}</a>`,
   )}</nav>`;
 
-export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
+export const errorAlert = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
 
 export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff.mail-off')}</p>`;
 
@@ -59,12 +59,12 @@ export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff
  */
 export const form = (title, content, does, others) => html`
   <form class="sheet" @submit=${(/** @type {SubmitEvent} */ event) => {
-    const values = fields(event);
+    const values = submittedValues(event);
     return does && attempt(() => does.send(values), does.said);
   }}>
     <header class="row"><h2 class="grow" id="dialog-title">${title}</h2>
       <button type="button" class="quiet close" aria-label=${say('staff.close')} @click=${close}>✕</button></header>
-    ${problem()}
+    ${errorAlert()}
     ${content}
     <footer class="row">${others ?? nothing}<span class="grow"></span>
       ${does ? html`<button class="main">${does.text}</button>` : nothing}</footer>
@@ -97,7 +97,7 @@ export const moreHint = (people) =>
   people.length < foundMax ? '' : say('today.found-first', { number: foundMax, count: foundMax });
 
 /** @param {string} label @param {string} name @param {boolean} [isOn] @param {(event: Event) => void} [changed] */
-export const box = (label, name, isOn, changed) => html`
+export const checkbox = (label, name, isOn, changed) => html`
   <label class="box"><input type="checkbox" name=${name} .checked=${Boolean(isOn)} @change=${changed ?? nothing}>
     ${label}</label>`;
 
@@ -124,7 +124,7 @@ export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', 
  * @param {import('./desk.js').Seat} seat @param {Date} from @param {Date} until
  * @returns {string} empty if the seat is free
  */
-export function obstacle(seat, from, until) {
+export function unavailableReason(seat, from, until) {
   const closures = seat.taken.filter((each) => each.closed);
   const soon = new Date(+libraryNow() + 60_000);
   const isClosedForGood = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), soon));
@@ -140,7 +140,7 @@ export function obstacle(seat, from, until) {
  * Returns a warning if a period reaches beyond the reservations that a seat lists.
  * @param {import('./desk.js').Seat} seat @param {Date} until
  */
-export const uncertainty = ({ more_taken_from: from }, until) =>
+export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>
   from && time(from) < until ? say('staff.maybe-taken') : '';
 
 /**
@@ -157,13 +157,13 @@ export const seatChoices = (fits = () => true, note = () => '') =>
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const cancelBox = () =>
-  desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? box(say('staff.cancel-those'), 'cancel_reservations') : nothing;
+  desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? checkbox(say('staff.cancel-those'), 'cancel_reservations') : nothing;
 
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
-export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
+export const reasonField = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 
 /** Spreadsheets expect semicolons between the cells of a CSV file where the comma is the decimal sign. */
-const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
+const csvSeparator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
 
 /**
  * Saves a table as an XLSX or CSV file. A byte order mark tells spreadsheets that the CSV is UTF-8.
@@ -173,7 +173,7 @@ const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
 export function save(name, rows) {
   saveFile(
     name,
-    name.endsWith('.xlsx') ? xlsx(rows) : new Blob([`\uFEFF${csv(rows, separator)}`], { type: 'text/csv' }),
+    name.endsWith('.xlsx') ? xlsx(rows) : new Blob([`\uFEFF${csv(rows, csvSeparator)}`], { type: 'text/csv' }),
   );
 }
 

@@ -5,44 +5,44 @@
 
 import { nothing } from '../lib/lit-html.js';
 import { loaded as whenLoaded, loading, Read } from '../view-state.js';
-import { desk, glance, look, refused, show } from './desk.js';
+import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
 
 export { loading };
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
 
 /** @type {{read: Read<void>, page: import('./desk.js').Page | undefined, branch: string, user?: number} | undefined} */
-let latest;
+let latestRead;
 
 /** Returns the latest read, if it belongs to what is shown. */
-const current = () =>
-  latest && latest.page === desk.page && latest.branch === desk.branch && latest.user === desk.user?.id
-    ? latest.read
+const currentRead = () =>
+  latestRead && latestRead.page === desk.page && latestRead.branch === desk.branch && latestRead.user === desk.user?.id
+    ? latestRead.read
     : undefined;
 
 /** @param {() => Promise<void>} request */
 function run(request) {
-  const done = glance(request);
+  const done = loadOptional(request);
   show();
   return done;
 }
 
 /**
- * Loads the data without which the open page has nothing to show. Use `look` to refresh data that is already shown.
+ * Loads the data that the open page needs to render. Use `refreshInBackground` for data that is already shown.
  * @param {() => Promise<void>} work
  */
 export function load(work) {
   /** @type {Read<void>} */
-  const read = new Read(work, { run, isShown: () => read === current(), escalate: refused });
-  latest = { read, page: desk.page, branch: desk.branch, user: desk.user?.id };
+  const read = new Read(work, { run, isShown: () => read === currentRead(), escalate: showRefusal });
+  latestRead = { read, page: desk.page, branch: desk.branch, user: desk.user?.id };
   return read.start();
 }
 
 /** Repeats the open page's read after a change, and keeps its content on the screen meanwhile. */
 export function reload() {
-  const read = current();
+  const read = currentRead();
   if (read) {
-    look(read.work);
+    refreshInBackground(read.work);
   }
 }
 
@@ -51,14 +51,14 @@ export function reload() {
  * @param {() => Promise<void>} work
  */
 export function update(work) {
-  const read = current();
-  return read?.problem ? load(read.work) : look(work);
+  const read = currentRead();
+  return read?.problem ? load(read.work) : refreshInBackground(work);
 }
 
 /** Whether the page already shows this message in place of its content. @param {string} message */
-export const hasFailedWith = (message) => !isLoaded() && current()?.problem === message;
+export const hasFailedWith = (message) => !isLoaded() && currentRead()?.problem === message;
 
-export const isLoaded = () => Boolean(current()?.isLoaded);
+export const isLoaded = () => Boolean(currentRead()?.isLoaded);
 
 /**
  * Renders the page's content in the state of its read.
@@ -67,7 +67,7 @@ export const isLoaded = () => Boolean(current()?.isLoaded);
  * @returns {Drawn}
  */
 export function loaded(view, empty = '') {
-  const read = current();
+  const read = currentRead();
   if (read) {
     return whenLoaded(read, view, empty);
   }

@@ -5,7 +5,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { loaded, Read } from '../view-state.js';
 import { say } from '../words.js';
-import { desk, glance, may, refused, show } from './desk.js';
+import { desk, loadOptional, may, showRefusal, show } from './desk.js';
 import { findPeople, moreHint, value } from './parts.js';
 
 /** @typedef {import('./desk.js').User} User */
@@ -36,7 +36,7 @@ export function choosePerson(user) {
 }
 
 /** @param {Event} event */
-function typed(event) {
+function onInput(event) {
   const text = value(event).trim();
   choosePerson(undefined); // a match for the previous text must not be taken for this one
   if (text.length > 1) {
@@ -48,7 +48,7 @@ function typed(event) {
           state.people = people;
         }
       },
-      { run: glance, isShown: () => search === state.search && Boolean(desk.dialog), escalate: refused },
+      { run: loadOptional, isShown: () => search === state.search && Boolean(desk.dialog), escalate: showRefusal },
     );
     state.search = search;
     state.next = setTimeout(() => {
@@ -65,7 +65,7 @@ const matches = () => html`
   )}</ul>
   <small>${moreHint(state.people)}</small>`;
 
-export const who = () =>
+export const personPicker = () =>
   state.user
     ? html`
   <p class="chosen row"><b class="grow">${state.user.name} <small>${state.user.student_id}</small></b>
@@ -75,7 +75,7 @@ export const who = () =>
     : html`<div>
     <label class="field">${say('staff.for-whom')}
       <input name="who" type="search" autocomplete="off" autofocus
-        placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${typed}
+        placeholder=${say(may('manage') ? 'staff.who-hint' : 'staff.who-hint-desk')} @input=${onInput}
         @keydown=${(/** @type {KeyboardEvent} */ event) => {
           if (event.key === 'Enter' && state.people.length) {
             event.preventDefault();

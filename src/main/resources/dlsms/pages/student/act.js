@@ -2,15 +2,25 @@
 
 import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
-import { ending, libraryNow, period, shortDay, span, time } from '../times.js';
+import { formatEnd, libraryNow, period, shortDay, formatMinutes, time } from '../times.js';
 import { say } from '../words.js';
 import { areaQuotas } from './account/rules.js';
 import { addOwn, refreshAfter, rulesAt, watchSeat } from './data.js';
-import { allCalled, areaName, attempt, called, go, isPending, page, rememberSeat, seatName } from './page.js';
+import {
+  groupTextValues,
+  areaName,
+  attempt,
+  seatTextValues,
+  go,
+  isPending,
+  page,
+  rememberSeat,
+  seatName,
+} from './page.js';
 import { withProof } from './presence/proof.js';
-import { isTaken, offeringInstead } from './reservations/instead.js';
-import { minutesMore } from './reservations/slots.js';
-import { fromNow, rulesThen } from './reservations/wish.js';
+import { isTaken, alternativeOfferHandler } from './reservations/instead.js';
+import { extensionMinutesFor } from './reservations/slots.js';
+import { fromNow, rulesAtRequestedStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -55,9 +65,9 @@ export const act = (work, showsResult = false) =>
   });
 
 /** @param {number | undefined} id @param {Date} until */
-function isYours(id, until) {
+function confirmSeat(id, until) {
   rememberSeat(id);
-  return say('seats.said-yours', { ...called(id), time: ending(until) });
+  return say('seats.said-yours', { ...seatTextValues(id), time: formatEnd(until) });
 }
 
 /**
@@ -67,7 +77,7 @@ function isYours(id, until) {
  * @returns {Promise<Reservation[]>}
  */
 const create = async (all, people) =>
-  all.length > 1 ? makeSeveral(all, people) : [await postPersistently('/v1/reservations', { ...all[0], ...people })];
+  all.length > 1 ? createBatch(all, people) : [await postPersistently('/v1/reservations', { ...all[0], ...people })];
 
 /**
  * Shows new reservations, and returns the confirmation message.
@@ -85,10 +95,10 @@ async function showReserved(all) {
     go('mine');
   }
   const [start, end] = [time(first.start_time), time(first.end_time)];
-  const yours = isYours(seat, end);
-  const said = isAhead ? say('seats.said-reserved', { ...called(seat), when: period(start, end) }) : yours;
+  const yours = confirmSeat(seat, end);
+  const said = isAhead ? say('seats.said-reserved', { ...seatTextValues(seat), when: period(start, end) }) : yours;
   return isPending(first)
-    ? say('party.said-held', called(seat))
+    ? say('party.said-held', seatTextValues(seat))
     : all.length > 1
       ? say('several.said', { count: all.length })
       : said;
@@ -99,7 +109,7 @@ async function showReserved(all) {
  * @param {Wanted[]} all
  * @param {People} [people]
  */
-async function makeSeveral(all, people) {
+async function createBatch(all, people) {
   try {
     return (await postPersistently('/v1/reservations:batchCreate', { reservations: all, ...people })).reservations;
   } catch (error) {
@@ -121,8 +131,8 @@ async function makeSeveral(all, people) {
  * Returns the handler for a refusal of new reservations. A batch can't be validated, so it is offered no earlier end.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
-const offeringShorter = ([first, ...more], people, retry) =>
-  offeringInstead({
+const shorterOfferHandler = ([first, ...more], people, retry) =>
+  alternativeOfferHandler({
     wanted: { ...first, ...people },
     ends: more.length ? [] : undefined,
     until: (end) => ({
@@ -133,7 +143,7 @@ const offeringShorter = ([first, ...more], people, retry) =>
 
 /** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
 export function reserveAll(all, people) {
-  const refused = offeringShorter(all, people, (shorter) => reserveAll([shorter], people));
+  const refused = shorterOfferHandler(all, people, (shorter) => reserveAll([shorter], people));
   return act(
     () =>
       create(all, people).then(showReserved, (error) => {
@@ -155,14 +165,14 @@ export function reserveAll(all, people) {
  */
 export function reserveAny(wish, instead) {
   const retry = (/** @type {Wanted} */ shorter) => reserveAny({ ...wish, end_time: shorter.end_time }, [shorter]);
-  const refused = offeringShorter(instead, undefined, retry);
+  const refused = shorterOfferHandler(instead, undefined, retry);
   return act(() => createAny(wish, instead).catch(refused), true);
 }
 
 /** @param {AnySeats} wish @param {Wanted[]} instead */
 async function createAny(wish, instead) {
   const { area } = page;
-  const [rules, seatArea] = [rulesThen(), page.live?.seats.get(instead[0].seat_id ?? 0)?.area];
+  const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(instead[0].seat_id ?? 0)?.area];
   // The wish itself also changes with the clock and with the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
@@ -203,13 +213,13 @@ export const reserve = (seat, from, until, people) =>
  * @param {string} [digits]
  * @returns {Promise<void>}
  */
-export const proven = (work, digits) => act(() => withProof(work, digits, (typed) => proven(work, typed)));
+export const actWithProof = (work, digits) => act(() => withProof(work, digits, (typed) => actWithProof(work, typed)));
 
 /** @param {Seat} seat @param {Date} until */
 export const sitDown = (seat, until) =>
-  proven(async (code) => {
+  actWithProof(async (code) => {
     await post(`/v1/seats/${seat.id}:sitDown`, { end_time: until, code });
-    return isYours(seat.id, until);
+    return confirmSeat(seat.id, until);
   });
 
 /**
@@ -221,7 +231,7 @@ export const sitDown = (seat, until) =>
 export function moveTo(old, seat, times) {
   const refused =
     times
-    && offeringInstead({
+    && alternativeOfferHandler({
       wanted: { seat_id: seat.id, ...times },
       old,
       until: (end) => ({
@@ -229,7 +239,7 @@ export function moveTo(old, seat, times) {
         act: () => moveTo(old, seat, { ...times, end_time: end }),
       }),
     });
-  return proven((code) => move(old, seat, times, code).catch(refused));
+  return actWithProof((code) => move(old, seat, times, code).catch(refused));
 }
 
 /**
@@ -253,7 +263,7 @@ async function move(old, seat, times, code) {
   if (page.changing) {
     go('mine');
   }
-  return isYours(seat.id, until);
+  return confirmSeat(seat.id, until);
 }
 
 /**
@@ -262,14 +272,14 @@ async function move(old, seat, times, code) {
  * @param {'OCCUPIED' | 'BROKEN'} kind
  */
 export const reportProblem = (old, kind) =>
-  proven(async (code) => {
+  actWithProof(async (code) => {
     const now = await post(`/v1/reservations/${old.id}:reportProblem`, { kind, code });
     rememberSeat(now.seat_id);
     if (now.id === old.id) {
       page.notice = say('problem.none-free');
       return '';
     }
-    const text = say('problem.moved', called(now.seat_id));
+    const text = say('problem.moved', seatTextValues(now.seat_id));
     page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
     return text;
   });
@@ -277,7 +287,7 @@ export const reportProblem = (old, kind) =>
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
   const left = [...group]; // a retry with a code skips completed ones
-  return proven(async (code) => {
+  return actWithProof(async (code) => {
     let changed;
     for (; left.length; left.shift()) {
       changed = await post(`/v1/reservations/${left[0].id}:${what}`, { code });
@@ -287,7 +297,7 @@ export function change(group, what) {
       page.notice = say('mine.said-no-break');
       return '';
     }
-    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', allCalled(group));
+    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
   });
 }
 
@@ -295,7 +305,7 @@ export function change(group, what) {
  * Cancels reservations, or checks out if the user is checked in.
  * @param {Reservation[]} all
  */
-export const giveBack = (all) =>
+export const cancelOrCheckOut = (all) =>
   act(async () => {
     /** @type {Reservation[]} */
     const freed = [];
@@ -305,7 +315,7 @@ export const giveBack = (all) =>
         await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
         freed.push(each);
         const left = [...freed];
-        page.undo = { text: say('undo.given-back', allCalled(freed)), freed, act: () => takeAgain(left) };
+        page.undo = { text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(left) };
       } catch (error) {
         if (!(error instanceof Problem) || error.isPassing) {
           throw error;
@@ -317,15 +327,15 @@ export const giveBack = (all) =>
       throw refusal;
     }
     rememberSeat(all[0].seat_id);
-    return say('mine.said-over', allCalled(all));
+    return say('mine.said-over', groupTextValues(all));
   });
 
 /**
- * Undoes cancellations or check-outs. If one seat is gone, the others are still taken back.
- * @param {Reservation[]} left loses each reservation that is dealt with, so that a retry skips it
+ * Undoes cancellations or check-outs. If one seat is no longer free, the other reservations are still restored.
+ * @param {Reservation[]} left the reservations to restore. Each is removed once handled, so that a retry skips it.
  */
-const takeAgain = (left) =>
-  proven(async (code) => {
+const undoAll = (left) =>
+  actWithProof(async (code) => {
     const [{ seat_id: seat, end_time: until }, ...more] = left;
     let refusal;
     for (; left.length; left.shift()) {
@@ -341,7 +351,7 @@ const takeAgain = (left) =>
     if (refusal) {
       throw refusal;
     }
-    return more.length ? say('several.said', { count: more.length + 1 }) : isYours(seat, time(until));
+    return more.length ? say('several.said', { count: more.length + 1 }) : confirmSeat(seat, time(until));
   });
 
 /**
@@ -367,23 +377,26 @@ const shortExtensionMinutes = 15;
 /** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */
 export function changeEnd(group, end) {
   const [old] = group;
-  const minutes = minutesMore(rulesAt(old), time(old.end_time), shortExtensionMinutes);
+  const minutes = extensionMinutesFor(rulesAt(old), time(old.end_time), shortExtensionMinutes);
   const findAnother = () => {
     go('seats');
     watchSeat({ ...old, start_time: old.end_time, end_time: end.toISOString() });
   };
-  const refused = offeringInstead({
+  const refused = alternativeOfferHandler({
     wanted: { seat_id: old.seat_id, start_time: time(old.start_time), end_time: end },
     old,
     ends: group.length > 1 ? [] : [new Date(+time(old.end_time) + minutes * 60_000)],
-    until: (sooner) => ({ text: say('mine.extend', { span: span(minutes) }), act: () => changeEnd(group, sooner) }),
+    until: (sooner) => ({
+      text: say('mine.extend', { span: formatMinutes(minutes) }),
+      act: () => changeEnd(group, sooner),
+    }),
     otherwise: (refusal) => (isTaken(refusal) ? { text: say('mine.find'), act: findAnother } : undefined),
   });
   return act(async () => {
     for (const { id } of group) {
       await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } }).catch(refused);
     }
-    return isYours(old.seat_id, end);
+    return confirmSeat(old.seat_id, end);
   });
 }
 
@@ -392,7 +405,7 @@ export function changeEnd(group, end) {
  *
  * @param {Date} from @param {Date} until @param {number} [seat]
  */
-export const wait = (from, until, seat) =>
+export const joinWaitlist = (from, until, seat) =>
   act(async () => {
     const place = seat ? { seat_id: seat } : { branch: page.branch, area: page.area };
     const entry = await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until });
@@ -410,7 +423,7 @@ async function showWaiting(entry, text) {
 }
 
 /** @param {WaitlistEntry} entry */
-export const waitNoLonger = (entry) =>
+export const leaveWaitlist = (entry) =>
   act(async () => {
     await ask(`/v1/waitlist/${entry.id}`, { verb: 'DELETE' });
     return say('waiting.said-over');

@@ -38,7 +38,7 @@ const readClosed = reader(async (ids) => {
  * Returns the ids of the cancellations at whose time the library is closed, as far as that is known yet.
  * @param {Notice[]} notices
  */
-export function closedAt(notices) {
+export function noticeIdsWhileClosed(notices) {
   const ids = notices.filter(({ kind }) => kind === 'CANCELLED' || kind === 'MEETING_CANCELLED').map(({ id }) => id);
   return (ids.length && readClosed({ subject: ids.join(), version: page.visit }).value) || [];
 }

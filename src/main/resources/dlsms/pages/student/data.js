@@ -5,13 +5,23 @@ import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { sentence } from '../notices.js';
 import { mayHaveSession } from '../session.js';
-import { isRoom, nameOf, offersOf, stillWaits } from '../standing.js';
-import { date, dueAt, libraryNow, time, useZone } from '../times.js';
+import { isRoom, nameOf, offersFingerprint, stillWaits } from '../standing.js';
+import { date, formatDeadline, libraryNow, time, useZone } from '../times.js';
 import { say } from '../words.js';
-import { keep } from './kept.js';
-import { news } from './news.js';
+import { saveForOffline } from './kept.js';
+import { currentNotices } from './news.js';
 import { askOverview, openDays, pathOf } from './overview.js';
-import { areasOf, endOutage, learnSeat, names, page, roomIds, seatAndArea, show, signedInAs } from './page.js';
+import {
+  areasByBranch,
+  endOutage,
+  rememberSeatName,
+  otherSeatNames,
+  page,
+  roomIds,
+  seatAndArea,
+  show,
+  signedInAs,
+} from './page.js';
 import { daysAfter } from './reservations/slots.js';
 import { daysMax } from './reservations/starts.js';
 import { rulesFrom } from './reservations/wish.js';
@@ -19,9 +29,9 @@ import { rulesFrom } from './reservations/wish.js';
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
 
-const lastBranch = 'dlsms.branch';
-const lastArea = 'dlsms.area';
-const zones = 'dlsms.zone';
+const lastBranchKey = 'dlsms.branch';
+const lastAreaKey = 'dlsms.area';
+const zoneKey = 'dlsms.zone';
 
 /** The number of notices that are shown. */
 export const noticesMax = 20;
@@ -32,7 +42,7 @@ export const noticesMax = 20;
  */
 const rules = new Map();
 
-useZone(localStorage.getItem(zones) ?? undefined);
+useZone(localStorage.getItem(zoneKey) ?? undefined);
 
 /**
  * Returns a place's rules for today. For a later reservation in the area on the page, returns those of its day.
@@ -49,22 +59,22 @@ export function rulesAt(place) {
 const placeOf = ({ branch, area }) => String([branch, area]);
 
 /** The number of running calls of `enter`, which loads the place too. */
-let entering = 0;
+let runningEnterCalls = 0;
 
 /** Loads the first view with one request, and opens the seat stream. */
 export async function enter() {
-  const last = localStorage.getItem(lastBranch) ?? '';
+  const last = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
   const planned = page.start ? page.area : ''; // restored after a reload
-  entering += 1;
+  runningEnterCalls += 1;
   try {
     if (last && !page.desk && !page.live) {
-      watch(last, planned);
+      watchBranch(last, planned);
     }
     const { user, place } = await load(
       isShown
         ? { branch: page.branch, area: page.area }
-        : { branch: last, area: planned || (localStorage.getItem(lastArea) ?? ''), prefer_reserved: !planned },
+        : { branch: last, area: planned || (localStorage.getItem(lastAreaKey) ?? ''), prefer_reserved: !planned },
       isShown,
     );
     page.refreshes += 1;
@@ -72,16 +82,16 @@ export async function enter() {
     useLibraryExceptLogo(place?.library ?? {});
     if (place?.branch && !page.desk) {
       if (place.branch !== page.live?.branch) {
-        watch(place.branch);
+        watchBranch(place.branch);
       }
       await usePlace(place);
     }
     signedInAs(user);
-    keep();
+    saveForOffline();
   } finally {
-    entering -= 1;
+    runningEnterCalls -= 1;
   }
-  changed();
+  onSeatsChanged();
 }
 
 const retryMillis = 1_500;
@@ -124,28 +134,28 @@ export const refreshAfter = (hasFailed) =>
   hasFailed && page.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed);
 
 /** Counters that keep a late response from replacing newer data. */
-const order = { sent: 0, shown: 0, added: 0 };
+const requestOrder = { sent: 0, shown: 0, added: 0 };
 
 /** Requests the overview and shows the user's part. @type {typeof askOverview} */
 async function load(query, isLatest) {
-  order.sent += 1;
-  const { sent, added } = order;
+  requestOrder.sent += 1;
+  const { sent, added } = requestOrder;
   const overview = await askOverview(query, isLatest);
-  if (added !== order.added) {
+  if (added !== requestOrder.added) {
     return load(query, false);
   }
-  if (sent > order.shown) {
-    order.shown = sent;
-    useOwn(overview);
+  if (sent > requestOrder.shown) {
+    requestOrder.shown = sent;
+    useOverview(overview);
     endOutage();
   }
   return overview;
 }
 
 /** @param {import('./overview.js').Overview} overview */
-function useOwn(overview) {
+function useOverview(overview) {
   Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, asOf: undefined });
-  Object.entries(overview.seat_labels).forEach(([id, label]) => names.set(Number(id), label || id));
+  Object.entries(overview.seat_labels).forEach(([id, label]) => otherSeatNames.set(Number(id), label || id));
   overview.group_room_ids?.forEach((id) => roomIds.add(id));
   if (overview.invitations) {
     useInvitations(overview.invitations);
@@ -157,14 +167,20 @@ function useOwn(overview) {
   }
   overview.own_rules.forEach((each) => rules.set(placeOf(each), each));
   for (const area of overview.own_areas) {
-    areasOf.set(area.branch, [area, ...(areasOf.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
+    areasByBranch.set(area.branch, [
+      area,
+      ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id),
+    ]);
   }
   const offered = page.waiting.filter((each) => each.held).map((each) => each.id);
   page.waiting = overview.waitlist_entries.filter((each) =>
     each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each),
   );
   for (const offer of page.waiting.filter((each) => each.held && !offered.includes(each.id))) {
-    page.heard = say('waiting.heard', { ...seatAndArea(offer.offered_seat_id), time: dueAt(offer.offer_end_time) });
+    page.heard = say('waiting.heard', {
+      ...seatAndArea(offer.offered_seat_id),
+      time: formatDeadline(offer.offer_end_time),
+    });
   }
   if (overview.notices_pending) {
     loadNotices().catch(() => {}); // the next refresh retries
@@ -176,14 +192,14 @@ function useOwn(overview) {
 
 /** @param {Reservation[]} invitations */
 function useInvitations(invitations) {
-  invitations.forEach(learnSeat);
+  invitations.forEach(rememberSeatName);
   page.invitations = invitations;
 }
 
 function saveMine() {
-  page.mine.forEach(learnSeat);
+  page.mine.forEach(rememberSeatName);
   if (page.user) {
-    keep();
+    saveForOffline();
   }
 }
 
@@ -196,7 +212,7 @@ export async function addOwn(reservations, entries = []) {
   // A reservation can end a wait, and a new entry can get an offer immediately.
   const isIncomplete =
     page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeOf(each)));
-  order.added += 1;
+  requestOrder.added += 1;
   page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations].sort(
     (one, other) => +time(one.start_time) - +time(other.start_time) || one.id - other.id,
   );
@@ -212,11 +228,11 @@ export async function addOwn(reservations, entries = []) {
  * The id of the newest notice.
  * @type {string | undefined}
  */
-let newest;
+let newestNoticeId;
 
 async function loadNotices() {
   const { notices } = await ask('/v1/users/me/notices');
-  await getNames(notices.slice(0, noticesMax));
+  await loadSeatNames(notices.slice(0, noticesMax));
   useNotices(notices);
 }
 
@@ -225,20 +241,20 @@ function useNotices(notices) {
   const last = notices[0]?.id ?? '';
   const added = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
   page.told = notices;
-  if (newest !== undefined && newest !== last) {
+  if (newestNoticeId !== undefined && newestNoticeId !== last) {
     // Staff may have closed this area. The results of a draw don't suggest that, and reach thousands of pages at once.
     if (added.some((each) => !each.kind.startsWith('DRAW_'))) {
       refreshPlace();
     }
     announce(added);
   }
-  newest = last;
+  newestNoticeId = last;
   show();
 }
 
 /** Reads new notices to users of screen readers. @param {import('./page.js').Notice[]} added */
 function announce(added) {
-  const current = news().map(({ id }) => id);
+  const current = currentNotices().map(({ id }) => id);
   const told = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
   if (told.length) {
     page.heard = told.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
@@ -247,16 +263,16 @@ function announce(added) {
 }
 
 /** @param {{seat_id?: number}[]} records */
-async function getNames(records) {
+async function loadSeatNames(records) {
   const unknown = new Set(
-    records.map((each) => each.seat_id ?? 0).filter((id) => !names.has(id) && !page.live?.seats.has(id)),
+    records.map((each) => each.seat_id ?? 0).filter((id) => !otherSeatNames.has(id) && !page.live?.seats.has(id)),
   );
   unknown.delete(0); // a notice without a seat
   await Promise.all(
     [...unknown].map(async (id) => {
       const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
       if (seat) {
-        names.set(id, nameOf(seat));
+        otherSeatNames.set(id, nameOf(seat));
         roomIds[isRoom(seat) ? 'add' : 'delete'](id);
       }
     }),
@@ -267,17 +283,17 @@ async function getNames(records) {
  * The branches whose area names have been requested.
  * @type {Set<string>}
  */
-const named = new Set();
+const branchesWithAreaNames = new Set();
 
 /**
  * Loads the area names for the records' branches in the background. Area ids are shown until then.
  * @param {{branch?: string}[]} records
  */
-export function getAreas(records) {
+export function loadAreaNames(records) {
   for (const { branch } of records) {
-    if (branch && branch !== page.branch && !named.has(branch)) {
-      named.add(branch);
-      loadAreas(branch).catch(() => named.delete(branch));
+    if (branch && branch !== page.branch && !branchesWithAreaNames.has(branch)) {
+      branchesWithAreaNames.add(branch);
+      loadAreas(branch).catch(() => branchesWithAreaNames.delete(branch));
     }
   }
 }
@@ -285,9 +301,9 @@ export function getAreas(records) {
 /** @param {string} branch */
 async function loadAreas(branch) {
   const { areas } = await ask(`${pathOf(branch)}/areas`);
-  areasOf.set(branch, areas);
+  areasByBranch.set(branch, areas);
   if (page.user && !page.asOf) {
-    keep();
+    saveForOffline();
   }
   show();
 }
@@ -297,7 +313,7 @@ async function loadAreas(branch) {
  * @param {string} branch
  * @param {string} [area]
  */
-export function watch(branch, area = '') {
+export function watchBranch(branch, area = '') {
   page.live?.close();
   page.branch = branch;
   page.area = area;
@@ -306,9 +322,9 @@ export function watch(branch, area = '') {
   page.rules = {};
   page.laterRules = {};
   page.chosen = undefined;
-  asked = '';
-  localStorage.setItem(lastBranch, branch);
-  page.live = new LiveSeats(branch, changed, refreshOwn);
+  requestedPlace = '';
+  localStorage.setItem(lastBranchKey, branch);
+  page.live = new LiveSeats(branch, onSeatsChanged, refreshOwn);
   loadPlaceIfDue();
 }
 
@@ -316,8 +332,8 @@ export function watch(branch, area = '') {
 export function watchArea(area) {
   page.area = area;
   page.chosen = undefined;
-  localStorage.setItem(lastArea, area);
-  changed();
+  localStorage.setItem(lastAreaKey, area);
+  onSeatsChanged();
 }
 
 /**
@@ -329,9 +345,9 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
   page.start = isLater ? time(start) : undefined;
   page.minutes = isLater ? (time(end).getTime() - time(start).getTime()) / 60_000 : page.minutes;
   page.open = undefined; // the loaded hours may not cover that day
-  asked = '';
+  requestedPlace = '';
   if (branch !== page.branch) {
-    watch(branch, area);
+    watchBranch(branch, area);
   } else {
     watchArea(area);
   }
@@ -352,45 +368,50 @@ function refreshOwn() {
   }
 }
 
-let offers = '';
+let lastOffers = '';
 
 // Handles a seat update. Reloads the user's data if the offers have changed, because one may be for this user.
-function changed() {
+function onSeatsChanged() {
   const seats = [...(page.live?.seats.values() ?? [])];
   if ((seats.length || !page.area) && !seats.some((each) => each.area === page.area)) {
-    const last = seats.find((each) => each.area === localStorage.getItem(lastArea));
+    const last = seats.find((each) => each.area === localStorage.getItem(lastAreaKey));
     page.area = (page.mine.find((each) => each.branch === page.branch) ?? last ?? seats[0])?.area ?? '';
   }
   loadPlaceIfDue();
-  const offered = offersOf(seats);
-  if (page.waiting.length && offered !== offers) {
+  const offered = offersFingerprint(seats);
+  if (page.waiting.length && offered !== lastOffers) {
     refreshMine(true)
       .catch(() => {})
       .finally(show);
   }
-  offers = offered;
+  lastOffers = offered;
   show();
 }
 
 /** The place and date of the last request for rules and opening hours, and its time. */
-let asked = '';
-let askedAt = 0;
+let requestedPlace = '';
+let placeRequestedAt = 0;
 
 const placeMillisMax = 3_600_000;
 
 const placeToday = () => [page.branch, page.area, date(libraryNow())].join();
 
 /** The request counter for rules and opening hours, used to ignore stale responses. */
-let requests = 0;
+let placeRequestCount = 0;
 
 function refreshPlace() {
-  asked = '';
+  requestedPlace = '';
   loadPlaceIfDue();
 }
 
 /** Loads the plans, booking rules and opening hours of the current area, at most once an hour. */
 function loadPlaceIfDue() {
-  if (page.user && page.area && !entering && (asked !== placeToday() || Date.now() - askedAt > placeMillisMax)) {
+  if (
+    page.user
+    && page.area
+    && !runningEnterCalls
+    && (requestedPlace !== placeToday() || Date.now() - placeRequestedAt > placeMillisMax)
+  ) {
     loadPlace(askOverview, false)
       .catch(() => {})
       .finally(show); // the next seat update retries
@@ -399,16 +420,16 @@ function loadPlaceIfDue() {
 
 /** @param {typeof askOverview} source @param {boolean} isLatest */
 async function loadPlace(source, isLatest) {
-  [asked, askedAt] = [placeToday(), Date.now()];
-  requests += 1;
-  const request = requests;
+  [requestedPlace, placeRequestedAt] = [placeToday(), Date.now()];
+  placeRequestCount += 1;
+  const request = placeRequestCount;
   try {
     const { place } = await source({ branch: page.branch, area: page.area }, isLatest);
-    if (request === requests && place?.branch === page.branch && place.area === page.area) {
+    if (request === placeRequestCount && place?.branch === page.branch && place.area === page.area) {
       await usePlace(place);
     }
   } catch (error) {
-    asked = '';
+    requestedPlace = '';
     throw error;
   }
 }
@@ -416,15 +437,15 @@ async function loadPlace(source, isLatest) {
 /** @param {import('dlsms/api').components['schemas']['PlaceOverview']} place */
 async function usePlace({ branch, area, areas, open_days: near, ...place }) {
   useZone(near.time_zone);
-  localStorage.setItem(zones, near.time_zone);
-  areasOf.set(branch, areas);
+  localStorage.setItem(zoneKey, near.time_zone);
+  areasByBranch.set(branch, areas);
   // An older node reports only the rules of the requested area.
   for (const { id } of place.other_area_rules ? areas : [{ id: area }]) {
     const own = place.other_area_rules?.find((each) => each.area === id);
     rules.set(placeOf({ branch, area: id }), own ?? place.booking_rules);
   }
   Object.assign(page, { area, areas, rules: place.booking_rules, laterRules: place.later_rules });
-  [asked, askedAt] = [placeToday(), Date.now()];
+  [requestedPlace, placeRequestedAt] = [placeToday(), Date.now()];
   // The overview covers two weeks. A later start or draw needs the days around it too.
   const beyond = daysAfter(date(libraryNow()), daysMax + 1);
   const drawn = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';

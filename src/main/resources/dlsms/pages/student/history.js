@@ -7,7 +7,7 @@ import { closeSheet } from './seats/dock.js';
 const timeKey = 'dlsms.chosen-time';
 
 /** Whether the current history entry was added for a sheet. It remains after the sheet is closed by other means. */
-let isAtSheet = Boolean(history.state?.isSheet);
+let isSheetEntry = Boolean(history.state?.isSheet);
 
 /** The value that this page has stored last. */
 let storedTime = '';
@@ -19,7 +19,7 @@ export function recordView() {
   if (isSheetOpen() && !history.state?.isSheet) {
     history.pushState({ isSheet: true }, '');
   }
-  isAtSheet = Boolean(history.state?.isSheet);
+  isSheetEntry = Boolean(history.state?.isSheet);
   const { start, minutes, weeks, together, area } = page;
   const chosen = JSON.stringify(isPlanningAhead() && !page.changing ? { start, minutes, weeks, together, area } : null);
   if (chosen !== storedTime) {
@@ -30,8 +30,8 @@ export function recordView() {
 
 /** Handles a step back from a sheet's history entry. Returns false for other steps. */
 export function leaveSheet() {
-  const isLeft = isAtSheet && !history.state?.isSheet && location.pathname + location.hash === '/';
-  isAtSheet = Boolean(history.state?.isSheet);
+  const isLeft = isSheetEntry && !history.state?.isSheet && location.pathname + location.hash === '/';
+  isSheetEntry = Boolean(history.state?.isSheet);
   if (isLeft && isSheetOpen()) {
     closeSheet();
     page.chosen = undefined; // browsers skip an entry that is added without a tap, so both sheets close at once

@@ -2,33 +2,36 @@
 
 import { textsAddress } from '../language.js';
 import { staysSignedIn } from '../session.js';
-import { areasOf, keptKey, learnSeat, names, page, seatName } from './page.js';
+import { areasByBranch, offlineDataKey, rememberSeatName, otherSeatNames, page, seatName } from './page.js';
 
 /** A cookie that ends with the browser, as a session does unless it stays signed in. */
-const browserOpen = 'dlsms_kept=yes';
+const browserSessionCookie = 'dlsms_kept=yes';
 
-export function keep() {
-  document.cookie = `${browserOpen}; Path=/; SameSite=Strict`;
+export function saveForOffline() {
+  document.cookie = `${browserSessionCookie}; Path=/; SameSite=Strict`;
   const called = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
-  const areas = [...areasOf].map(([branch, all]) => [branch, all.map(({ id, name, floor }) => ({ id, name, floor }))]);
+  const areas = [...areasByBranch].map(([branch, all]) => [
+    branch,
+    all.map(({ id, name, floor }) => ({ id, name, floor })),
+  ]);
   const { user, mine, branches } = page;
-  localStorage.setItem(keptKey, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
+  localStorage.setItem(offlineDataKey, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
 }
 
 /**
  * Shows the saved reservations.
  * @returns {boolean} whether anything was saved
  */
-export function showKept() {
-  const text = localStorage.getItem(keptKey);
-  if (!text || !(staysSignedIn() || document.cookie.includes(browserOpen))) {
+export function showOfflineData() {
+  const text = localStorage.getItem(offlineDataKey);
+  if (!text || !(staysSignedIn() || document.cookie.includes(browserSessionCookie))) {
     return false;
   }
   const { user, mine, called, branches = [], areas = [], asOf } = JSON.parse(text);
-  mine.forEach(learnSeat);
-  called.forEach((/** @type {[number, string]} */ [id, name]) => names.set(id, name));
+  mine.forEach(rememberSeatName);
+  called.forEach((/** @type {[number, string]} */ [id, name]) => otherSeatNames.set(id, name));
   for (const [branch, all] of areas) {
-    areasOf.set(branch, areasOf.get(branch) ?? all);
+    areasByBranch.set(branch, areasByBranch.get(branch) ?? all);
   }
   Object.assign(page, { user, mine, branches, asOf: new Date(asOf) });
   return true;
@@ -41,7 +44,7 @@ export async function startWorker() {
 }
 
 /** Has the service worker store this version of the pages. */
-export async function keepPages() {
+export async function cachePages() {
   const linked = [...document.querySelectorAll('link, script[src]')].map(
     (each) => each.getAttribute('href') ?? each.getAttribute('src'),
   );

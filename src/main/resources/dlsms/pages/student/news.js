@@ -12,7 +12,7 @@ import { page } from './page.js';
 const recentMillis = 14 * dayMillis;
 
 /** @param {string | undefined} end */
-const isAhead = (end) => time(end) > libraryNow();
+const isInFuture = (end) => time(end) > libraryNow();
 
 /** @param {Notice} notice */
 const isRecent = (notice) => +libraryNow() - +time(notice.create_time) < recentMillis;
@@ -48,15 +48,15 @@ const hasApplication =
 const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.loan_id);
 
 /** @param {Notice} notice */
-const isEntered = ({ start_time: start, end_time: end }) =>
+const hasDrawEntry = ({ start_time: start, end_time: end }) =>
   page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
 
 /**
- * Whether the lost time is still ahead, and the user has not reserved anything else for it. A stay that was cut short
- * ends at the time of its notice, so the following day counts as lost.
+ * Whether the notice's period is not over and the user has made no new reservation for it. An interrupted stay ends
+ * when its notice is created, so its period is extended to 24 hours after the notice.
  * @param {Notice} notice
  */
-function isStillLost(notice) {
+function needsReplacement(notice) {
   const [told, end] = [time(notice.create_time), time(notice.end_time)];
   const until = end > told ? end : new Date(+told + dayMillis);
   return (
@@ -71,7 +71,7 @@ const user = () => page.overview?.user;
  * What must hold for each kind of notice to be listed. Other kinds report a past event, and are listed while recent.
  * @type {[Notice['kind'][], Check][]}
  */
-const checks = [
+const relevanceChecks = [
   // These have a card with buttons for as long as they apply. Approvals are on the staff's pages.
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
@@ -79,11 +79,11 @@ const checks = [
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],
   [['GUEST_DECLINED'], (notice) => stayOf(notice)?.party?.guests.some((each) => each.answer === 'DECLINED')],
-  [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], isStillLost],
+  [['CANCELLED', 'NOT_CONFIRMED', 'APPROVAL_REFUSED', 'NOT_APPROVED', 'DRAW_REFUSED'], needsReplacement],
   [
     ['MEETING_CANCELLED'],
     (notice) =>
-      isAhead(notice.end_time)
+      isInFuture(notice.end_time)
       && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time),
   ],
   [
@@ -108,20 +108,20 @@ const checks = [
     (notice) =>
       page.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time),
   ],
-  [['DRAW_CHANGED'], isEntered],
-  [['DRAW_SKIPPED'], (notice) => isAhead(notice.end_time) && !isEntered(notice)],
-  [['DRAW_PARTY_WON'], (notice) => isAhead(notice.end_time)],
-  [['PAUSED'], ({ end_time: end }) => isAhead(end) && isAhead(user()?.paused_until_time)],
+  [['DRAW_CHANGED'], hasDrawEntry],
+  [['DRAW_SKIPPED'], (notice) => isInFuture(notice.end_time) && !hasDrawEntry(notice)],
+  [['DRAW_PARTY_WON'], (notice) => isInFuture(notice.end_time)],
+  [['PAUSED'], ({ end_time: end }) => isInFuture(end) && isInFuture(user()?.paused_until_time)],
   [
     ['PAUSED_HERE'],
-    ({ end_time: end }) => isAhead(end) && user()?.local_suspensions.some((each) => each.end_time === end),
+    ({ end_time: end }) => isInFuture(end) && user()?.local_suspensions.some((each) => each.end_time === end),
   ],
   [['BLOCKED'], () => user()?.blocked],
   [
     ['UNBLOCKED', 'PAUSE_LIFTED'],
-    (notice) => isRecent(notice) && !user()?.blocked && !isAhead(user()?.paused_until_time),
+    (notice) => isRecent(notice) && !user()?.blocked && !isInFuture(user()?.paused_until_time),
   ],
-  [['LENT_SEAT_CLOSED'], (notice) => isAhead(notice.end_time)],
+  [['LENT_SEAT_CLOSED'], (notice) => isInFuture(notice.end_time)],
   [['APPLICATION_WAITS', 'PLACE_LOST'], hasApplication('WAITING')],
   [['PLACE_REPLACED'], hasApplication('OFFERED')],
   [['PLACE_IMPROVED'], hasApplication('OFFERED', 'ACCEPTED')],
@@ -129,7 +129,7 @@ const checks = [
   [
     ['LOAN_ENDS_SOON'],
     (notice) =>
-      isAhead(notice.end_time)
+      isInFuture(notice.end_time)
       && loanOf(notice)?.state !== 'OVER'
       && (loanOf(notice)?.last_day ?? '') <= date(time(notice.end_time)),
   ],
@@ -141,19 +141,19 @@ const subjectOf = (notice) =>
   [notice.kind, notice.reservation_id, notice.seat_id, notice.loan_id, notice.allocation_id, notice.end_time].join();
 
 /** Returns the notices that are still true, newest first and without repetitions. */
-export const news = () =>
+export const currentNotices = () =>
   page.told.filter((notice, at) => {
     const later = page.told.slice(0, at);
-    const holds = checks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
+    const holds = relevanceChecks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
     return holds(notice, later) && !later.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
 const readKey = () => `dlsms.seen.${page.user?.id}`;
 
 /** Returns the time of the newest notice that the user has read on this device. */
-export const readUntil = () => Number(localStorage.getItem(readKey()));
+export const lastReadTime = () => Number(localStorage.getItem(readKey()));
 
-export const unread = (since = readUntil()) => news().filter((each) => +time(each.create_time) > since);
+export const unread = (since = lastReadTime()) => currentNotices().filter((each) => +time(each.create_time) > since);
 
 export function markRead() {
   if (page.told.length) {

@@ -17,7 +17,7 @@ import { date, time } from '../times.js';
 /** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
 /** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here' | 'loans'} Tab */
 
-const usualMinutes = 120;
+const defaultMinutes = 120;
 
 export const page = {
   isKnown: false,
@@ -65,7 +65,7 @@ export const page = {
    */
   start: undefined,
   /** The requested duration. 0 means until closing time or the seat's next reservation. */
-  minutes: usualMinutes,
+  minutes: defaultMinutes,
   /** @type {Set<string>} */
   features: new Set(),
   /** The minimum room capacity, or 0 for any. */
@@ -136,16 +136,16 @@ export const page = {
  * The names of seats outside the current branch, by id.
  * @type {Map<number, string>}
  */
-export const names = new Map();
+export const otherSeatNames = new Map();
 
 /** @param {number | undefined} id */
 export function seatName(id = 0) {
   const seat = page.live?.seats.get(id);
-  return seat ? nameOf(seat) : (names.get(id) ?? String(id));
+  return seat ? nameOf(seat) : (otherSeatNames.get(id) ?? String(id));
 }
 
 /**
- * The ids of the group rooms among {@link names}.
+ * The ids of the group rooms among {@link otherSeatNames}.
  * @type {Set<number>}
  */
 export const roomIds = new Set();
@@ -154,17 +154,17 @@ export const roomIds = new Set();
  * Returns the values with which a text says “Seat A9” or “Room G4”.
  * @param {number | undefined} id
  */
-export function called(id = 0, seat = seatName(id)) {
+export function seatTextValues(id = 0, seat = seatName(id)) {
   const known = page.live?.seats.get(id);
   return { seat, context: contextOf(known ? isRoom(known) : roomIds.has(id)) };
 }
 
 /** @param {Reservation[]} group */
-export const allCalled = (group) => called(group[0].seat_id, seatNames(group));
+export const groupTextValues = (group) => seatTextValues(group[0].seat_id, seatNames(group));
 
-/** Remembers what a seat is called. @param {Pick<Reservation, 'seat_id' | 'seat_label' | 'group_room'>} seat */
-export function learnSeat({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
-  names.set(id, nameOf({ id, label }));
+/** Caches a seat's name. @param {Pick<Reservation, 'seat_id' | 'seat_label' | 'group_room'>} seat */
+export function rememberSeatName({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
+  otherSeatNames.set(id, nameOf({ id, label }));
   roomIds[isGroupRoom ? 'add' : 'delete'](id);
 }
 
@@ -180,25 +180,25 @@ export const areaOf = (id = page.area) => page.areas.find((each) => each.id === 
  * The areas of each branch in which the user has a reservation or a waitlist entry.
  * @type {Map<string, Area[]>}
  */
-export const areasOf = new Map();
+export const areasByBranch = new Map();
 
 /**
  * Returns a location, such as “Silent Study Zone · Floor 2 · City Campus”.
  * @param {{branch?: string, area?: string}} place
  */
-export function whereIs({ branch = '', area = '' }) {
-  const found = areasOf.get(branch)?.find((each) => each.id === area);
+export function locationText({ branch = '', area = '' }) {
+  const found = areasByBranch.get(branch)?.find((each) => each.id === area);
   const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
   return [found?.name ?? area, floorName(found?.floor), library].filter(Boolean).join(' · ');
 }
 
 /**
- * Like {@link called}, but adds the seat's area, for messages in which the area is not obvious.
+ * Like {@link seatTextValues}, but adds the seat's area, for messages in which the area is not obvious.
  * @param {number} [id] the seat's id
  */
 export function seatAndArea(id = 0) {
   const area = areaName(page.live?.seats.get(id)?.area);
-  return called(id, area ? `${seatName(id)} (${area})` : seatName(id));
+  return seatTextValues(id, area ? `${seatName(id)} (${area})` : seatName(id));
 }
 
 /**
@@ -223,28 +223,28 @@ export const drawEntryOn = (day) =>
 /** Returns the value of the drop-down list that has changed. @param {Event} event */
 export const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
 
-const lastKey = 'dlsms.last-seat';
+const lastSeatKey = 'dlsms.last-seat';
 
 /** Returns the id of the user's most recent seat. Users tend to return to the same seat. */
-export const lastSeat = () => Number(localStorage.getItem(lastKey));
+export const lastSeat = () => Number(localStorage.getItem(lastSeatKey));
 
 /** @param {number | undefined} seat */
-export const rememberSeat = (seat) => localStorage.setItem(lastKey, String(seat ?? 0));
+export const rememberSeat = (seat) => localStorage.setItem(lastSeatKey, String(seat ?? 0));
 
 let draw = () => {};
-let isDue = false;
+let isRenderScheduled = false;
 
 /** @param {() => void} how */
-export function drawWith(how) {
+export function setRenderer(how) {
   draw = how;
 }
 
 /** Schedules a render for the next frame, so that many changes cause only one render. */
 export function show() {
-  if (!isDue) {
-    isDue = true;
+  if (!isRenderScheduled) {
+    isRenderScheduled = true;
     requestAnimationFrame(() => {
-      isDue = false;
+      isRenderScheduled = false;
       draw();
     });
   }
@@ -336,9 +336,9 @@ export function signedInAs(user) {
 }
 
 /** The storage key of the data that is saved for offline use. */
-export const keptKey = 'dlsms.kept';
+export const offlineDataKey = 'dlsms.kept';
 
-export const forgetKept = () => localStorage.removeItem(keptKey);
+export const clearOfflineData = () => localStorage.removeItem(offlineDataKey);
 
 export function signedOut() {
   page.live?.close();
@@ -357,7 +357,7 @@ export function signedOut() {
     overview: undefined,
     invitations: [],
     start: undefined,
-    minutes: usualMinutes,
+    minutes: defaultMinutes,
     together: 1,
     weeks: 1,
     features: new Set(),
@@ -365,7 +365,7 @@ export function signedOut() {
     isAsking: false,
   });
   sessionEnds();
-  forgetKept();
+  clearOfflineData();
   rememberSeat(undefined);
 }
 
@@ -376,7 +376,7 @@ function leave() {
   page.actionCard = '';
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
-    Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes });
+    Object.assign(page, { changing: undefined, start: undefined, minutes: defaultMinutes });
   }
 }
 
@@ -395,13 +395,13 @@ export function go(tab) {
 }
 
 /** Returns the number of the stay that the link in a calendar event names, or 0. */
-export const linkedStay = () => Number(location.hash.match(/^#mine\/(\d+)$/)?.[1] ?? 0);
+export const linkedStayId = () => Number(location.hash.match(/^#mine\/(\d+)$/)?.[1] ?? 0);
 
 /** Opens the page for the current URL. */
-export function arrive() {
+export function openFromUrl() {
   leave();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
-  const tab = linkedStay() ? 'mine' : location.hash.slice(1);
+  const tab = linkedStayId() ? 'mine' : location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;
   page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' || tab === 'loans' ? tab : 'seats';
   show();

@@ -4,20 +4,29 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { page, show } from './page.js';
 
 /** The refusal on the screen, and the selection that it refers to. */
-let shown = { text: '', selection: '' };
+let shownRefusal = { text: '', selection: '' };
 
 /** Counts the changes in the form for guests. */
-let edits = 0;
+let guestFormEdits = 0;
 document.addEventListener('input', ({ target }) => {
   if (target instanceof Element && target.closest('form.people')) {
-    edits += 1;
+    guestFormEdits += 1;
     show();
   }
 });
 
 /** Returns a text that changes with the seat, time, filters and guests that the user has selected. */
 export const currentSelection = () =>
-  [page.area, page.chosen, page.start, page.minutes, page.together, page.weeks, edits, ...page.features].join();
+  [
+    page.area,
+    page.chosen,
+    page.start,
+    page.minutes,
+    page.together,
+    page.weeks,
+    guestFormEdits,
+    ...page.features,
+  ].join();
 
 /**
  * Renders a place for the refusal.
@@ -36,13 +45,13 @@ export function placeRefusal() {
   const best = ['main', page.actionCard, 'top']
     .map((name) => slots.find((each) => each.dataset.name === name))
     .find(Boolean);
-  const isNew = shown.text !== page.notice;
+  const isNew = shownRefusal.text !== page.notice;
   const selection = currentSelection();
-  if (page.notice && !isNew && shown.selection !== selection && best?.dataset.name === 'main') {
+  if (page.notice && !isNew && shownRefusal.selection !== selection && best?.dataset.name === 'main') {
     Object.assign(page, { notice: '', wayOut: undefined });
     show();
   }
-  shown = { text: page.notice, selection };
+  shownRefusal = { text: page.notice, selection };
   slots.forEach((slot) => render(slot === best && page.notice ? refusal() : nothing, slot));
   if (isNew) {
     best?.firstElementChild?.scrollIntoView({ block: 'nearest' });

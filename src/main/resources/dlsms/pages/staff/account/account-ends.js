@@ -6,9 +6,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { day, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { capacity, figure, share } from '../cluster/capacity.js';
-import { attempt, close, desk, look, open, show } from '../desk.js';
-import { fields, form, save, select } from '../parts.js';
+import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
+import { attempt, close, desk, refreshInBackground, open, show } from '../desk.js';
+import { submittedValues, form, save, select } from '../parts.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
 import { load, loaded } from '../view-state.js';
 
@@ -16,8 +16,8 @@ import { load, loaded } from '../view-state.js';
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
 
 const shownMax = 200;
-const usualMonths = [6, 12, 18, 24, 36, 48];
-const usualDays = [7, 14, 30, 60, 90];
+const monthChoices = [6, 12, 18, 24, 36, 48];
+const dayChoices = [7, 14, 30, 60, 90];
 
 const state = {
   /** @type {User[]} */
@@ -30,7 +30,7 @@ async function read() {
   state.ending = ending.users;
 }
 
-const refresh = () => look(read);
+const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
 export const accountEnds = {
@@ -41,19 +41,21 @@ export const accountEnds = {
     ${loaded(() =>
       capacity.known
         ? html`
-      <div class="ends">${unused(capacity.known)}${missing()}${room(capacity.known)}</div>
+      <div class="ends">${unusedAccountsCard(
+        capacity.known,
+      )}${missingAccountsCard()}${capacityCard(capacity.known)}</div>
       ${endingList(capacity.known)}`
         : nothing,
     )}`,
 };
 
 /** @param {AccountEnds} known */
-function unused({ unused_months: months = 0 }) {
-  const choices = [...new Set([0, ...usualMonths, months])]
+function unusedAccountsCard({ unused_months: months = 0 }) {
+  const choices = [...new Set([0, ...monthChoices, months])]
     .sort((one, other) => one - other)
     .map((id) => ({ id, text: id ? say('ends.after-months', { count: id }) : say('ends.never') }));
   const send = (/** @type {SubmitEvent} */ event) => {
-    const body = { unused_months: Number(fields(event).months) };
+    const body = { unused_months: Number(submittedValues(event).months) };
     return attempt(async () => {
       capacity.known = await ask('/v1/accountEnds', { verb: 'PATCH', body });
     }, say('ends.saved'));
@@ -65,18 +67,18 @@ function unused({ unused_months: months = 0 }) {
         <button>${say('staff.save')}</button></div></form>`;
 }
 
-const missing = () => html`
+const missingAccountsCard = () => html`
   <section class="card"><h2>${say('ends.missing')}</h2>
     <p>${say('ends.missing-how')}</p>
-    <div class="row"><button id="compare" @click=${compare}>${say('ends.compare')}</button></div></section>`;
+    <div class="row"><button id="compare" @click=${compareWithFile}>${say('ends.compare')}</button></div></section>`;
 
 /** @param {AccountEnds} known */
-const room = (known) => html`
+const capacityCard = (known) => html`
   <section class="card"><h2>${say('ends.room')}</h2>
-    <p>${say('ends.expected', { count: figure(known.expected_count), quantity: known.expected_count ?? 0 })}</p>
-    <label class="filled">${say('ends.accounts', share(known.user_count, known.users_max))}
+    <p>${say('ends.expected', { count: formatNumber(known.expected_count), quantity: known.expected_count ?? 0 })}</p>
+    <label class="filled">${say('ends.accounts', usageTextValues(known.user_count, known.users_max))}
       <progress max=${known.users_max ?? 1} value=${known.user_count ?? 0}></progress></label>
-    <label class="filled">${say('ends.seats', share(known.seat_count, known.seats_max))}
+    <label class="filled">${say('ends.seats', usageTextValues(known.seat_count, known.seats_max))}
       <progress max=${known.seats_max ?? 1} value=${known.seat_count ?? 0}></progress></label></section>`;
 
 /** @param {User[]} users @param {string} name */
@@ -88,7 +90,7 @@ const saveButton = (users, name) =>
     ])}>${say('ends.save-list')}</button>`;
 
 /** @param {number} total */
-const more = (total) =>
+const truncationNote = (total) =>
   total > shownMax ? html`<p class="small">${say('ends.first-shown', { count: shownMax })}</p>` : nothing;
 
 /** @param {AccountEnds} known */
@@ -97,7 +99,7 @@ const endingList = ({ ending_count: total = 0 }) =>
     ? html`
   <div class="title ending"><h2 class="grow">${count('ends.ending', total)}</h2>
     ${saveButton(state.ending, 'ending-accounts.xlsx')}
-    <button id="keep-all" @click=${() => keep(state.ending)}>${say('ends.keep-all')}</button></div>
+    <button id="keep-all" @click=${() => keepAccounts(state.ending)}>${say('ends.keep-all')}</button></div>
   <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
       <th scope="col">${say('staff.group')}</th><th scope="col">${say('ends.mail')}</th>
@@ -106,14 +108,14 @@ const endingList = ({ ending_count: total = 0 }) =>
       (each) => html`<tr>
       <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
       <td>${each.email || say('ends.no-mail')}</td><td>${day(time(each.end_time))}</td>
-      <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keep([each])}>
+      <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keepAccounts([each])}>
         ${say('ends.keep')}</button></td></tr>`,
     )}</tbody></table></div>
-  ${more(total)}`
+  ${truncationNote(total)}`
     : html`<p class="lead ending">${say('ends.none-ending')}</p>`;
 
 /** @param {User[]} users */
-const keep = (users) =>
+const keepAccounts = (users) =>
   attempt(
     async () => {
       await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
@@ -124,7 +126,7 @@ const keep = (users) =>
   );
 
 /** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
-function compare() {
+function compareWithFile() {
   /** @type {{users: User[], total_count: number} | undefined} */
   let found;
   /** @type {Set<User>} */
@@ -165,7 +167,7 @@ function compare() {
  * @param {User[]} users
  * @param {Set<User>} ticked
  */
-const tick = (label, users, ticked) => html`
+const selectionBox = (label, users, ticked) => html`
   <label class="box"><input type="checkbox" .checked=${users.some((each) => ticked.has(each))}
     @change=${(/** @type {Event} */ event) => {
       const { checked } = /** @type {HTMLInputElement} */ (event.target);
@@ -186,7 +188,7 @@ function missingList({ users, total_count: total }, ticked) {
     ${
       groups.length > 1
         ? html`<div class="row groups">${groups.map((group) =>
-            tick(`${group[0].group || say('ends.no-group')} (${figure(group.length)})`, group, ticked),
+            selectionBox(`${group[0].group || say('ends.no-group')} (${formatNumber(group.length)})`, group, ticked),
           )}</div>`
         : nothing
     }
@@ -194,15 +196,15 @@ function missingList({ users, total_count: total }, ticked) {
       <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
         <th scope="col">${say('staff.group')}</th></tr></thead>
       <tbody>${users.slice(0, shownMax).map(
-        (each) => html`<tr><td>${tick(each.name ?? '', [each], ticked)}</td>
+        (each) => html`<tr><td>${selectionBox(each.name ?? '', [each], ticked)}</td>
         <td>${each.student_id}</td><td>${each.group}</td></tr>`,
       )}</tbody></table></div>
-    ${more(users.length)}
+    ${truncationNote(users.length)}
     ${untold ? html`<p>${count('ends.untold', untold)}</p>` : nothing}
     ${select(
       say('ends.when'),
       'days',
-      usualDays.map((id) => ({ id, text: say('ends.in-days', { count: id }) })),
+      dayChoices.map((id) => ({ id, text: say('ends.in-days', { count: id }) })),
       30,
     )}`;
 }

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { addressField, printedAddress, slipWarning } from '../../hall/address.js';
-import { signInWays } from '../../session.js';
+import { signInMethods } from '../../session.js';
 import { count, say } from '../../words.js';
 import { desk, show } from '../desk.js';
 import { save, select, value } from '../parts.js';
@@ -57,7 +57,7 @@ export const codes = () => html`
       state.codes = [];
       show();
     }}>${say('staff.done')}</button></div>
-  <p class="lead no-print">${say(signInWays(show)?.strict ? 'staff.codes-how-strict' : 'staff.codes-how')}</p>
+  <p class="lead no-print">${say(signInMethods(show)?.strict ? 'staff.codes-how-strict' : 'staff.codes-how')}</p>
   <div class="printed-address no-print">${addressField(show)}</div>
   ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRanges()}</div>` : nothing}
   <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map(

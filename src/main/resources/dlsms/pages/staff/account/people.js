@@ -5,11 +5,11 @@ import { ask } from '../../api.js';
 import { currentSuspensions } from '../../suspensions.js';
 import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
-import { close, desk, glance, may, open } from '../desk.js';
+import { close, desk, loadOptional, may, open } from '../desk.js';
 import { field, form, valuesOf } from '../parts.js';
 import { codes, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
-import { allRoles, jobOf, roleFields } from './roles.js';
+import { allRoles, staffRoleName, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
 import { load, loaded, loading, update } from '../view-state.js';
 
@@ -56,7 +56,7 @@ const refresh = (token = '') => update(() => read(token));
 export const people = {
   enter: () =>
     load(() => {
-      glance(async () => {
+      loadOptional(async () => {
         state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
         state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
       });
@@ -70,7 +70,7 @@ export const people = {
       ${
         may('administer')
           ? html`
-        <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
+        <button @click=${() => importTable('users', onImported)}>${say('staff.import')}</button>
         <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
         <a class="button" href="#accounts">${say('ends.title')}</a>
         <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>`
@@ -78,11 +78,11 @@ export const people = {
       }</div>
     ${state.sharing.length ? sharedCards() : nothing}
     ${searchForm()}
-    ${loaded(state.found ? results : loading, state.found && !state.users.length ? nobody(state.found) : '')}`,
+    ${loaded(state.found ? results : loading, state.found && !state.users.length ? noResultsText(state.found) : '')}`,
 };
 
 const searchForm = () => html`
-  <form class="people-search" role="search" @input=${typed} @submit=${typed}>
+  <form class="people-search" role="search" @input=${onSearchInput} @submit=${onSearchInput}>
     <input type="search" class="search" name="query" autocomplete="off" value=${state.search.query ?? ''}
       aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}>
     <select name="with_role" aria-label=${say('staff.role')}><option value="">${say('staff.any-role')}</option>
@@ -98,7 +98,7 @@ const searchForm = () => html`
   </form>`;
 
 /** @param {Event} event */
-function typed(event) {
+function onSearchInput(event) {
   event.preventDefault();
   const {
     query,
@@ -112,7 +112,7 @@ function typed(event) {
 }
 
 /** @param {Record<string, string>} search */
-function nobody({ query = '', ...filters }) {
+function noResultsText({ query = '', ...filters }) {
   return Object.keys(filters).length ? say('staff.nobody-matches') : say('staff.nobody-found', { text: query });
 }
 
@@ -129,7 +129,7 @@ const table = (users, label) => html`
     <tbody>${users.map(
       (each) => html`<tr>
       <td><button class="name" @click=${() => openPerson(each)}>${each.name}</button></td>
-      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`,
+      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${accountStatus(each)}</td></tr>`,
     )}</tbody>
   </table></div>`;
 
@@ -138,9 +138,9 @@ const results = () => html`
   ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`;
 
 /** @param {User} each */
-const standing = (each) =>
+const accountStatus = (each) =>
   [
-    jobOf(each),
+    staffRoleName(each),
     each.blocked ? say('staff.blocked') : '',
     currentSuspensions(each).length ? say('staff.paused') : '',
     each.end_time ? say('ends.soon') : '',
@@ -178,14 +178,14 @@ const add = (roles = roleFields()) =>
             await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
           }
           close();
-          imported(report);
+          onImported(report);
         },
       },
     ),
   );
 
 /** @param {{new_accounts?: NewAccount[]}} report */
-function imported(report) {
+function onImported(report) {
   showCodes(report);
   refresh();
 }

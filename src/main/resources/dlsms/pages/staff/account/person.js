@@ -7,18 +7,18 @@ import { personalData, saveData } from '../../personal-file.js';
 import { day, fullDate, libraryNow, time } from '../../times.js';
 import { count, languageName, languages, say } from '../../words.js';
 import { bookFor } from '../reservations/booking.js';
-import { attempt, close, desk, glance, look, may, open, seatKind, seatNameOf } from '../desk.js';
-import { box, field, form, reason, select } from '../parts.js';
-import { jobOf, mayChange, roleFields } from './roles.js';
-import { lentLists, loadLent } from '../loans/person-loans.js';
+import { attempt, close, desk, loadOptional, refreshInBackground, may, open, seatKind, seatNameOf } from '../desk.js';
+import { checkbox, field, form, reasonField, select } from '../parts.js';
+import { staffRoleName, mayChange, roleFields } from './roles.js';
+import { userLoanLists, loadUserLoans } from '../loans/person-loans.js';
 import {
   checkIn,
   isFarAhead,
   isOpen,
   openReservation,
   roomAnswer,
-  span,
-  standing,
+  periodText,
+  statusText,
 } from '../reservations/reservation.js';
 import { loading, reload } from '../view-state.js';
 
@@ -49,8 +49,8 @@ export function openPerson(user, foundBy) {
       user.group ? ` · ${user.group}` : ''
     }</p>
     ${foundBy ? html`<p><b>${foundBy}</b></p>` : nothing}
-    ${standingOf(user)}
-    ${user.email_bounce_time ? bounced(user, isAdministrator) : nothing}
+    ${accountStatus(user)}
+    ${user.email_bounce_time ? bounceNotice(user, isAdministrator) : nothing}
     <h3>${say('staff.seats-of')}</h3>
     ${
       reservations === undefined
@@ -61,7 +61,7 @@ export function openPerson(user, foundBy) {
           ? html`<ul class="seats-of">${reservations.map(
               (each) => html`<li>
         <b id="seat-${each.id}"><span class="unseen">${seatKind(each.seat_id)} </span>${seatNameOf(each.seat_id)}</b>
-        <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}
+        <span class="grow" id="when-${each.id}">${periodText(each)} <br><small>${statusText(each)}
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
         ${roomAnswer(each)}</small></span>
         ${
@@ -87,7 +87,7 @@ export function openPerson(user, foundBy) {
             )}</ul>`
           : html`<p class="small">${say('staff.no-seats-of')}</p>`
     }
-    ${lentLists(lent)}
+    ${userLoanLists(lent)}
     ${programs.length ? issuedKeys(user, programs) : nothing}`,
       undefined,
       html`
@@ -96,21 +96,21 @@ export function openPerson(user, foundBy) {
       isAdministrator
         ? html`
       <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
-      <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
-      <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>`
+      <button type="button" @click=${() => createSignInCode(user)}>${say('staff.code')}</button>
+      <button type="button" @click=${() => downloadPersonalData(user)}>${say('staff.save-data')}</button>`
         : nothing
     }`,
     ),
   );
-  glance(async () => {
-    lent = await loadLent(user);
+  loadOptional(async () => {
+    lent = await loadUserLoans(user);
   });
   if (may('administer')) {
-    glance(async () => {
+    loadOptional(async () => {
       programs = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${programsMax}`)).users;
     });
   }
-  look(async () => {
+  refreshInBackground(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
     // After a card scan, one more Enter checks the user in.
@@ -148,7 +148,7 @@ const issuedKeys = (issuer, programs) => html`
   <h3>${say('staff.issued-keys')}</h3>
   <ul class="seats-of issued-keys">${programs.map(
     (each) => html`<li>
-    <span class="grow"><b>${each.name}</b> ${jobOf(each)}<br><small>${say('staff.key-until', {
+    <span class="grow"><b>${each.name}</b> ${staffRoleName(each)}<br><small>${say('staff.key-until', {
       day: fullDate(
         new Date(
           Math.max(
@@ -206,7 +206,7 @@ const removeSecondFactor = (user) =>
 const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
 
 /** @param {User} user */
-function standingOf(user) {
+function accountStatus(user) {
   const missed = user.no_show_times?.length ?? 0;
   return html`
     ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
@@ -226,7 +226,7 @@ function standingOf(user) {
 }
 
 /** @param {User} user @param {boolean} mayResume */
-const bounced = (user, mayResume) => html`
+const bounceNotice = (user, mayResume) => html`
   <p class="alert">${say('staff.bounced', { email: user.email ?? '', day: day(time(user.email_bounce_time)) })}</p>
   ${
     mayResume
@@ -257,7 +257,7 @@ const languageChoices = (known = '') => [
 ];
 
 /** @param {string | undefined} before @param {string} now */
-const changed = (before, now) => (now === (before ?? '') ? undefined : now);
+const valueIfChanged = (before, now) => (now === (before ?? '') ? undefined : now);
 
 /** @param {User} user */
 function edit(user) {
@@ -274,14 +274,14 @@ function edit(user) {
     <div class="pair">${field(say('staff.email'), 'email', user.email, { type: 'email', max: 254 })}
       ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
     ${isOwn ? nothing : roles.view()}
-    ${box(say('staff.block'), 'blocked', user.blocked)}
+    ${checkbox(say('staff.block'), 'blocked', user.blocked)}
     ${
       user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
-        ? box(say('staff.forgive'), 'forgive')
+        ? checkbox(say('staff.forgive'), 'forgive')
         : nothing
     }
-    ${user.linked_services?.length ? box(say('staff.unlink'), 'unlink') : nothing}
-    ${reason(say('staff.for-the-log'))}`,
+    ${user.linked_services?.length ? checkbox(say('staff.unlink'), 'unlink') : nothing}
+    ${reasonField(say('staff.for-the-log'))}`,
       {
         text: say('staff.save'),
         said: say('staff.said-changed', { name: user.name ?? '' }),
@@ -292,8 +292,8 @@ function edit(user) {
             card: values.card,
             group: values.group,
             // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
-            email: changed(user.email, values.email),
-            language: changed(user.language, values.language),
+            email: valueIfChanged(user.email, values.email),
+            language: valueIfChanged(user.language, values.language),
             ...(isOwn ? {} : roles.changes(values)),
             blocked: Boolean(values.blocked),
             forgive_no_shows: Boolean(values.forgive),
@@ -328,7 +328,7 @@ function edit(user) {
  * Downloads a user's personal data for a subject access request.
  * @param {User} user
  */
-const saveStored = (user) =>
+const downloadPersonalData = (user) =>
   attempt(async () => {
     const data = await personalData(user.id ?? 0);
     saveData(data);
@@ -338,7 +338,7 @@ const saveStored = (user) =>
   });
 
 /** @param {User} user */
-const code = (user) =>
+const createSignInCode = (user) =>
   attempt(async () => {
     const made = await post(user, 'createCode');
     open(() =>
@@ -358,7 +358,7 @@ const erase = (user) =>
       say('staff.erase'),
       html`
   <p>${say('staff.erase-what', { name: user.name ?? '' })}</p>
-  ${reason(say('staff.for-the-log'))}`,
+  ${reasonField(say('staff.for-the-log'))}`,
       {
         text: say('staff.erase-now'),
         said: say('staff.said-erased'),

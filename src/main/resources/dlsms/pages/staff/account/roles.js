@@ -3,13 +3,13 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { desk, may, show } from '../desk.js';
-import { box, select, value } from '../parts.js';
+import { checkbox, select, value } from '../parts.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {NonNullable<User['staff_role']> | 'STUDENT' | 'OPERATOR' | 'STAFF'} Role */
 
-const inBranches = ['DESK', 'ANALYST', 'MANAGER'];
-const inLibrary = [...inBranches, 'ADMINISTRATOR'];
+const branchRoles = ['DESK', 'ANALYST', 'MANAGER'];
+const libraryRoles = [...branchRoles, 'ADMINISTRATOR'];
 
 /** @param {Partial<User>} user */
 const roleOf = (user) =>
@@ -22,13 +22,14 @@ const roleOf = (user) =>
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
 
-export const allRoles = () => ['STUDENT', ...inLibrary, 'OPERATOR', 'STAFF'].map((id) => ({ id, text: roleName(id) }));
+export const allRoles = () =>
+  ['STUDENT', ...libraryRoles, 'OPERATOR', 'STAFF'].map((id) => ({ id, text: roleName(id) }));
 
 /**
  * Returns the name of a user's role, or an empty string for a student.
  * @param {User} user
  */
-export const jobOf = (user) => (roleOf(user) === 'STUDENT' ? '' : roleName(roleOf(user)));
+export const staffRoleName = (user) => (roleOf(user) === 'STUDENT' ? '' : roleName(roleOf(user)));
 
 /**
  * Returns whether the signed-in user may change an account. Only full staff may change operators and full staff.
@@ -42,11 +43,11 @@ export const mayChange = (user) => may(user.role === 'STUDENT' ? 'administer' : 
  */
 export function roleFields(user = {}) {
   let role = /** @type {string} */ (roleOf(user));
-  let isEverywhere = Boolean(user.staff_of_all_branches) && inBranches.includes(role);
+  let isEverywhere = Boolean(user.staff_of_all_branches) && branchRoles.includes(role);
   const ids = desk.branches.map((each) => each.id ?? '');
-  const choices = ['STUDENT', ...inLibrary, ...(may('full') ? ['OPERATOR', 'STAFF'] : [])];
+  const choices = ['STUDENT', ...libraryRoles, ...(may('full') ? ['OPERATOR', 'STAFF'] : [])];
   const branches = () => html`<fieldset><legend>${say('staff.staff-of')}</legend>
-    ${box(say('staff.all-libraries'), 'all-branches', isEverywhere, () => {
+    ${checkbox(say('staff.all-libraries'), 'all-branches', isEverywhere, () => {
       isEverywhere = !isEverywhere;
       show();
     })}
@@ -54,7 +55,7 @@ export function roleFields(user = {}) {
       isEverywhere
         ? nothing
         : desk.branches.map((each, at) =>
-            box(
+            checkbox(
               each.name || ids[at],
               `branch-${at}`,
               user.staff_branches?.length ? user.staff_branches.includes(ids[at]) : ids[at] === desk.branch,
@@ -79,14 +80,14 @@ export function roleFields(user = {}) {
           ? html`<p class="small">${say('staff.promotion-ends')}</p>`
           : nothing
       }
-      ${inBranches.includes(role) ? branches() : nothing}`,
+      ${branchRoles.includes(role) ? branches() : nothing}`,
     /** @param {Record<string, string>} values */
     changes: (values) => ({
-      role: inLibrary.includes(role) ? 'STUDENT' : role,
+      role: libraryRoles.includes(role) ? 'STUDENT' : role,
       staff_of: {
         branches: ids.filter((_, at) => values[`branch-${at}`]),
         // Older nodes don't know these fields, so they are sent only if they matter.
-        role: inLibrary.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
+        role: libraryRoles.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
         all_branches: Boolean(values['all-branches']) || undefined,
       },
     }),

@@ -3,12 +3,12 @@
 import { ask } from '../../api.js';
 import { copyable } from '../../copy.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { brand, links } from '../../library.js';
+import { brand, legalLinks } from '../../library.js';
 import { passwordReset } from '../../password-reset.js';
-import { linkForm, needsLink, signInWays, signInWith, universityLinks } from '../../session.js';
+import { linkForm, needsLink, signInMethods, signInWith, universityLinks } from '../../session.js';
 import { say } from '../../words.js';
 import { attempt, show } from '../desk.js';
-import { fields, problem } from '../parts.js';
+import { submittedValues, errorAlert } from '../parts.js';
 
 /** @typedef {import('../../session.js').SignInWays} SignInWays */
 /** @typedef {import('../../password-reset.js').Host['enter']} Enter */
@@ -16,7 +16,7 @@ import { fields, problem } from '../parts.js';
 const pollMillis = 3_000;
 
 /** How each kind of installation starts the command line tool. */
-const tools = /** @type {const} */ ([
+const toolCommands = /** @type {const} */ ([
   ['first.package', 'sudo dlsms'],
   ['first.compose', 'docker compose -f compose/compose.yaml exec n1 dlsms'],
   ['first.checkout', 'bin/dlsms'],
@@ -29,21 +29,22 @@ let isPolling = false;
 
 /** @param {Enter} enter */
 export function signIn(enter) {
-  const ways = signInWays(show);
-  const submit = (/** @type {SubmitEvent} */ event) => signInWith('/v1/sessions', fields(event), attempt, enter);
+  const ways = signInMethods(show);
+  const submit = (/** @type {SubmitEvent} */ event) =>
+    signInWith('/v1/sessions', submittedValues(event), attempt, enter);
   return html`
     <main class="sign-in">
       ${brand()}
       <h1>${say('staff.desk')}</h1>
       ${ways?.needs_first_account && ways.passwords ? firstAccount(ways) : nothing}
-      ${problem()}
+      ${errorAlert()}
       ${ways?.university ? universityLinks(ways) : nothing}
-      ${needsLink() ? linkForm(submit) : ways?.passwords ? (reset?.() ?? withPassword(ways, submit, enter)) : nothing}
-      ${links()}</main>`;
+      ${needsLink() ? linkForm(submit) : ways?.passwords ? (reset?.() ?? passwordForm(ways, submit, enter)) : nothing}
+      ${legalLinks()}</main>`;
 }
 
 /** @param {SignInWays} ways @param {(event: SubmitEvent) => unknown} submit @param {Enter} enter */
-const withPassword = (ways, submit, enter) => html`
+const passwordForm = (ways, submit, enter) => html`
   <form @submit=${submit}>
     <label class="field">${say('staff.id')}
       <input name="student_id" autocomplete="username" required ?autofocus=${!ways.needs_first_account}></label>
@@ -51,10 +52,10 @@ const withPassword = (ways, submit, enter) => html`
       <input name="password" type="password" autocomplete="current-password" required></label>
     <button class="main">${say('staff.sign-in')}</button>
   </form>
-  <button class="quiet forgot" @click=${() => forgot(ways, enter)}>${say('enter.forgot')}</button>`;
+  <button class="quiet forgot" @click=${() => startPasswordReset(ways, enter)}>${say('enter.forgot')}</button>`;
 
 /** @param {SignInWays} ways @param {Enter} enter */
-const forgot = (ways, enter) =>
+const startPasswordReset = (ways, enter) =>
   attempt(async () => {
     reset = await passwordReset({
       ways,
@@ -78,7 +79,9 @@ function firstAccount(ways) {
     <section class="card first-account">
       <h2>${say('first.title')}</h2>
       <p>${say('first.how', { id: 'librarian' })}</p>
-      ${tools.map(([kind, tool]) => html`<p><small>${say(kind)}</small>${copyable(`${tool} staff add librarian`)}</p>`)}
+      ${toolCommands.map(
+        ([kind, tool]) => html`<p><small>${say(kind)}</small>${copyable(`${tool} staff add librarian`)}</p>`,
+      )}
     </section>`;
 }
 

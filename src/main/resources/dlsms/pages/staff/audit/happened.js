@@ -56,7 +56,7 @@ export const unlisted = [
 ];
 
 /** The events whose changed fields are listed. */
-const listing = [
+const eventsWithFieldList = [
   'UserChanged',
   'MessagesChosen',
   'SeatChanged',
@@ -67,19 +67,19 @@ const listing = [
 ];
 
 /** The fields whose values are not human-readable. The page only says that they changed. */
-const opaque = ['plan', 'plan_x', 'messages'];
+const opaqueFields = ['plan', 'plan_x', 'messages'];
 
 /** The sentence placeholders that hold names. */
-const names = ['actor', 'person', 'seat', 'from', 'lent'];
+const namePlaceholders = ['actor', 'person', 'seat', 'from', 'lent'];
 
 /** The events caused by a change to another user's ticket. They are shown without that change's reason. */
-const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
+const movingUpEvents = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**
  * Maps each event with several sentence variants to a function that picks the variant from the changed record.
  * @type {Record<string, (after: Row) => string | false>}
  */
-const cases = {
+const variantSelectors = {
   Undone: (after) => after.continued && 'old',
   KeyPassedOn: (after) => after.key_state !== 'OUT' && 'old',
   LoanPlaceChanged: (after) => !after.out_of_order && 'repaired',
@@ -96,7 +96,7 @@ const cases = {
  * @param {string} key
  * @param {Record<string, string>} [values]
  */
-function optional(key, values) {
+function optionalText(key, values) {
   const text = say(/** @type {Text} */ (key), values);
   return text === key ? '' : text;
 }
@@ -110,7 +110,7 @@ function actorName({ actor = '', actor_id: id = 0 }) {
   if (id) {
     return actor || say('did.erased-person', { id });
   }
-  return optional(`did.actor-${actor}`) || actor || say('did.somebody');
+  return optionalText(`did.actor-${actor}`) || actor || say('did.somebody');
 }
 
 /** @param {string} moment */
@@ -156,8 +156,8 @@ function sentenceFor(event, before, after) {
   if (event === 'NamesKept' && !after.days) {
     return ['NamesKeptForEver'];
   }
-  if (event in cases) {
-    return [[event, cases[event](after)].filter(Boolean).join('-')];
+  if (event in variantSelectors) {
+    return [[event, variantSelectors[event](after)].filter(Boolean).join('-')];
   }
   return [event === 'RetentionSet' && !after.days ? 'RetentionOff' : event];
 }
@@ -233,17 +233,17 @@ function valueInWords(name, value, areaName) {
     features: () =>
       value
         .split(',')
-        .map((/** @type {string} */ each) => optional(`staff.has-${each}`))
+        .map((/** @type {string} */ each) => optionalText(`staff.has-${each}`))
         .join(', '),
     language: () => languageName(value),
     default_language: () => languageName(value),
     page_language: () => languageName(value),
     terms_language: () => languageName(value),
-    presence: () => optional(`staff.choice-${value}`),
+    presence: () => optionalText(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
     staff_branches: () => value.split('\n').join(', '),
-    staff_role: () => optional(`staff.role-${value}`),
+    staff_role: () => optionalText(`staff.role-${value}`),
   };
   return special[name]?.() ?? String(value);
 }
@@ -279,8 +279,8 @@ function fieldsChanged(before, after, said, placeName) {
     .flatMap((name) => {
       const [, translated, tag] = name.match(/^(name|description)_(.+)/) ?? [];
       const title = tag
-        ? optional(`field.${translated}-in`, { language: languageName(tag) })
-        : optional(`field.${name}`);
+        ? optionalText(`field.${translated}-in`, { language: languageName(tag) })
+        : optionalText(`field.${name}`);
       if (name === 'picture') {
         const value = say(!before.picture ? 'did.added' : after.picture ? 'did.replaced' : 'did.removed');
         return [say('did.value', { name: title, value })];
@@ -291,7 +291,7 @@ function fieldsChanged(before, after, said, placeName) {
       const hasOld =
         before[name] && typeof before[name] !== 'boolean' && !['terms_text', 'terms_translations'].includes(name);
       const from = hasOld ? `${inWords(name, before)} → ` : '';
-      const value = opaque.includes(name) ? say('did.changed') : from + inWords(name, after);
+      const value = opaqueFields.includes(name) ? say('did.changed') : from + inWords(name, after);
       return title ? [say('did.value', { name: title, value })] : [];
     });
 }
@@ -350,20 +350,20 @@ export function tell(entry, placeName) {
   const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
   // Fall back to generic sentences, because a newer server may send events that this page doesn't know.
   const sentence =
-    (isByOther && optional(`did.${name}-by`))
-    || optional(`did.${name}`)
-    || optional(`did.some-${kind}`)
+    (isByOther && optionalText(`did.${name}-by`))
+    || optionalText(`did.${name}`)
+    || optionalText(`did.some-${kind}`)
     || say('did.something');
-  const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
+  const whole = entry.reason && !movingUpEvents.includes(event) ? say('did.because', { what: sentence }) : sentence;
   const parts = whole
     .split(/\{\{(\w+)\}\}/)
     .map((text, at) =>
       at % 2
-        ? { text: text === 'reason' ? (entry.reason ?? '') : values[text], isName: names.includes(text) }
+        ? { text: text === 'reason' ? (entry.reason ?? '') : values[text], isName: namePlaceholders.includes(text) }
         : { text, isName: false },
     );
   const details = [
-    ...(listing.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
+    ...(eventsWithFieldList.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
     ...(event === 'BookingRulesSet' ? rulesChanged(before, after) : []),
     event === 'AllocationFrozen' && `SHA-256: ${row.list_sha256}`,
     event === 'AllocationDrawn' && row.public_number,

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { labelCharsMax } from '../../standing.js';
 import { clock, date, day, dayMillis, libraryNow, moment, time, timeOfDay } from '../../times.js';
-import { count, plain, say } from '../../words.js';
-import { areaName, attempt, desk, may, path, seatName, seats } from '../desk.js';
+import { count, toSearchText, say } from '../../words.js';
+import { areaName, attempt, desk, may, branchPath, seatName, seats } from '../desk.js';
 import { tell } from './happened.js';
-import { field, fields, findPeople, save } from '../parts.js';
+import { field, submittedValues, findPeople, save } from '../parts.js';
 import { serverLog } from './server-log.js';
 import { isLoaded, load, loaded } from '../view-state.js';
 
@@ -21,7 +21,7 @@ const pageSize = 200;
 const entriesMax = 5_000;
 
 /** The number of days that a search covers if no start date is given. */
-const usualDays = 31;
+const defaultSearchDays = 31;
 
 const state = {
   /**
@@ -75,7 +75,7 @@ function loadAreas(entries) {
     desk.branches
       .map(({ id = '' }) => id)
       .filter((id) => named.has(id) && !state.areas.has(id))
-      .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)),
+      .map(async (id) => state.areas.set(id, (await ask(`${branchPath(id)}/areas`)).areas)),
   );
 }
 
@@ -108,9 +108,11 @@ async function read(shown) {
 }
 
 /** @param {string} typed @returns {Promise<Choice[]>} */
-async function peopleCalled(typed) {
+async function peopleNamed(typed) {
   const found = await findPeople(typed);
-  const exact = found.filter((each) => [each.student_id, each.card].some((id) => plain(id ?? '') === plain(typed)));
+  const exact = found.filter((each) =>
+    [each.student_id, each.card].some((id) => toSearchText(id ?? '') === toSearchText(typed)),
+  );
   return (exact.length ? exact : found).map((each) => ({
     id: each.id ?? 0,
     text: `${each.name} (${each.student_id})`,
@@ -118,9 +120,9 @@ async function peopleCalled(typed) {
 }
 
 /** @param {string} typed @returns {Choice[]} */
-const seatsCalled = (typed) =>
+const seatsNamed = (typed) =>
   seats()
-    .filter((seat) => plain(seatName(seat)) === plain(typed))
+    .filter((seat) => toSearchText(seatName(seat)) === toSearchText(typed))
     .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
 /** Runs the search, unless the entered user or seat is unknown or ambiguous. */
@@ -132,7 +134,7 @@ async function search() {
     ['seat_id', typed.seat],
   ])) {
     if (text && !chosen[of]) {
-      const all = of === 'user' ? await peopleCalled(text) : seatsCalled(text);
+      const all = of === 'user' ? await peopleNamed(text) : seatsNamed(text);
       if (all.length !== 1) {
         const none = say(of === 'user' ? 'log.no-person' : 'log.no-seat', { text, branch: placeName(desk.branch) });
         Object.assign(state, { lines: undefined, choices: { of, all }, hint: all.length ? say('log.which') : none });
@@ -144,7 +146,7 @@ async function search() {
   const end = typed.last || typed.first ? moment(typed.last || typed.first, '24:00') : undefined;
   const start = typed.first
     ? moment(typed.first, '00:00')
-    : new Date((end ?? libraryNow()).getTime() - usualDays * dayMillis);
+    : new Date((end ?? libraryNow()).getTime() - defaultSearchDays * dayMillis);
   if (end && end <= start) {
     Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
     return;
@@ -169,7 +171,7 @@ function searchFor(typed) {
 const searchForm = () => html`
   <form class="card log-search" role="search" @reset=${() => load(() => searchFor({}))}
       @submit=${(/** @type {SubmitEvent} */ event) => {
-        const typed = fields(event);
+        const typed = submittedValues(event);
         return load(() => searchFor(typed));
       }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
@@ -196,8 +198,8 @@ function summary() {
     .map((each) => day(moment(each, '12:00')))
     .join(' – ');
   const before = typed.last
-    ? say('log.days-until', { count: usualDays, day: days })
-    : say('log.last-days', { count: usualDays });
+    ? say('log.days-until', { count: defaultSearchDays, day: days })
+    : say('log.last-days', { count: defaultSearchDays });
   return [found, chosen.user?.text, chosen.seat_id?.text, typed.first ? days : before].filter(Boolean).join(' · ');
 }
 
@@ -214,7 +216,7 @@ const choiceButtons = ({ of, all }) =>
   )}</div>`;
 
 /** Maps each dot colour to its events. The colours are only a visual aid; the sentence has the same information. */
-const tones = {
+const eventsByColour = {
   came: /^(CheckedIn|SatDown|CameBack|GivenAgain|Approved)$/,
   booked: /^(Reserved|Moved|Undone|Extended|Shortened|OfferTaken|WaiterNotified)$/,
   missed: /^(NoShow|NoShowCounted|StayedAway|NotConfirmed|NotApproved|ApprovalRefused|ReportedEmpty|Gap)$/,
@@ -222,7 +224,7 @@ const tones = {
 
 /** @param {Line} line */
 const row = ({ entry, parts, where, details }) => html`
-  <li class=${Object.entries(tones).find(([, events]) => events.test(entry.event ?? ''))?.[0] ?? ''}>
+  <li class=${Object.entries(eventsByColour).find(([, events]) => events.test(entry.event ?? ''))?.[0] ?? ''}>
     <time datetime=${entry.create_time}>${clock(time(entry.create_time))}</time>
     <div><p>${parts.map(({ text, isName }) => (isName ? html`<b><bdi>${text}</bdi></b>` : text))}
       ${where ? html`<small>${where}</small>` : nothing}</p>
@@ -247,13 +249,13 @@ function byDay(lines) {
 }
 
 /** Caches the rendered lines, so that live seat updates don't rebuild them. */
-let drawn = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
+let renderCache = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
 
 /** @param {Line[]} lines */
 function list(lines) {
-  drawn = drawn.lines === lines ? drawn : { lines, days: byDay(lines) };
+  renderCache = renderCache.lines === lines ? renderCache : { lines, days: byDay(lines) };
   const isCut = state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
-  return html`${drawn.days}
+  return html`${renderCache.days}
     ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
     ${
       !state.next

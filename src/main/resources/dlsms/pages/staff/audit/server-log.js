@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { clock, shortDay, time } from '../../times.js';
-import { plain, say } from '../../words.js';
-import { look, show } from '../desk.js';
+import { toSearchText, say } from '../../words.js';
+import { refreshInBackground, show } from '../desk.js';
 import { save, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
@@ -28,7 +28,7 @@ async function read(size) {
   state.size = size;
 }
 
-const refresh = (size = state.size) => look(() => read(size));
+const refresh = (size = state.size) => refreshInBackground(() => read(size));
 
 /** @param {Entry[]} those */
 const table = (those) => [
@@ -40,8 +40,8 @@ const table = (those) => [
 export const serverLog = {
   enter: () => load(() => read(few)),
   view() {
-    const words = plain(state.words).split(' ');
-    const found = state.entries.filter((each) => words.every((word) => plain(each.text ?? '').includes(word)));
+    const words = toSearchText(state.words).split(' ');
+    const found = state.entries.filter((each) => words.every((word) => toSearchText(each.text ?? '').includes(word)));
     return html`
       <div class="title"><h1>${say('staff.log')}</h1>
         <button @click=${() => save('log.csv', table(found))}>${say('staff.save-codes')}</button>

@@ -2,10 +2,10 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { lentAt } from '../../standing.js';
-import { clock, date, day, ending, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { loanPeriodAt } from '../../standing.js';
+import { clock, date, day, formatEnd, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, desk, look, open, seatName, show } from '../desk.js';
+import { areaName, desk, refreshInBackground, open, seatName, show } from '../desk.js';
 import { personName } from './happened.js';
 import { form, value } from '../parts.js';
 
@@ -30,7 +30,7 @@ const covers = (period, at) =>
  * @param {Stay} stay
  * @returns {Period}
  */
-const timeOf = (stay) =>
+const stayPeriod = (stay) =>
   stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
     ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() }
     : stay;
@@ -48,7 +48,7 @@ export function whoSatHere(seat) {
     // Ignore intermediate values such as 0002 and 0020 while the year is being typed.
     return (
       /^2\d{3}-/.test(wanted)
-      && look(async () => {
+      && refreshInBackground(async () => {
         // Load the adjacent days too, because the previous or next stay may fall on one of them.
         const period = new URLSearchParams({
           start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
@@ -87,7 +87,7 @@ export function whoSatHere(seat) {
             desk.problem ? nothing : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')
           }</p>`
     }</div>
-    ${found?.day === asked.day && asked.time ? wholeDay(found.stays, moment(asked.day, asked.time)) : nothing}`,
+    ${found?.day === asked.day && asked.time ? dayTimeline(found.stays, moment(asked.day, asked.time)) : nothing}`,
     ),
   );
   chooseDay(asked.day);
@@ -95,20 +95,20 @@ export function whoSatHere(seat) {
 
 /** @param {import('../desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
 function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
-  const then = stays.filter((stay) => covers(timeOf(stay), at));
+  const then = stays.filter((stay) => covers(stayPeriod(stay), at));
   const others = stays.filter((stay) => !then.includes(stay));
   const before = others.filter((stay) => time(stay.start_time) < at).pop();
   const after = others.find((stay) => time(stay.start_time) >= at);
   const around = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
     <section><h3>${title}</h3>
-      ${stay ? described(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
+      ${stay ? stayDescription(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
   return html`
     ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
     <section class="then ${then.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
       ${
         then.length
-          ? then.map((stay) => described(stay, at))
-          : html`<p>${say(lentAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`
+          ? then.map((stay) => stayDescription(stay, at))
+          : html`<p>${say(loanPeriodAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`
       }</section>
     <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
 }
@@ -117,11 +117,11 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
  * @param {Stay} stay
  * @param {Date} at times on the same day as this are shown without a date
  */
-function described(stay, at) {
+function stayDescription(stay, at) {
   const when = (/** @type {string} */ text) =>
     date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`;
   const isOpen = stay.ending === 'STILL_THERE';
-  const times = { from: when(stay.start_time), until: ending(time(stay.end_time), time(stay.start_time)) };
+  const times = { from: when(stay.start_time), until: formatEnd(time(stay.end_time), time(stay.start_time)) };
   /** @type {Record<string, string>} */
   const endings = {
     LEFT_EARLY: say('sat.left-early'),
@@ -151,16 +151,18 @@ function described(stay, at) {
  * @param {Stay[]} stays
  * @param {Date} at
  */
-function wholeDay(stays, at) {
+function dayTimeline(stays, at) {
   const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
   const share = (/** @type {Date} */ when) =>
     Math.min(100, Math.max(0, ((when.getTime() - start) / (end - start)) * 100));
-  const those = stays.filter((stay) => share(time(stay.start_time)) < 100 && share(time(timeOf(stay).end_time)) > 0);
+  const those = stays.filter(
+    (stay) => share(time(stay.start_time)) < 100 && share(time(stayPeriod(stay).end_time)) > 0,
+  );
   return those.length
     ? html`
     <svg class="sat-bar" aria-hidden="true" width="100%" height="44">
       <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
-      ${those.map(timeOf).map(
+      ${those.map(stayPeriod).map(
         (each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
         x="${share(time(each.start_time))}%"
         width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`,
@@ -173,6 +175,6 @@ function wholeDay(stays, at) {
         <text x="${share(hour)}%" y="41">${clock(hour)}</text>`,
         )}</svg>
     <details class="sat-day"><summary>${say('sat.whole-day', { count: those.length })}</summary>
-      <ol>${those.map((stay) => html`<li>${described(stay, at)}</li>`)}</ol></details>`
+      <ol>${those.map((stay) => html`<li>${stayDescription(stay, at)}</li>`)}</ol></details>`
     : nothing;
 }

@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { locale, say } from '../../words.js';
-import { glance, may } from '../desk.js';
+import { loadOptional, may } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
 
-const everyMillis = 600_000;
+const pollMillis = 600_000;
 
 export const capacity = {
   /** @type {AccountEnds | undefined} */
@@ -16,18 +16,22 @@ export const capacity = {
 };
 
 /** @param {number | undefined} value */
-export const figure = (value) => (value ?? 0).toLocaleString(locale);
+export const formatNumber = (value) => (value ?? 0).toLocaleString(locale);
 
 /**
  * Returns the values for a text such as “5 of 100 seats”.
  * @param {number} [used] @param {number} [max]
  */
-export const share = (used, max = 0) => ({ count: figure(used), max: figure(max), quantity: max });
+export const usageTextValues = (used, max = 0) => ({
+  count: formatNumber(used),
+  max: formatNumber(max),
+  quantity: max,
+});
 
 export function refreshCapacity() {
-  if (may('administer') && Date.now() - capacity.askedAt > everyMillis) {
+  if (may('administer') && Date.now() - capacity.askedAt > pollMillis) {
     capacity.askedAt = Date.now();
-    glance(async () => {
+    loadOptional(async () => {
       capacity.known = await ask('/v1/accountEnds');
     });
   }
@@ -39,14 +43,14 @@ export function capacityNotice() {
     ${
       known?.users_nearly_full
         ? html`<p class="alert full no-print">
-      ${say('ends.users-full', share(known.user_count, known.users_max))}
+      ${say('ends.users-full', usageTextValues(known.user_count, known.users_max))}
       ${location.hash === '#accounts' ? nothing : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>`
         : nothing
     }
     ${
       known?.seats_nearly_full
         ? html`<p class="alert full no-print">
-      ${say('ends.seats-full', share(known.seat_count, known.seats_max))}</p>`
+      ${say('ends.seats-full', usageTextValues(known.seat_count, known.seats_max))}</p>`
         : nothing
     }`;
 }

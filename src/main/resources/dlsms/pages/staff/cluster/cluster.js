@@ -4,15 +4,15 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { idleMinutes } from '../../session.js';
 import { count, say } from '../../words.js';
-import { attempt, desk, look } from '../desk.js';
-import { keepNames } from '../privacy/keep-names.js';
-import { field, fields } from '../parts.js';
+import { attempt, desk, refreshInBackground } from '../desk.js';
+import { nameRetentionForm } from '../privacy/keep-names.js';
+import { field, submittedValues } from '../parts.js';
 import { diagnose, diagnosis } from './doctor.js';
 import { isLoaded, load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
-const everyMillis = 5_000;
+const pollMillis = 5_000;
 
 /**
  * In a strict installation, asks for the password first, because a link would save the refusal as the backup.
@@ -49,9 +49,9 @@ async function read() {
   state.keepNamesDays = settings.keep_names_days ?? 0;
 }
 
-const refresh = () => look(read);
+const refresh = () => refreshInBackground(read);
 
-setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), everyMillis);
+setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), pollMillis);
 
 /** @type {import('../desk.js').Page} */
 export const cluster = {
@@ -66,7 +66,7 @@ export const cluster = {
     ${loaded(() => (state.node ? summary(state.node) : nothing))}${diagnosis()}
     ${
       isLoaded() && state.node
-        ? html`${table(state.node)}${keepNames(state.keepNamesDays, refresh)}${history()}`
+        ? html`${table(state.node)}${nameRetentionForm(state.keepNamesDays, refresh)}${retentionForm()}`
         : nothing
     }`,
 };
@@ -102,16 +102,16 @@ const table = (node) => html`
     )}</tbody></table></div>`;
 
 /** @param {SubmitEvent} event */
-function keep(event) {
-  const days = Number(fields(event).days);
+function saveRetention(event) {
+  const days = Number(submittedValues(event).days);
   return attempt(async () => {
     await ask('/v1/settings', { verb: 'PATCH', body: { retention_days: days } });
     await refresh();
   }, say('staff.said-history'));
 }
 
-const history = () => html`
-  <form class="card history" @submit=${keep}><h2>${say('staff.history')}</h2>
+const retentionForm = () => html`
+  <form class="card history" @submit=${saveRetention}><h2>${say('staff.history')}</h2>
     <p class="small">${say('staff.history-how')}</p>
     <div class="row">${field(say('staff.days'), 'days', state.retention ?? 0, { type: 'number', least: 0 })}
       <button>${say('staff.save')}</button></div></form>`;

@@ -4,26 +4,26 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { clock, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { look, show } from '../desk.js';
+import { refreshInBackground, show } from '../desk.js';
 import { health, translated } from './health.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
 
 /** The nodes wait up to eight seconds for each other. */
-const millisMax = 12_000;
+const requestMillisMax = 12_000;
 
 /** @type {Record<string, string>} */
-const marks = { problem: '✕', warning: '!', ok: '✓', off: '–' };
+const severitySymbols = { problem: '✕', warning: '!', ok: '✓', off: '–' };
 
 const state = { findings: /** @type {Finding[]} */ ([]), time: '', isRunning: false };
 
 /** Runs the checks. They sign in at other servers, so the page doesn't poll them. */
 export const diagnose = () =>
-  look(async () => {
+  refreshInBackground(async () => {
     state.isRunning = true;
     show();
     try {
-      state.findings = (await ask('/v1/cluster/diagnosis', { millisMax })).findings;
+      state.findings = (await ask('/v1/cluster/diagnosis', { millisMax: requestMillisMax })).findings;
       health.findings = state.findings;
       state.time = clock(libraryNow());
     } finally {
@@ -32,7 +32,7 @@ export const diagnose = () =>
   });
 
 /** @param {Finding} finding */
-const rank = (finding) => Object.keys(marks).indexOf(finding.severity);
+const rank = (finding) => Object.keys(severitySymbols).indexOf(finding.severity);
 
 export function diagnosis() {
   const sorted = [...state.findings].sort((one, other) => rank(one) - rank(other));
@@ -56,7 +56,9 @@ function topic(findings) {
   return html`
     <details class=${worst.severity} ?open=${needsAttention}>
       <summary>${translated(worst.topic)}
-        <span><span aria-hidden="true">${marks[worst.severity]}</span> ${translated(worst.severity)}</span></summary>
+        <span><span aria-hidden="true">${
+          severitySymbols[worst.severity]
+        }</span> ${translated(worst.severity)}</span></summary>
       <ul lang="en">${findings.map(
         (each) => html`
         <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,

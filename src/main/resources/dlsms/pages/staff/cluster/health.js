@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { glance, may } from '../desk.js';
+import { loadOptional, may } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
 
-const everyMillis = 300_000;
+const pollMillis = 300_000;
 
 export const health = { findings: /** @type {Finding[]} */ ([]), askedAt: 0 };
 
@@ -15,9 +15,9 @@ export const health = { findings: /** @type {Finding[]} */ ([]), askedAt: 0 };
 export const translated = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
 
 export function refreshHealth() {
-  if (may('operate') && Date.now() - health.askedAt >= everyMillis) {
+  if (may('operate') && Date.now() - health.askedAt >= pollMillis) {
     health.askedAt = Date.now();
-    glance(async () => {
+    loadOptional(async () => {
       health.findings = (await ask('/v1/cluster/diagnosis?latest=true')).findings;
     });
   }
@@ -32,4 +32,4 @@ export function healthNotice() {
     : nothing;
 }
 
-setInterval(() => !document.hidden && refreshHealth(), everyMillis / 5);
+setInterval(() => !document.hidden && refreshHealth(), pollMillis / 5);

@@ -4,13 +4,13 @@
  * Quotes a cell. A value that starts like a formula gets an apostrophe, so that a spreadsheet doesn't evaluate it.
  * @param {string} text
  */
-const inCell = (text) => `"${(/^'*[=+\-@]/.test(text) ? `'${text}` : text).replace(/"/g, '""')}"`;
+const quoteCell = (text) => `"${(/^'*[=+\-@]/.test(text) ? `'${text}` : text).replace(/"/g, '""')}"`;
 
 /**
  * @param {string[][]} rows the first row is the header
  * @param {string} separator German Excel expects semicolons
  */
-export const csv = (rows, separator = ',') => rows.map((row) => `${row.map(inCell).join(separator)}\n`).join('');
+export const csv = (rows, separator = ',') => rows.map((row) => `${row.map(quoteCell).join(separator)}\n`).join('');
 
 /** @param {string[][]} rows */
 export const importOf = (rows) => ({

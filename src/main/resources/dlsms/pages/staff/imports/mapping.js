@@ -20,7 +20,7 @@ export const noMapping = { columns: {}, fixed: {}, words: [] };
  * The display names of the import columns.
  * @type {Record<string, import('../../words.js').Text>}
  */
-const names = {
+const columnNames = {
   branch: 'staff.column-branch',
   area: 'staff.column-area',
   date: 'staff.column-date',
@@ -88,7 +88,7 @@ const names = {
   group_room: 'staff.has-group_room',
 };
 
-export const yesOrNo = [
+export const booleanColumns = [
   'active',
   'closed',
   'retired',
@@ -106,7 +106,11 @@ export const yesOrNo = [
 /** @param {string} column */
 export function nameOf(column) {
   const days = column.split('_to_').map((day) => weekdays.findIndex((each) => each === day.toUpperCase()));
-  return names[column] ? say(names[column]) : days.includes(-1) ? column : days.map((at) => weekdayName(at)).join('–');
+  return columnNames[column]
+    ? say(columnNames[column])
+    : days.includes(-1)
+      ? column
+      : days.map((at) => weekdayName(at)).join('–');
 }
 
 /**
@@ -114,7 +118,7 @@ export function nameOf(column) {
  * @param {string} kind
  * @param {string} column
  */
-export function meanings(kind, column) {
+export function allowedValues(kind, column) {
   if (column === 'kind') {
     return [
       { id: 'locker', text: say('lending.kind-LOCKER') },
@@ -141,7 +145,7 @@ export function meanings(kind, column) {
       text: say(`mapping.status-${id}`),
     }));
   }
-  return yesOrNo.includes(column)
+  return booleanColumns.includes(column)
     ? [
         { id: 'yes', text: say('rules.choice-true') },
         { id: 'no', text: say('rules.choice-false') },
@@ -150,7 +154,7 @@ export function meanings(kind, column) {
 }
 
 /** @param {Record<string, string>} all @param {(key: string, text: string) => boolean} keeps */
-const only = (all, keeps) => Object.fromEntries(Object.entries(all).filter(([key, text]) => keeps(key, text)));
+const filterEntries = (all, keeps) => Object.fromEntries(Object.entries(all).filter(([key, text]) => keeps(key, text)));
 
 /**
  * Returns the mapping as fields of an import request.
@@ -158,7 +162,7 @@ const only = (all, keeps) => Object.fromEntries(Object.entries(all).filter(([key
  */
 export const mappingFields = ({ columns, fixed, words }) => ({
   columns: Object.entries(columns).map(([title, name]) => ({ title, name })),
-  fixed_values: only(fixed, (column, text) => Boolean(column && text)),
+  fixed_values: filterEntries(fixed, (column, text) => Boolean(column && text)),
   words,
 });
 
@@ -170,7 +174,7 @@ export const mappingFields = ({ columns, fixed, words }) => ({
  * @param {string} chosen
  * @param {(id: string) => void} choose
  */
-const list = (label, name, choices, chosen, choose) => html`
+const selectField = (label, name, choices, chosen, choose) => html`
   <label class="field">${label}
     <select name=${name} @change=${(/** @type {Event} */ event) => choose(value(event))}>${choices.map(
       (each) => html`
@@ -205,17 +209,17 @@ export const mappingChoices = (kind, report, mapping, change) =>
 /** @param {string} kind @param {ImportReport} report */
 const needsMapping = (kind, { columns = [], problems = [] }) =>
   problems.some(
-    (each) => !each.row || meanings(kind, each.column ?? '').length > 0 || columns.some((column) => !column.name),
+    (each) => !each.row || allowedValues(kind, each.column ?? '').length > 0 || columns.some((column) => !column.name),
   );
 
 /** @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
 function columnChoices({ columns: found = [], known_columns: known = [] }, mapping, change) {
   const choices = [{ id: '', text: say('staff.column-none') }, ...known.map((id) => ({ id, text: nameOf(id) }))];
   return found.map(({ title = '', name = '' }) =>
-    list(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
+    selectField(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
       change(({ columns, fixed }) => ({
         columns: { ...columns, [title]: chosen },
-        fixed: only(fixed, (column) => column !== chosen),
+        fixed: filterEntries(fixed, (column) => column !== chosen),
       })),
     ),
   );
@@ -230,24 +234,32 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
   const none = { id: '', text: '–' };
   const field = (/** @type {string} */ column) => {
     const label = say('mapping.fixed', { column: nameOf(column) });
-    const choices = meanings(kind, column);
+    const choices = allowedValues(kind, column);
     const set = (/** @type {string} */ text) =>
       change(({ columns, fixed }) => ({
         fixed: { ...fixed, [column]: text },
-        columns: only(columns, (title) => columns[title] !== column),
+        columns: filterEntries(columns, (title) => columns[title] !== column),
       }));
     return choices.length
-      ? list(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
+      ? selectField(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
       : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', set);
   };
   // Arrow keys pass through other columns, whose empty fields are removed again.
   const add = (/** @type {string} */ column) =>
     change(({ fixed }) => ({
-      fixed: only({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) => Boolean(name === column ? name : text)),
+      fixed: filterEntries({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) =>
+        Boolean(name === column ? name : text),
+      ),
     }));
   return html`
     ${shown.map(field)}
-    ${list(say('mapping.add-fixed'), 'add-fixed', [none, ...known.map((id) => ({ id, text: nameOf(id) }))], '', add)}`;
+    ${selectField(
+      say('mapping.add-fixed'),
+      'add-fixed',
+      [none, ...known.map((id) => ({ id, text: nameOf(id) }))],
+      '',
+      add,
+    )}`;
 }
 
 /**
@@ -257,7 +269,7 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
 function wordChoices(kind, { words: found = [], problems = [] }, mapping, change) {
   const open = ['status', 'active', ...[...problems, ...mapping.words].map((each) => each.column)];
   return found.map(({ column = '', word = '', meaning = '' }) => {
-    const choices = meanings(kind, column);
+    const choices = allowedValues(kind, column);
     if (!open.includes(column) || !(choices.length || ['branch', 'area', 'group', 'language'].includes(column))) {
       return nothing;
     }
@@ -272,7 +284,13 @@ function wordChoices(kind, { words: found = [], problems = [] }, mapping, change
     const all = [...choices, { id: '', text: say('staff.column-none') }];
     const own = all.some((each) => each.id === meaning.toLowerCase()) ? [] : [{ id: meaning, text: meaning }];
     return choices.length
-      ? list(label, `word-${column}-${word}`, [...all, ...own], own.length ? meaning : meaning.toLowerCase(), set)
+      ? selectField(
+          label,
+          `word-${column}-${word}`,
+          [...all, ...own],
+          own.length ? meaning : meaning.toLowerCase(),
+          set,
+        )
       : textField(label, `word-${column}-${word}`, meaning, set);
   });
 }

@@ -5,7 +5,7 @@ import { count, say } from '../../words.js';
 import { effects } from '../change-preview.js';
 import { save } from '../parts.js';
 import { ruleLabel } from '../settings/rule-catalogue.js';
-import { meanings, nameOf, yesOrNo } from './mapping.js';
+import { allowedValues, nameOf, booleanColumns } from './mapping.js';
 import { summary } from './recent.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
@@ -19,13 +19,13 @@ export const reasonTitle = 'import_problem';
 /** @param {ImportReport} report */
 export const overview = (report) => html`
   <p><b>${summary(report)}</b> <span class="small">${report.format}</span></p>
-  ${ignored(report.ignored_columns?.filter((title) => title !== reasonTitle))}
+  ${ignoredColumnsNote(report.ignored_columns?.filter((title) => title !== reasonTitle))}
   ${report.draw_entry_count || report.waitlist_entry_count || report.offer_count ? effects([report]) : nothing}
   ${report.nameless ? html`<p>${count('transfer.nameless', report.nameless)}</p>` : nothing}
   ${report.problem_count ? problemList(report) : nothing}`;
 
 /** @param {string[]} [titles] */
-const ignored = (titles) =>
+const ignoredColumnsNote = (titles) =>
   titles?.length ? html`<p class="small">${say('staff.ignored', { columns: titles.join(', ') })}</p>` : nothing;
 
 /** @param {string} kind @param {ImportReport} report */
@@ -48,10 +48,10 @@ export const changeList = (kind, { rows = [] }) =>
  */
 function details(kind, { change, fields = [], remark = '', details: text = '' }) {
   const described = fields
-    .filter(({ name = '', new_value: next }) => change === 'CHANGED' || next !== 'no' || !yesOrNo.includes(name))
+    .filter(({ name = '', new_value: next }) => change === 'CHANGED' || next !== 'no' || !booleanColumns.includes(name))
     .map(({ name = '', old_value: old = '', new_value: next = '' }) => {
       const isRule = kind === 'bookingRules' && name !== 'explanation';
-      const choices = meanings(kind, isRule ? 'active' : name); // a rule may be yes or no
+      const choices = allowedValues(kind, isRule ? 'active' : name); // a rule may be yes or no
       const shown = (/** @type {string} */ value) => choices.find((each) => each.id === value)?.text ?? (value || '–');
       const before = change === 'CHANGED' ? `${shown(old)} → ` : '';
       return `${isRule ? ruleLabel(name) : nameOf(name)}: ${before}${shown(next)}`;
@@ -135,7 +135,7 @@ function lacksColumns({ columns: found = [], known_columns: names = [], problems
  * Translates the API's English title "all seats".
  * @param {string} [title]
  */
-const place = (title) => (title === 'all seats' ? say('staff.all-libraries') : title);
+const localPlaceTitle = (title) => (title === 'all seats' ? say('staff.all-libraries') : title);
 
 /** @param {string} name @param {string} label @param {Line[]} lines */
 const table = (name, label, lines) =>
@@ -146,7 +146,7 @@ const table = (name, label, lines) =>
       <th scope="col">${say('staff.what')}</th></tr></thead>
       <tbody>${lines.slice(0, rowsShownMax).map(
         (each) => html`<tr><td class="number">${each.row || '–'}</td>
-        <td><b>${place(each.title)}</b> <small>${each.effect}</small><br>${each.details}</td></tr>`,
+        <td><b>${localPlaceTitle(each.title)}</b> <small>${each.effect}</small><br>${each.details}</td></tr>`,
       )}</tbody>
     </table></div>`
     : nothing;

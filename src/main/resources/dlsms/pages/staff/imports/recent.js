@@ -19,7 +19,7 @@ import { isRunning, pause, progressBar, progressOf } from './upload.js';
  * @property {import('./upload.js').Progress} [progress] not stored
  */
 
-const keptMax = 3;
+const storedImportsMax = 3;
 
 /** The timeout for the codes, which the server derives anew for up to 100,000 accounts. */
 const codesMillisMax = 12_000;
@@ -31,7 +31,8 @@ const storageKey = (kind) => `dlsms.imports.${desk.user?.id}.${kind}`;
 const load = (kind) => JSON.parse(localStorage.getItem(storageKey(kind)) ?? '[]');
 
 /** @param {string} kind @param {Recent[]} imports */
-const store = (kind, imports) => localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, keptMax)));
+const store = (kind, imports) =>
+  localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, storedImportsMax)));
 
 /** @param {string} kind @param {string} id @param {string} name @param {Recent['mapping']} mapping */
 export function recordStart(kind, id, name, mapping) {
@@ -65,7 +66,7 @@ export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: 
 export function recentImports(kind, showCodes) {
   const imports = load(kind);
   const unasked = new Set(imports.filter((each) => !each.counts));
-  unasked.forEach((each) => follow(kind, each, () => unasked.delete(each)));
+  unasked.forEach((each) => pollProgress(kind, each, () => unasked.delete(each)));
   const fetchCodes = (/** @type {Recent} */ { id }) =>
     attempt(async () => {
       const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
@@ -97,7 +98,7 @@ export function recentImports(kind, showCodes) {
 }
 
 /** @param {string} kind @param {Recent} recent @param {() => void} answered */
-async function follow(kind, recent, answered) {
+async function pollProgress(kind, recent, answered) {
   do {
     recent.progress = await progressOf(recent.id);
     if (recent.progress?.step === 'DONE' && !recent.progress.problem_count) {

@@ -1,11 +1,11 @@
 /** The dialog for importing a spreadsheet. It previews the result and any invalid rows first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { key } from '../../api.js';
+import { newIdempotencyKey } from '../../api.js';
 import { saveFile } from '../../save-file.js';
 import { count, say } from '../../words.js';
 import { attempt, close, desk, open, refreshBranches, show, worksEverywhere } from '../desk.js';
-import { box, form } from '../parts.js';
+import { checkbox, form } from '../parts.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
 import { changeList, conflictList, missingList, overview, reasonTitle, skippedList } from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordEnd, recordStart, summary } from './recent.js';
@@ -63,7 +63,7 @@ export function importTable(kind, done) {
       options = {};
       savedRows = '';
       if (input.files?.[0]) {
-        importId = key();
+        importId = newIdempotencyKey();
         fileName = input.files[0].name;
         file = await readTable(input.files[0]);
         zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
@@ -92,7 +92,7 @@ export function importTable(kind, done) {
   };
   /** @param {keyof Options} name @param {string} label */
   const option = (name, label) =>
-    box(label, name, options[name], (event) => {
+    checkbox(label, name, options[name], (event) => {
       const { checked } = /** @type {HTMLInputElement} */ (event.target);
       return attempt(async () => {
         options[name] = checked;

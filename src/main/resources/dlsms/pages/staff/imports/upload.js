@@ -1,7 +1,7 @@
 /** Sends a spreadsheet, shows the progress of its import, and finds the result again after a lost connection. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, key, Problem } from '../../api.js';
+import { ask, newIdempotencyKey, Problem } from '../../api.js';
 import { write } from '../../taps.js';
 import { locale, say } from '../../words.js';
 import { desk, show } from '../desk.js';
@@ -13,7 +13,7 @@ const fileBytesMax = 32 << 20;
 const pollMillis = 1_000;
 
 /** How often a file is sent before a lost connection is reported. */
-const attempts = 3;
+const attemptsMax = 3;
 
 export const pause = () => new Promise((resolve) => setTimeout(resolve, pollMillis));
 
@@ -26,14 +26,15 @@ export function readTable(file) {
 }
 
 /** Replaces the progress while the server can't be reached. The import may well be running. */
-const offline = { step: 'OFFLINE' };
+const offlineProgress = { step: 'OFFLINE' };
 
 /**
  * Returns the progress of an import, or undefined if no reachable node knows it.
  * @param {string} id
  * @returns {Promise<Progress | undefined>}
  */
-export const progressOf = (id) => ask(`/v1/imports/${id}`).catch(({ status }) => (status === 0 ? offline : undefined));
+export const progressOf = (id) =>
+  ask(`/v1/imports/${id}`).catch(({ status }) => (status === 0 ? offlineProgress : undefined));
 
 /** @param {Progress | undefined} progress */
 export const isRunning = (progress) => Boolean(progress && progress.step !== 'DONE' && progress.step !== 'FAILED');
@@ -49,9 +50,9 @@ let current;
  * @param {string} [id] the idempotency key, which identifies the import
  * @returns {Promise<any>} the response, or undefined if the dialog was closed
  */
-export async function upload(path, body, id = key()) {
+export async function upload(path, body, id = newIdempotencyKey()) {
   const stop = new AbortController();
-  follow(id, stop);
+  pollProgress(id, stop);
   try {
     return await write(() => sendRepeatedly(path, JSON.stringify(body), id, stop.signal));
   } finally {
@@ -61,7 +62,7 @@ export async function upload(path, body, id = key()) {
 }
 
 /** @param {string} id @param {AbortController} stop */
-async function follow(id, stop) {
+async function pollProgress(id, stop) {
   const { dialog } = desk;
   for (await pause(); !stop.signal.aborted && desk.dialog === dialog; await pause()) {
     const progress = await progressOf(id);
@@ -84,11 +85,11 @@ async function sendRepeatedly(path, body, id, signal) {
       return answer;
     }
     const problem = new Problem(status, answer);
-    if (!signal.aborted && (!problem.isPassing || attempt === attempts)) {
+    if (!signal.aborted && (!problem.isPassing || attempt === attemptsMax)) {
       throw problem;
     }
     // The first attempt may still be running. Afterwards, any node returns its codes and completes what is left.
-    const ended = await endOf(id, signal);
+    const ended = await awaitImportEnd(id, signal);
     if (status === 0 && ended?.error) {
       // a slow response is aborted instead of reporting its error
       throw new Problem(400, { detail: ended.error });
@@ -98,7 +99,7 @@ async function sendRepeatedly(path, body, id, signal) {
 }
 
 /** @param {string} id @param {AbortSignal} signal */
-async function endOf(id, signal) {
+async function awaitImportEnd(id, signal) {
   while (!signal.aborted) {
     await pause();
     const progress = await progressOf(id);

@@ -2,7 +2,7 @@
 
 const namespace = 'http://schemas.openxmlformats.org/';
 const sheetTypes = 'application/vnd.openxmlformats-officedocument.spreadsheetml.';
-const head = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
+const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 
 /** @param {string} text */
 const escaped = (text) =>
@@ -14,22 +14,22 @@ const escaped = (text) =>
     .replace(/>/g, '&gt;');
 
 /** @param {string} kind @param {string} target */
-const relation = (kind, target) => `${head}<Relationships xmlns="${namespace}package/2006/relationships">
+const relation = (kind, target) => `${xmlDeclaration}<Relationships xmlns="${namespace}package/2006/relationships">
   <Relationship Id="rId1" Type="${namespace}officeDocument/2006/relationships/${kind}" Target="${target}"/>
   </Relationships>`;
 
 /** @param {string[][]} rows */
 const parts = (rows) => ({
-  '[Content_Types].xml': `${head}<Types xmlns="${namespace}package/2006/content-types">
+  '[Content_Types].xml': `${xmlDeclaration}<Types xmlns="${namespace}package/2006/content-types">
     <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
     <Override PartName="/xl/workbook.xml" ContentType="${sheetTypes}sheet.main+xml"/>
     <Override PartName="/xl/worksheets/sheet1.xml" ContentType="${sheetTypes}worksheet+xml"/></Types>`,
   '_rels/.rels': relation('officeDocument', 'xl/workbook.xml'),
-  'xl/workbook.xml': `${head}<workbook xmlns="${namespace}spreadsheetml/2006/main"
+  'xl/workbook.xml': `${xmlDeclaration}<workbook xmlns="${namespace}spreadsheetml/2006/main"
     xmlns:r="${namespace}officeDocument/2006/relationships">
     <sheets><sheet name="DL-SMS" sheetId="1" r:id="rId1"/></sheets></workbook>`,
   'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
-  'xl/worksheets/sheet1.xml': `${head}<worksheet xmlns="${namespace}spreadsheetml/2006/main"><sheetData>${rows
+  'xl/worksheets/sheet1.xml': `${xmlDeclaration}<worksheet xmlns="${namespace}spreadsheetml/2006/main"><sheetData>${rows
     .map(
       (row) =>
         `<row>${row
@@ -43,7 +43,7 @@ const parts = (rows) => ({
  * Computes the CRC-32 checksum that the zip format requires.
  * @param {Uint8Array} bytes
  */
-function checksum(bytes) {
+function crc32(bytes) {
   let sum = -1;
   for (const byte of bytes) {
     sum ^= byte;
@@ -58,7 +58,7 @@ function checksum(bytes) {
  * Encodes `[size in bytes, value]` pairs as little-endian bytes.
  * @param {[number, number][]} fields
  */
-const record = (fields) =>
+const littleEndian = (fields) =>
   Uint8Array.from(
     fields.flatMap(([size, number]) => Array.from({ length: size }, (_, at) => Math.floor(number / 256 ** at) % 256)),
   );
@@ -85,19 +85,22 @@ export function xlsx(rows) {
       [2, 0],
       [2, 0],
       [2, 0x21],
-      [4, checksum(content)],
+      [4, crc32(content)],
       [4, content.length],
       [4, content.length],
       [2, name.length],
       [2, 0],
     ];
-    files.push(record([[4, 0x04034b50], ...about]), name, content);
-    directory.push(record([[4, 0x02014b50], [2, 20], ...about, [2, 0], [2, 0], [2, 0], [4, 0], [4, offset]]), name);
+    files.push(littleEndian([[4, 0x04034b50], ...about]), name, content);
+    directory.push(
+      littleEndian([[4, 0x02014b50], [2, 20], ...about, [2, 0], [2, 0], [2, 0], [4, 0], [4, offset]]),
+      name,
+    );
     offset += 30 + name.length + content.length;
   }
   const size = directory.reduce((sum, each) => sum + each.length, 0);
   const count = directory.length / 2;
-  const end = record([
+  const end = littleEndian([
     [4, 0x06054b50],
     [2, 0],
     [2, 0],

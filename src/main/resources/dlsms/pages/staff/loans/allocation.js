@@ -6,7 +6,7 @@ import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
-import { areaName, choose, desk, glance, open } from '../desk.js';
+import { areaName, selectBranch, desk, loadOptional, open } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
   change,
@@ -14,14 +14,14 @@ import {
   facts,
   filters,
   holderName,
-  inGroups,
+  groupPlaces,
   Listing,
-  momentName,
+  formatDateTime,
   placeInArea,
   placeName,
-  publicReason,
+  publicReasonField,
   table,
-  wordFor,
+  enumLabel,
 } from './loan-parts.js';
 import { numberEntry } from './number-entry.js';
 import { form, select } from '../parts.js';
@@ -30,8 +30,8 @@ import { loaded } from '../view-state.js';
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./application.js').Application} Application */
 
-const everyMillis = 15_000;
-const beforeDraw = ['OPEN', 'FROZEN', 'AWAITS_NUMBER'];
+const pollMillis = 15_000;
+const stagesBeforeDraw = ['OPEN', 'FROZEN', 'AWAITS_NUMBER'];
 
 const state = {
   id: 0,
@@ -51,7 +51,7 @@ const applicants = new Listing(
 );
 
 /** @param {Allocation} allocation */
-const isRunning = ({ stage }) => stage === 'DRAWN' || beforeDraw.includes(stage);
+const isRunning = ({ stage }) => stage === 'DRAWN' || stagesBeforeDraw.includes(stage);
 
 /** @param {Allocation} allocation */
 const hasApplicants = (allocation) => Boolean(allocation.draw_time) && allocation.stage !== 'ARCHIVED';
@@ -65,7 +65,7 @@ async function read() {
     return;
   }
   if (allocation.terms.branch !== desk.branch) {
-    await leaveBranch(allocation.terms.branch);
+    await handleOtherBranch(allocation.terms.branch);
     return;
   }
   const { entries } = allocation.stage === 'AWAITS_NUMBER' ? await ask(`${address}/numberEntries`) : { entries: [] };
@@ -81,9 +81,9 @@ async function read() {
  * Handles an allocation of another branch: switches to that branch after a link was followed, or shows the allocation
  * list if staff switched branches themselves.
  */
-async function leaveBranch(/** @type {string} */ branch) {
+async function handleOtherBranch(/** @type {string} */ branch) {
   if (!state.allocation && desk.branches.some((each) => each.id === branch)) {
-    await choose(branch);
+    await selectBranch(branch);
   } else {
     location.replace('#loans/allocations');
   }
@@ -92,8 +92,8 @@ async function leaveBranch(/** @type {string} */ branch) {
 // Poll until the draw, because the stage changes over time and colleagues may enter the public number.
 setInterval(() => {
   const isShown = desk.user && !document.hidden && location.hash === `#loans/allocations/${state.id}`;
-  return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(read);
-}, everyMillis);
+  return isShown && stagesBeforeDraw.includes(state.allocation?.stage ?? '') && loadOptional(read);
+}, pollMillis);
 
 /** @type {import('./part.js').Part} */
 export const allocationPage = {
@@ -109,23 +109,23 @@ export const allocationPage = {
 
 /** @param {Allocation} allocation */
 const view = (allocation) => html`<div class="allocation" data-stage=${allocation.stage}>
-  ${standing(allocation)}
+  ${statusCard(allocation)}
   ${allocation.stage === 'AWAITS_NUMBER' ? numberEntry(allocation, state.entries) : nothing}
   ${hasApplicants(allocation) ? applicantList(allocation) : nothing}
   <section class="card"><h2>${say('lending.terms')}</h2>${facts(termFacts(allocation.terms))}</section>
   ${isRunning(allocation) ? changes(allocation) : nothing}</div>`;
 
 /** @param {Allocation} allocation */
-function standing(allocation) {
+function statusCard(allocation) {
   const { terms } = allocation;
   const times = {
     deadline: deadlineName(terms.apply_until_time),
-    number: momentName(terms.number.time),
-    cancelled: momentName(allocation.cancel_time),
+    number: formatDateTime(terms.number.time),
+    cancelled: formatDateTime(allocation.cancel_time),
     reason: allocation.cancel_reason,
   };
   const drawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
-  return html`<section class="card"><h2>${wordFor('stage', allocation.stage)}</h2>
+  return html`<section class="card"><h2>${enumLabel('stage', allocation.stage)}</h2>
     <p>${say(/** @type {import('../../words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
     <div class="counts">${facts([
       ['lending.places', String(allocation.place_count - allocation.out_place_ids.length)],
@@ -142,7 +142,7 @@ function standing(allocation) {
               allocation.substituted ? 'lending.substitute' : 'lending.number',
               allocation.number && copyable(allocation.number),
             ],
-            ['lending.drawn-at', allocation.draw_time ? momentName(allocation.draw_time) : ''],
+            ['lending.drawn-at', allocation.draw_time ? formatDateTime(allocation.draw_time) : ''],
           ])
         : nothing
     }</section>`;
@@ -194,9 +194,9 @@ function changes(allocation) {
       <span class="grow">${placeInArea(place)}</span>
       ${
         place.out_of_order
-          ? html`<a href="#loans/places">${wordFor('place', 'broken')}</a>`
+          ? html`<a href="#loans/places">${enumLabel('place', 'broken')}</a>`
           : actionButton(
-              { name: 'put-back', text: say('lending.put-back'), act: () => move([place], true) },
+              { name: 'put-back', text: say('lending.put-back'), act: () => openPlaceChange([place], true) },
               placeName(place),
             )
       }
@@ -205,7 +205,7 @@ function changes(allocation) {
         : nothing
     }
     <p class="row">
-      <button id="take-out" ?disabled=${!others.length} @click=${() => move(others, false)}>${say(
+      <button id="take-out" ?disabled=${!others.length} @click=${() => openPlaceChange(others, false)}>${say(
         'lending.take-out',
       )}</button>
       <button id="cancel" class="danger" @click=${cancel}>${say('lending.cancel')}</button></p></section>`;
@@ -215,9 +215,9 @@ function changes(allocation) {
  * @param {import('./loan-parts.js').Place[]} places the places to choose from
  * @param {boolean} putBack
  */
-function move(places, putBack) {
+function openPlaceChange(places, putBack) {
   const text = say(putBack ? 'lending.put-back' : 'lending.take-out');
-  const choices = inGroups(places)
+  const choices = groupPlaces(places)
     .flatMap((group) => group.places)
     .map((each) => ({ id: each.id, text: placeInArea(each) }));
   open(() =>
@@ -226,7 +226,7 @@ function move(places, putBack) {
       html`
     ${select(say('lending.place'), 'place', choices)}
     <p>${say(putBack ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
-    ${publicReason()}`,
+    ${publicReasonField()}`,
       {
         text,
         said: say(putBack ? 'lending.said-put-back' : 'lending.said-taken-out'),
@@ -247,7 +247,7 @@ const cancel = () =>
       say('lending.cancel'),
       html`
   <p>${say('lending.cancel-what')}</p>
-  ${publicReason()}`,
+  ${publicReasonField()}`,
       {
         text: say('lending.cancel'),
         said: say('lending.said-cancelled'),

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { count, say } from '../../words.js';
 import { desk } from '../desk.js';
-import { deadlineName, table, termName, wordFor } from './loan-parts.js';
+import { deadlineName, table, termName, enumLabel } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
 import { loaded } from '../view-state.js';
 
@@ -14,16 +14,16 @@ import { loaded } from '../view-state.js';
  * The allocations of all branches.
  * @type {Allocation[]}
  */
-let known = [];
+let allAllocations = [];
 
 /** @type {import('./part.js').Part} */
 export const allocations = {
   read: async () => {
-    known = (await ask('/v1/allocations')).allocations;
+    allAllocations = (await ask('/v1/allocations')).allocations;
   },
   buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,
   view() {
-    const own = known.filter((each) => each.terms.branch === desk.branch);
+    const own = allAllocations.filter((each) => each.terms.branch === desk.branch);
     return html`
       <p class="lead">${say('lending.allocations-how')}</p>
       ${loaded(
@@ -41,7 +41,7 @@ export const allocations = {
 /** @param {Allocation} each */
 const row = (each) => html`<tr>
   <td><a href="#loans/allocations/${each.id}">${each.terms.title}</a><br><small>${termName(each.terms)}</small></td>
-  <td class=${each.stage === 'AWAITS_NUMBER' ? 'overdue' : nothing}>${wordFor('stage', each.stage)}</td>
+  <td class=${each.stage === 'AWAITS_NUMBER' ? 'overdue' : nothing}>${enumLabel('stage', each.stage)}</td>
   <td>${each.place_count}</td><td>${each.ticket_count}</td>
   <td class="number"><a href="/draw/${each.id}">${say('lending.public-page')}<span class="unseen">: ${
     each.terms.title

@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { all, desk, path, show } from '../desk.js';
+import { loadAllPages, desk, branchPath, show } from '../desk.js';
 import { branchPlaces } from './lend.js';
-import { inGroups } from './loan-parts.js';
-import { box } from '../parts.js';
+import { groupPlaces } from './loan-parts.js';
+import { checkbox } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -43,12 +43,12 @@ export async function loadPlaces() {
   /** @type {[Place[], import('./loan.js').Loan[], {allocations: Allocation[]}]} */
   const [places, loans, { allocations }] = await Promise.all([
     branchPlaces(),
-    all(`${path(branch)}/loans?page_size=2000`, 'loans'),
+    loadAllPages(`${branchPath(branch)}/loans?page_size=2000`, 'loans'),
     ask('/v1/allocations'),
   ]);
   if (branch === desk.branch) {
     state.branch = branch;
-    state.groups = inGroups(places);
+    state.groups = groupPlaces(places);
     state.loans = new Map(loans.map((each) => [each.id, each]));
     state.allocations = new Map(allocations.map((each) => [each.id, each.terms]));
   }
@@ -88,7 +88,7 @@ export const placeChoice = (term) =>
     : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`;
 
 /** @param {Place[]} places */
-const tick = (places) => (/** @type {Event} */ event) => {
+const selectionHandler = (places) => (/** @type {Event} */ event) => {
   const { checked } = /** @type {HTMLInputElement} */ (event.target);
   places.forEach((each) => state.ticked[checked ? 'add' : 'delete'](each.id));
   show();
@@ -104,7 +104,7 @@ function groupChoice(group, term) {
     <div class="row">
       <label class="box grow"><input type="checkbox" data-group=${group.name} ?disabled=${!free.length}
           .checked=${ticked > 0 && ticked === free.length} .indeterminate=${ticked > 0 && ticked < free.length}
-          @change=${tick(group.places)}>
+          @change=${selectionHandler(group.places)}>
         <span>${group.name}<br><small>${say('lending.ticked', { count: ticked, all: free.length })}${
           others ? ` · ${say('lending.not-free', { count: others })}` : ''
         }</small></span></label>
@@ -116,7 +116,7 @@ function groupChoice(group, term) {
     ${
       isUnfolded
         ? html`<div class="singles" role="group" aria-label=${group.name}>${free.map((each) =>
-            box(each.label, `place-${each.id}`, state.ticked.has(each.id), tick([each])),
+            checkbox(each.label, `place-${each.id}`, state.ticked.has(each.id), selectionHandler([each])),
           )}</div>`
         : nothing
     }</div>`;

@@ -3,9 +3,9 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { signInWays } from '../../session.js';
-import { date, dayMillis, libraryNow, moment, time, zoneNow } from '../../times.js';
-import { plain, say } from '../../words.js';
+import { signInMethods } from '../../session.js';
+import { date, dayMillis, libraryNow, moment, time, currentZone } from '../../times.js';
+import { toSearchText, say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
 import { close, desk, open, show } from '../desk.js';
@@ -17,10 +17,10 @@ import {
   post,
   reservationsBox,
   termFields,
-  termProblem,
+  termError,
 } from './loan-parts.js';
-import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
-import { field, fields, form, select, valuesOf } from '../parts.js';
+import { dateTimeField, parseDateTime, sourceFields, sourceOf } from './number-source.js';
+import { field, submittedValues, form, select, valuesOf } from '../parts.js';
 import { loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
@@ -30,7 +30,7 @@ import { loaded } from '../view-state.js';
 const hourMillis = 3_600_000;
 
 /** The form's defaults. The substitute number's date leaves staff a long weekend to enter the primary number. */
-const usual = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
+const defaults = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
 
 /** The API's limits. */
 const groupsMax = 20;
@@ -38,7 +38,7 @@ const weightMax = 10;
 const answerHoursMax = 720;
 
 /** The summary lists a group's place labels only if it has at most this many places. */
-const namedMax = 30;
+const listedPlacesMax = 30;
 
 const state = {
   /** The date on which the form was opened. */
@@ -62,7 +62,7 @@ const state = {
 export const announcement = {
   arrive() {
     const today = date(libraryNow());
-    const deadline = moment(daysAfter(today, usual.applyDays), '12:00');
+    const deadline = moment(daysAfter(today, defaults.applyDays), '12:00');
     Object.assign(state, { today, values: {}, weightRows: 0, proposed: { deadline }, touched: new Set() });
     forgetPlaces();
   },
@@ -70,30 +70,30 @@ export const announcement = {
   title: () => say('lending.announce'),
   view: () => html`
     <p class="lead">${say('lending.announce-how')}</p>
-    <form class="announcement" @input=${typed} @submit=${review}>
-      ${what()}${who()}${when()}
+    <form class="announcement" @input=${onInput} @submit=${review}>
+      ${placesSection()}${applicantsSection()}${datesSection()}
       <p><button id="review" class="main">${say('lending.review')}</button></p>
     </form>`,
-  drawn: follow,
+  drawn: syncForm,
 };
 
 /** @param {Event} event */
-function typed(event) {
+function onInput(event) {
   desk.problem = ''; // the error would cover the fields being corrected
   state.touched.add(/** @type {HTMLInputElement} */ (event.target).name);
-  follow();
+  syncForm();
 }
 
 /**
  * Reads the form and renders it again if a value has changed, because hints and suggested times depend on the values.
  */
-function follow() {
+function syncForm() {
   const shown = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
   const values = shown ? valuesOf(shown) : state.values;
   if (JSON.stringify(values) !== JSON.stringify(state.values)) {
     state.values = values;
-    propose('number', values.deadline, 1);
-    propose('substitute', values['number-time'], usual.substituteDays);
+    suggestedTime('number', values.deadline, 1);
+    suggestedTime('substitute', values['number-time'], defaults.substituteDays);
     show();
   }
 }
@@ -105,8 +105,8 @@ function follow() {
  * @param {string} earlier the value of the preceding time field
  * @param {number} days
  */
-function propose(name, earlier, days) {
-  const start = momentOf(earlier);
+function suggestedTime(name, earlier, days) {
+  const start = parseDateTime(earlier);
   if (!state.touched.has(`${name}-time`)) {
     const isRound = state.values[`${name}-from`] === 'drand';
     state.proposed[name] = start && isRound ? new Date(start.getTime() + days * dayMillis) : undefined;
@@ -116,20 +116,20 @@ function propose(name, earlier, days) {
 /** @param {Values} values */
 const termOf = (values) => ({ first_day: values.first_day ?? '', last_day: values.last_day ?? '' });
 
-const what = () => html`
+const placesSection = () => html`
   <section class="card"><h2>${say('lending.what')}</h2>
     ${field(say('lending.title-field'), 'title', '', { isNeeded: true, max: 120, hint: say('lending.title-hint') })}
-    ${termFields(daysAfter(state.today, usual.beginDays))}
+    ${termFields(daysAfter(state.today, defaults.beginDays))}
     <fieldset><legend>${say('lending.places')}</legend>
       ${loaded(() => html`${placeChoice(termOf(state.values))}`)}</fieldset>
     <div class="pair">
-      ${numberField(say('lending.answer-hours'), 'answer_hours', usual.answerHours, [1, answerHoursMax])}
+      ${numberField(say('lending.answer-hours'), 'answer_hours', defaults.answerHours, [1, answerHoursMax])}
       ${extensionField()}</div>
     <label class="field">${say('lending.note')}
       <textarea name="note" rows="3" maxlength="1000" placeholder=${say('lending.note-hint')}></textarea></label>
   </section>`;
 
-const who = () => html`
+const applicantsSection = () => html`
   <section class="card"><h2>${say('lending.who')}</h2>
     ${select(say('lending.accounts'), 'accounts', [
       { id: 'confirmed', text: say('lending.confirmed-only') },
@@ -163,16 +163,16 @@ function addWeight() {
 }
 
 function nobodyCanApply() {
-  const ways = signInWays(show);
+  const ways = signInMethods(show);
   return ways?.university === false && !ways.directory
     ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>`
     : nothing;
 }
 
-const when = () => html`
+const datesSection = () => html`
   <section class="card"><h2>${say('lending.when')}</h2>
-    <p class="small">${say('lending.number-how', { zone: zoneNow() ?? '' })}</p>
-    ${momentField(say('lending.deadline'), 'deadline', state.proposed.deadline)}
+    <p class="small">${say('lending.number-how', { zone: currentZone() ?? '' })}</p>
+    ${dateTimeField(say('lending.deadline'), 'deadline', state.proposed.deadline)}
     <fieldset><legend>${say('lending.number')}</legend>
       ${sourceFields('number', state.values, state.proposed.number)}</fieldset>
     <fieldset><legend>${say('lending.substitute')}</legend>
@@ -184,10 +184,10 @@ const when = () => html`
 
 /** @param {SubmitEvent} event */
 function review(event) {
-  const values = fields(event);
+  const values = submittedValues(event);
   const terms = termsOf(values);
   const groups = chosenGroups(terms);
-  desk.problem = termProblem(values) || (groups.length ? problemOf(terms) : say('lending.place-missing'));
+  desk.problem = termError(values) || (groups.length ? termsError(terms) : say('lending.place-missing'));
   if (desk.problem) {
     show();
   } else {
@@ -199,7 +199,7 @@ function review(event) {
 
 /** @param {Values} values @returns {Terms} */
 function termsOf(values) {
-  const at = (/** @type {string} */ name) => momentOf(values[name]) ?? new Date(0);
+  const at = (/** @type {string} */ name) => parseDateTime(values[name]) ?? new Date(0);
   return {
     ...termOf(values),
     title: values.title,
@@ -226,14 +226,14 @@ function termsOf(values) {
  * Validates the terms as the API would. Returns a localised error message, or an empty string if they are valid.
  * @param {Terms} terms
  */
-function problemOf(terms) {
+function termsError(terms) {
   const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time].map(
     (each) => time(each).getTime(),
   );
   const answered = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
   /** @type {[boolean, import('../../words.js').Text][]} */
   const problems = [
-    [new Set(terms.weights.map((each) => plain(each.group))).size < terms.weights.length, 'lending.bad-weights'],
+    [new Set(terms.weights.map((each) => toSearchText(each.group))).size < terms.weights.length, 'lending.bad-weights'],
     [deadline <= libraryNow().getTime(), 'lending.bad-deadline'],
     [number < deadline + dayMillis, 'lending.bad-number'],
     [substitute < number + dayMillis, 'lending.bad-substitute'],
@@ -246,7 +246,7 @@ function problemOf(terms) {
 /** @param {Group} group */
 const groupFact = ({ name, places }) =>
   html`<p>${name}: ${places.length}${
-    places.length <= namedMax ? ` (${places.map((each) => each.label).join(', ')})` : ''
+    places.length <= listedPlacesMax ? ` (${places.map((each) => each.label).join(', ')})` : ''
   }</p>`;
 
 /** @param {Terms} terms @param {Group[]} groups */

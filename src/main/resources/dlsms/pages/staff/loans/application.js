@@ -3,7 +3,15 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { open } from '../desk.js';
-import { change, deadlineName, holderName, placeInArea, placeName, publicReason, wordFor } from './loan-parts.js';
+import {
+  change,
+  deadlineName,
+  holderName,
+  placeInArea,
+  placeName,
+  publicReasonField,
+  enumLabel,
+} from './loan-parts.js';
 import { form } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Application']} Application */
@@ -12,11 +20,11 @@ import { form } from '../parts.js';
 /** @param {Application} application */
 export function applicationState({ status, leaving, answer_by_time: answerBy }) {
   if (leaving) {
-    return [wordFor('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
+    return [enumLabel('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
   }
   return status === 'OFFERED'
     ? say('lending.offered-until', { time: deadlineName(answerBy) })
-    : wordFor('ticket', status);
+    : enumLabel('ticket', status);
 }
 
 /** @param {Application} application @returns {Action | undefined} */
@@ -66,7 +74,7 @@ const remove = (application) =>
       html`
   ${subject(application)}
   <p>${say('lending.remove-ticket-what')}</p>
-  ${publicReason()}`,
+  ${publicReasonField()}`,
       {
         text: say('lending.remove-ticket'),
         said: say('lending.said-ticket-removed'),

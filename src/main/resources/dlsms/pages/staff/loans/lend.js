@@ -4,24 +4,24 @@ import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { attempt, desk, open, path } from '../desk.js';
+import { attempt, desk, open, branchPath } from '../desk.js';
 import {
   change,
   extensionField,
-  inGroups,
+  groupPlaces,
   placeInArea,
   placeName,
   reservationsBox,
   termFields,
-  termProblem,
+  termError,
 } from './loan-parts.js';
-import { form, reason } from '../parts.js';
-import { choosePerson, chosenPerson, who } from '../who.js';
+import { form, reasonField } from '../parts.js';
+import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 
 /** @returns {Promise<Place[]>} */
-export const branchPlaces = async () => (await ask(`${path(desk.branch)}/loanPlaces`)).places;
+export const branchPlaces = async () => (await ask(`${branchPath(desk.branch)}/loanPlaces`)).places;
 
 /** @param {Place} place */
 export const placeState = (place) =>
@@ -31,7 +31,7 @@ export const placeState = (place) =>
  * Opens the lending form with the currently free places. To lend another place for a later period, staff use the place
  * list.
  */
-export const lendAny = () =>
+export const lendFreePlace = () =>
   attempt(async () => {
     const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
     if (free.length) {
@@ -44,17 +44,17 @@ export const lendAny = () =>
 /**
  * Renders the cancel checkbox or the reason field, never both: users with cancelled reservations would see the reason.
  */
-const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reason());
+const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reasonField());
 
 /** @param {Place[]} places the places to choose from */
 export function lend(places) {
-  const groups = inGroups(places);
+  const groups = groupPlaces(places);
   choosePerson(undefined);
   open(() =>
     form(
       say('lending.lend'),
       html`
-    ${who()}
+    ${personPicker()}
     <label class="field">${say('lending.place')}
       <select name="place">${groups.map(
         (group) =>
@@ -74,7 +74,7 @@ export function lend(places) {
 /** @param {Record<string, string>} values */
 async function send(values) {
   const user = chosenPerson();
-  desk.problem = user ? termProblem(values) : say('lending.whom-missing');
+  desk.problem = user ? termError(values) : say('lending.whom-missing');
   if (user && !desk.problem) {
     const loan = await change('/v1/loans', {
       place_id: Number(values.place),

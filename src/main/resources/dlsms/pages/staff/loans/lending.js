@@ -35,10 +35,10 @@ function route() {
 let shown = { ...route(), hash: '' };
 
 /** Whether the URL still names this page. The page stays visible briefly after another menu entry is selected. */
-const isChosen = () => location.hash.split('/')[0] === '#loans';
+const isCurrentPage = () => location.hash.split('/')[0] === '#loans';
 
 function enter() {
-  if (isChosen() && shown.hash !== location.hash) {
+  if (isCurrentPage() && shown.hash !== location.hash) {
     shown = { ...route(), hash: location.hash };
     shown.part.arrive?.(shown.detail);
   }
@@ -49,7 +49,7 @@ function enter() {
 
 // Handle navigation between tabs here, because the menu only reacts to a change of menu entry.
 addEventListener('hashchange', () => {
-  if (!isChosen()) {
+  if (!isCurrentPage()) {
     shown.hash = '';
   } else if (desk.page === lending && desk.user && shown.hash !== location.hash) {
     enter();

@@ -6,7 +6,7 @@ import { calendarDay, clock, date, dayMillis, deadline, time } from '../../times
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, close, desk, show } from '../desk.js';
-import { box, field, value } from '../parts.js';
+import { checkbox, field, value } from '../parts.js';
 import { reload, update } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -30,20 +30,20 @@ export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMil
 export const termName = (term) => `${calendarDay(term.first_day)} – ${calendarDay(term.last_day)}`;
 
 /** @param {string | undefined} text a timestamp from the API */
-export const momentName = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
+export const formatDateTime = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
 
 /** @param {string | undefined} text a deadline from the API */
-export const deadlineName = (text) => momentName(deadline(time(text)).toISOString());
+export const deadlineName = (text) => formatDateTime(deadline(time(text)).toISOString());
 
 /**
  * Returns the translated label of an API enum constant.
  * @param {string} list
  * @param {string} constant
  */
-export const wordFor = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));
+export const enumLabel = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));
 
 /** @param {Place} place */
-export const placeName = (place) => `${wordFor('kind', place.kind)} ${place.label}`;
+export const placeName = (place) => `${enumLabel('kind', place.kind)} ${place.label}`;
 
 /** @param {Place} place */
 export const placeInArea = (place) => `${placeName(place)} · ${areaName(place.area)}`;
@@ -56,11 +56,11 @@ export const holderName = (record) => record.user_name || say('lending.no-name')
  * @param {Place[]} places
  * @returns {Group[]}
  */
-export function inGroups(places) {
+export function groupPlaces(places) {
   /** @type {Map<string, Group>} */
   const groups = new Map();
   for (const place of [...places].sort((one, other) => byName(one.label, other.label))) {
-    const name = `${areaName(place.area)} · ${wordFor('kinds', place.kind)}`;
+    const name = `${areaName(place.area)} · ${enumLabel('kinds', place.kind)}`;
     const group = groups.get(name) ?? { name, places: [] };
     group.places.push(place);
     groups.set(name, group);
@@ -75,7 +75,7 @@ export function inGroups(places) {
  */
 export async function change(address, body = {}) {
   const answer = await post(address, body);
-  changed();
+  afterChange();
   return answer;
 }
 
@@ -88,7 +88,7 @@ export const post = (address, body) =>
     throw error;
   });
 
-export function changed() {
+export function afterChange() {
   if (desk.dialog) {
     close();
   }
@@ -99,7 +99,7 @@ export function changed() {
 // Forms --------------------------------------------------------------------------------------------------------------
 
 /** Renders the reason field, with a warning that the reason appears on the allocation's public page. */
-export const publicReason = () => html`
+export const publicReasonField = () => html`
   <label class="field">${say('staff.reason')}
     <span class="warning">${say('lending.reason-public')}</span>
     <input name="reason" required maxlength="200" autocomplete="off"></label>`;
@@ -121,14 +121,16 @@ export const termFields = (first) => html`
  * Validates a loan's dates. Returns an error message, or an empty string if they are valid.
  * @param {Record<string, string>} values
  */
-export const termProblem = ({ first_day: first, last_day: last }) =>
+export const termError = ({ first_day: first, last_day: last }) =>
   last < first || last >= daysAfter(first, loanDaysMax)
     ? say('lending.bad-term', { days: loanDaysMax, count: loanDaysMax })
     : '';
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
 export const reservationsBox = () =>
-  desk.refusal === 'SEAT_HAS_RESERVATIONS' ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing;
+  desk.refusal === 'SEAT_HAS_RESERVATIONS'
+    ? checkbox(say('lending.cancel-reservations'), 'cancel_reservations')
+    : nothing;
 
 /**
  * Renders a list of labels and values, omitting rows without a value.
@@ -152,7 +154,7 @@ export const facts = (rows) => html`
 export const filters = (list, choices, chosen, choose) => html`
   <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map(
     (each) => html`
-    <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${wordFor(
+    <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${enumLabel(
       list,
       each,
     )}</button>`,

@@ -2,23 +2,23 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { count, plain, say } from '../../words.js';
-import { all, areaName, attempt, desk, open, path, seatName, seats, show } from '../desk.js';
+import { count, toSearchText, say } from '../../words.js';
+import { loadAllPages, areaName, attempt, desk, open, branchPath, seatName, seats, show } from '../desk.js';
 import { branchPlaces, lend, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
   change,
-  changed,
+  afterChange,
   filters,
   holderName,
-  inGroups,
+  groupPlaces,
   placeInArea,
   placeName,
-  publicReason,
+  publicReasonField,
   termName,
-  wordFor,
+  enumLabel,
 } from './loan-parts.js';
-import { areaChoices, box, form, select, value } from '../parts.js';
+import { areaChoices, checkbox, form, select, value } from '../parts.js';
 import { loaded } from '../view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -48,7 +48,7 @@ const state = {
 export const loanPlaces = {
   async read() {
     const { branch } = desk;
-    const groups = inGroups(await branchPlaces());
+    const groups = groupPlaces(await branchPlaces());
     if (branch === desk.branch) {
       Object.assign(state, { branch, groups });
     }
@@ -59,10 +59,10 @@ export const loanPlaces = {
 };
 
 function list() {
-  const query = plain(state.query);
+  const query = toSearchText(state.query);
   const fits = (/** @type {Place} */ place) =>
     ['all', placeState(place)].includes(state.filter)
-    && (plain(place.label).includes(query) || plain(areaName(place.area)).includes(query));
+    && (toSearchText(place.label).includes(query) || toSearchText(areaName(place.area)).includes(query));
   const found = state.groups
     .map((group) => ({ group, places: group.places.filter(fits) }))
     .filter(({ places }) => places.length);
@@ -86,7 +86,7 @@ function card(group, found) {
   const isWhole = state.whole.has(group.name);
   const free = found.filter((place) => placeState(place) === 'free');
   const counts = states.map(
-    (each) => `${wordFor('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`,
+    (each) => `${enumLabel('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`,
   );
   return html`<section class="card area-card">
     <div class="row"><h2 class="grow">${group.name}<small>${counts.join(' · ')}</small></h2>
@@ -100,7 +100,7 @@ function card(group, found) {
     <ul class="chips">${(isWhole ? found : found.slice(0, shownMax)).map(
       (place) => html`<li>
       <button class="seat-chip ${placeState(place)}" data-place=${place.label} @click=${() => openPlace(place)}>
-        ${place.label} <small>${wordFor('place', placeState(place))}</small></button></li>`,
+        ${place.label} <small>${enumLabel('place', placeState(place))}</small></button></li>`,
     )}</ul>
     ${
       found.length > shownMax
@@ -120,13 +120,16 @@ function card(group, found) {
 const openPlace = (place) =>
   attempt(async () => {
     /** @type {Loan[]} */
-    const found = await all(`${path(desk.branch)}/loans?query=${encodeURIComponent(place.label)}`, 'loans');
+    const found = await loadAllPages(
+      `${branchPath(desk.branch)}/loans?query=${encodeURIComponent(place.label)}`,
+      'loans',
+    );
     const loans = found.filter((each) => each.place.id === place.id);
     open(() =>
       form(
         placeInArea(place),
         html`
-    <p>${wordFor('place-is', placeState(place))} ${place.allocation_ids.map(allocationLink)}</p>
+    <p>${enumLabel('place-is', placeState(place))} ${place.allocation_ids.map(allocationLink)}</p>
     ${
       loans.length
         ? html`<ul class="loans-of">${loans.map(
@@ -144,7 +147,7 @@ const openPlace = (place) =>
       <button type="button" data-does="repair" @click=${() => repair(place)}>${say('lending.repaired')}</button>`
         : html`
       <button type="button" data-does="lend" @click=${() => lend([place])}>${say('lending.lend')}</button>
-      <button type="button" data-does="break" @click=${() => markBroken(place, loans)}>${wordFor(
+      <button type="button" data-does="break" @click=${() => markBroken(place, loans)}>${enumLabel(
         'place',
         'broken',
       )}</button>`
@@ -173,7 +176,7 @@ const repair = (place) =>
 const markBroken = (place, loans) =>
   open(() =>
     form(
-      `${wordFor('place', 'broken')}: ${placeName(place)}`,
+      `${enumLabel('place', 'broken')}: ${placeName(place)}`,
       html`
   <p>${say('lending.broken-what')}</p>
   ${place.seat_id ? html`<p class="alert">${say('lending.broken-seat')}</p>` : nothing}
@@ -183,7 +186,7 @@ const markBroken = (place, loans) =>
       (each) => html`
     <p class="alert">${say('lending.broken-ends', { name: holderName(each) })}</p>`,
     )}
-  ${publicReason()}`,
+  ${publicReasonField()}`,
       {
         text: say('lending.mark-broken'),
         said: say('lending.said-broken', { place: placeName(place) }),
@@ -220,7 +223,7 @@ const remove = (places) =>
               }
             }
           }
-          changed();
+          afterChange();
           desk.said = say(kept ? 'lending.said-some-removed' : 'lending.said-removed', {
             count: places.length - kept,
             kept,
@@ -241,7 +244,7 @@ function add() {
     wish[name] = value(event);
     show();
   };
-  const kinds = ['LOCKER', 'CARREL', 'SEAT'].map((id) => ({ id, text: wordFor('kinds', id) }));
+  const kinds = ['LOCKER', 'CARREL', 'SEAT'].map((id) => ({ id, text: enumLabel('kinds', id) }));
   open(() =>
     form(
       say('lending.add-places'),
@@ -270,8 +273,10 @@ const labelFields = (areas) => html`
 /** @param {import('../desk.js').Seat[]} those */
 const seatBoxes = (those) => html`
   <p class="small">${say('lending.seats-how')}</p>
-  <fieldset class="singles"><legend>${wordFor('kinds', 'SEAT')}</legend>
-    ${those.length ? those.map((seat) => box(seatName(seat), `seat-${seat.id}`)) : say('lending.no-seats')}</fieldset>`;
+  <fieldset class="singles"><legend>${enumLabel('kinds', 'SEAT')}</legend>
+    ${
+      those.length ? those.map((seat) => checkbox(seatName(seat), `seat-${seat.id}`)) : say('lending.no-seats')
+    }</fieldset>`;
 
 /** @param {Record<string, string>} values */
 async function sendPlaces(values) {
@@ -282,7 +287,7 @@ async function sendPlaces(values) {
     desk.problem = say('lending.place-missing');
     return;
   }
-  const { added, skipped } = await change(`${path(desk.branch)}/loanPlaces`, {
+  const { added, skipped } = await change(`${branchPath(desk.branch)}/loanPlaces`, {
     kind: values.kind,
     area: values.area,
     labels: values.labels,

@@ -9,14 +9,14 @@ import {
   daysAfter,
   facts,
   holderName,
-  momentName,
+  formatDateTime,
   placeInArea,
   placeName,
-  publicReason,
+  publicReasonField,
   termName,
-  wordFor,
+  enumLabel,
 } from './loan-parts.js';
-import { box, field, form } from '../parts.js';
+import { checkbox, field, form } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Loan']} Loan */
 
@@ -41,7 +41,7 @@ const names = (loan) => ({ name: holderName(loan), place: placeName(loan.place) 
  */
 export function keyState(loan) {
   const isCode = loan.is_code && loan.key_state !== 'NOT_GIVEN';
-  const state = wordFor(isCode ? 'code' : 'key', loan.overdue ? 'OVERDUE' : loan.key_state);
+  const state = enumLabel(isCode ? 'code' : 'key', loan.overdue ? 'OVERDUE' : loan.key_state);
   return loan.key ? `${state} (${loan.key})` : state;
 }
 
@@ -49,7 +49,7 @@ export function keyState(loan) {
 export const loanState = (loan) =>
   loan.ended_time
     ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) })
-    : wordFor('loan', loan.state);
+    : enumLabel('loan', loan.state);
 
 /**
  * Returns the most likely next action for a loan at the desk.
@@ -83,7 +83,7 @@ function actions(loan) {
   const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', names(loan)));
   return [
     isOut ? takeBack(loan) : nextAction(loan),
-    hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => lose(loan) },
+    hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => reportLostKey(loan) },
     hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
     mayExtend && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
     lasts && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
@@ -111,8 +111,8 @@ export function openLoan(loan) {
         ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
         ['lending.term', termName(loan)],
         ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
-        ['lending.key', loan.key_time ? `${keyState(loan)} · ${momentName(loan.key_time)}` : keyState(loan)],
-        ['lending.reminded', loan.remind_times.map(momentName).join('; ')],
+        ['lending.key', loan.key_time ? `${keyState(loan)} · ${formatDateTime(loan.key_time)}` : keyState(loan)],
+        ['lending.reminded', loan.remind_times.map(formatDateTime).join('; ')],
         ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
       ]),
       undefined,
@@ -147,7 +147,7 @@ function handOver(loan) {
         ? html`<p>${say('lending.code-how')}</p>`
         : field(say('lending.key-number'), 'key', '', { max: keyCharsMax, focus: true })
     }
-    ${box(say('lending.is-code'), 'is_code', isCode, () => {
+    ${checkbox(say('lending.is-code'), 'is_code', isCode, () => {
       isCode = !isCode;
       show();
     })}
@@ -169,7 +169,7 @@ function handOver(loan) {
 }
 
 /** @param {Loan} loan */
-const lose = (loan) =>
+const reportLostKey = (loan) =>
   open(() =>
     form(
       say('lending.key-lost'),
@@ -203,7 +203,7 @@ const extend = (loan) =>
   );
 
 /** @param {Loan} loan */
-const consequence = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-for-next' : 'lending.ends-now')}</p>`;
+const endingNote = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-for-next' : 'lending.ends-now')}</p>`;
 
 /** @param {Loan} loan */
 const giveBack = (loan) =>
@@ -211,7 +211,7 @@ const giveBack = (loan) =>
     form(
       say('lending.give-back'),
       html`
-  ${subject(loan)}${consequence(loan)}
+  ${subject(loan)}${endingNote(loan)}
   ${
     loan.key_state === 'OUT'
       ? html`
@@ -232,11 +232,11 @@ const end = (loan) =>
     form(
       say('lending.end'),
       html`
-  ${subject(loan)}${consequence(loan)}
+  ${subject(loan)}${endingNote(loan)}
   ${loan.key_state === 'OUT' ? html`<p>${say('lending.key-stays-out')}</p>` : nothing}
   ${
     loan.allocation_id
-      ? publicReason()
+      ? publicReasonField()
       : field(say('staff.reason'), 'reason', '', { isNeeded: true, hint: say('staff.reason-hint') })
   }`,
       {

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { all, areaName, attempt, desk, may, path } from '../desk.js';
-import { lendAny } from './lend.js';
+import { loadAllPages, areaName, attempt, desk, may, branchPath } from '../desk.js';
+import { lendFreePlace } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
-import { filters, holderName, Listing, placeName, table, termName, wordFor } from './loan-parts.js';
+import { filters, holderName, Listing, placeName, table, termName, enumLabel } from './loan-parts.js';
 import { save } from '../parts.js';
 import { loaded } from '../view-state.js';
 
@@ -15,7 +15,7 @@ import { loaded } from '../view-state.js';
 const list = new Listing(
   'loans',
   'CURRENT',
-  (filter) => `${path(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`,
+  (filter) => `${branchPath(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`,
 );
 
 /** @type {import('./part.js').Part} */
@@ -27,7 +27,7 @@ export const loans = {
   read: () => list.read(),
   buttons: () => html`
     ${may('manage') ? html`<button id="save" @click=${saveList}>${say('staff.export')}</button>` : nothing}
-    <button id="lend" class="main" @click=${lendAny}>${say('lending.lend')}</button>`,
+    <button id="lend" class="main" @click=${lendFreePlace}>${say('lending.lend')}</button>`,
   view: () => html`
     ${list.search(say('lending.find-loan'), openLoan)}
     ${filters('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.choose(each))}
@@ -59,7 +59,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
 const saveList = () =>
   attempt(async () => {
     /** @type {Loan[]} */
-    const found = await all(`${list.address}&page_size=2000`, 'loans');
+    const found = await loadAllPages(`${list.address}&page_size=2000`, 'loans');
     /** @type {import('../../words.js').Text[]} */
     const titles = [
       'staff.name',
@@ -78,7 +78,7 @@ const saveList = () =>
         holderName(loan),
         loan.student_id,
         areaName(loan.place.area),
-        wordFor('kind', loan.place.kind),
+        enumLabel('kind', loan.place.kind),
         loan.place.label,
         loan.first_day,
         loan.last_day,

@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { time } from '../../times.js';
 import { say } from '../../words.js';
 import { attempt, desk } from '../desk.js';
-import { change, momentName } from './loan-parts.js';
+import { change, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
-import { fields } from '../parts.js';
+import { submittedValues } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('../desk.js').Schemas['NumberEntries']['entries']} Entries */
@@ -20,7 +20,7 @@ export function numberEntry(allocation, entries) {
     return html`<p class="alert">${say('lending.frozen-too-late')}</p>`;
   }
   const source = decidingSource(allocation);
-  const substituteTime = momentName(allocation.terms.substitute.time);
+  const substituteTime = formatDateTime(allocation.terms.substitute.time);
   return html`<section class="card number-entry"><h2>${say('lending.enter-number')}</h2>
     ${
       allocation.substituted
@@ -28,19 +28,19 @@ export function numberEntry(allocation, entries) {
       <p class="warning substituted">${say('lending.is-substituted')}</p>`
         : nothing
     }
-    <p>${say('lending.look-up')} ${sourceLink(source)} · ${momentName(source.time)}</p>
-    <form @submit=${(/** @type {SubmitEvent} */ event) => enter(allocation, event)}>
+    <p>${say('lending.look-up')} ${sourceLink(source)} · ${formatDateTime(source.time)}</p>
+    <form @submit=${(/** @type {SubmitEvent} */ event) => submitNumber(allocation, event)}>
       <label class="field">
         ${source.count ? say('lending.paste-numbers', { count: source.count }) : say('lending.paste')}
         <textarea name="number" required rows="2" maxlength="2000" spellcheck="false"></textarea></label>
       <p><button class="main">${say('lending.enter-now')}</button></p>
     </form>
-    <div role="status">${advice(entries)}</div>
+    <div role="status">${entryStatus(entries)}</div>
     ${
       entries.length
         ? html`<ul class="entries">${entries.map(
             (each) => html`<li>
-      ${each.user_name} · ${momentName(each.time)}
+      ${each.user_name} · ${formatDateTime(each.time)}
       ${each.number ? html`<code class="device-key">${each.number}</code>` : nothing}</li>`,
           )}</ul>`
         : nothing
@@ -55,7 +55,7 @@ export function numberEntry(allocation, entries) {
  * Renders the status of the number entries. Multiple entries always differ, because a match triggers the draw.
  * @param {Entries} entries
  */
-function advice(entries) {
+function entryStatus(entries) {
   if (entries.length > 1) {
     return html`<p class="alert differ">${say('lending.entries-differ')}</p>`;
   }
@@ -64,8 +64,8 @@ function advice(entries) {
 }
 
 /** @param {Allocation} allocation @param {SubmitEvent} event */
-function enter(allocation, event) {
-  const { number } = fields(event);
+function submitNumber(allocation, event) {
+  const { number } = submittedValues(event);
   const filled = /** @type {HTMLFormElement} */ (event.target);
   return attempt(async () => {
     if (isOtherRound(decidingSource(allocation), number)) {

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { date, moment, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
-import { momentName, numberField } from './loan-parts.js';
+import { formatDateTime, numberField } from './loan-parts.js';
 import { field, select } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['NumberSource']} Source */
@@ -22,7 +22,7 @@ const drand = {
  * The API's minimum and maximum count of lottery numbers.
  * @type {[number, number]}
  */
-const counts = [5, 20];
+const lotteryCountRange = [5, 20];
 
 /**
  * Returns the first drand round at or after the given time.
@@ -48,11 +48,11 @@ export function isOtherRound(source, /** @type {string} */ pasted) {
  * Parses the value of a `datetime-local` field.
  * @param {string | undefined} text
  */
-export const momentOf = (text = '') =>
+export const parseDateTime = (text = '') =>
   /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined;
 
 /** @param {string} label @param {string} name @param {Date | undefined} proposed */
-export const momentField = (label, name, proposed) =>
+export const dateTimeField = (label, name, proposed) =>
   field(label, name, proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', {
     type: 'datetime-local',
     isNeeded: true,
@@ -81,14 +81,14 @@ export const sourceOf = (name, values, time) =>
  * @param {Date | undefined} proposed the default value of the time field
  */
 export function sourceFields(name, values, proposed) {
-  const time = momentOf(values[`${name}-time`]);
+  const time = parseDateTime(values[`${name}-time`]);
   const choices = [
     { id: 'drand', text: say('lending.from-drand') },
     { id: 'lottery', text: say('lending.from-lottery') },
   ];
   return html`
     <div class="pair">${select(say('lending.source'), `${name}-from`, choices)}
-      ${momentField(say('lending.number-time'), `${name}-time`, proposed)}</div>
+      ${dateTimeField(say('lending.number-time'), `${name}-time`, proposed)}</div>
     ${
       values[`${name}-from`] === 'lottery'
         ? lotteryFields(name)
@@ -106,7 +106,7 @@ const lotteryFields = (name) => html`
   <div class="pair">
     <label class="field">${say('lending.lottery-url')}
       <input name="${name}-url" type="url" required pattern="https://.+" placeholder="https://"></label>
-    ${numberField(say('lending.lottery-count'), `${name}-count`, 6, counts)}</div>`;
+    ${numberField(say('lending.lottery-count'), `${name}-count`, 6, lotteryCountRange)}</div>`;
 
 /** @param {Source} source */
 export const sourceLink = (source) => html`
@@ -114,6 +114,6 @@ export const sourceLink = (source) => html`
 
 /** @param {Source} source */
 export const sourceFact = (source) =>
-  html`${sourceLink(source)} · ${momentName(source.time)}${
+  html`${sourceLink(source)} · ${formatDateTime(source.time)}${
     source.count ? ` · ${say('lending.numbers', { count: source.count })}` : ''
   }`;

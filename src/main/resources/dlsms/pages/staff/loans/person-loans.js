@@ -15,7 +15,7 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 const shownMax = 3;
 
 /** @param {import('../desk.js').User} user @returns {Promise<Lent>} */
-export async function loadLent(user) {
+export async function loadUserLoans(user) {
   /** @type {[Lent, Lent, {allocations: import('./allocations.js').Allocation[]}]} */
   const [{ loans }, { applications }, { allocations }] = await Promise.all([
     ask(`/v1/users/${user.id}/loans`),
@@ -32,7 +32,7 @@ export async function loadLent(user) {
 }
 
 /** @param {Lent | undefined} lent */
-export const lentLists = (lent) => html`
+export const userLoanLists = (lent) => html`
   ${
     lent?.loans.length
       ? html`

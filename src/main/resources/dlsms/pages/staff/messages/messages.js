@@ -5,8 +5,8 @@ import { copyable } from '../../copy.js';
 import { ask, Problem } from '../../api.js';
 import { clock, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
-import { attempt, close, look, open, show } from '../desk.js';
-import { box, field, form, mailOffNotice } from '../parts.js';
+import { attempt, close, refreshInBackground, open, show } from '../desk.js';
+import { checkbox, field, form, mailOffNotice } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -31,7 +31,7 @@ async function read() {
   Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
 }
 
-const refresh = () => look(read);
+const refresh = () => refreshInBackground(read);
 
 /** A node waits up to 8 seconds for the mail server, so the check has its own request and a longer timeout. */
 async function checkMail() {
@@ -48,7 +48,11 @@ export const messages = {
   },
   view: () => html`
     <div class="title"><h1>${say('staff.messages')}</h1>
-      ${failed().length ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>` : nothing}
+      ${
+        failedMessages().length
+          ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>`
+          : nothing
+      }
     </div>
     ${
       state.mailProblem
@@ -61,12 +65,12 @@ export const messages = {
       ${state.isMailOff ? mailOffNotice() : nothing}
       <p class="lead">${state.total ? count('staff.messages-wait', state.total) : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
-      ${failed().length ? queue() : nothing}
+      ${failedMessages().length ? queue() : nothing}
       ${webhooks()}`,
     )}`,
 };
 
-const failed = () => state.waiting.filter((each) => each.attempts);
+const failedMessages = () => state.waiting.filter((each) => each.attempts);
 
 const retry = () =>
   attempt(async () => {
@@ -79,14 +83,14 @@ const retry = () =>
   }, say('staff.said-retry'));
 
 /** @param {string | undefined} text */
-const when = (text) => `${shortDay(time(text))} ${clock(time(text))}`;
+const formatTime = (text) => `${shortDay(time(text))} ${clock(time(text))}`;
 
 const queue = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.messages')}><table class="table">
     <thead><tr><th scope="col">${say('staff.message-by')}</th><th scope="col">${say('staff.message-next')}</th>
       <th scope="col">${say('staff.message-problem')}</th></tr></thead>
-    <tbody>${failed().map(
-      (each) => html`<tr><td>${each.channel}</td><td>${when(each.next_attempt_time)}</td>
+    <tbody>${failedMessages().map(
+      (each) => html`<tr><td>${each.channel}</td><td>${formatTime(each.next_attempt_time)}</td>
       <td>${each.problem}</td></tr>`,
     )}</tbody></table></div>`;
 
@@ -105,9 +109,9 @@ const webhooks = () => html`
           ${
             each.problem
               ? nothing
-              : html`<button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>`
+              : html`<button @click=${() => open(() => replayForm(each))}>${say('staff.webhook-replay')}</button>`
           }
-          <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`,
+          <button @click=${() => open(() => removalForm(each))}>${say('staff.remove')}</button></div></li>`,
     )}</ul>
   </section>`;
 
@@ -131,7 +135,7 @@ const newWebhook = (old) =>
       field(say('field.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
       field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
       field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
-      box(say('staff.webhook-own'), 'own', old?.own_actions),
+      checkbox(say('staff.webhook-own'), 'own', old?.own_actions),
     ],
     {
       text: say('staff.webhook-add'),
@@ -152,7 +156,7 @@ const newWebhook = (old) =>
   );
 
 /** @param {Webhook} webhook */
-const replay = (webhook) =>
+const replayForm = (webhook) =>
   form(
     say('staff.webhook-replay'),
     [field(say('staff.from'), 'day', '', { isNeeded: true, type: 'date', focus: true })],
@@ -171,7 +175,7 @@ const replay = (webhook) =>
   );
 
 /** @param {Webhook} webhook */
-const removal = (webhook) =>
+const removalForm = (webhook) =>
   form(say('staff.webhook-remove', { name: webhook.name ?? '' }), nothing, {
     text: say('staff.remove'),
     send: async () => {

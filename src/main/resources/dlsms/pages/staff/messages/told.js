@@ -4,12 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { clock, shortDay, time } from '../../times.js';
 import { locale, say } from '../../words.js';
-import { desk, look, show } from '../desk.js';
+import { desk, refreshInBackground, show } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['Announcement']} Announcement */
 
 const path = '/v1/announcements';
-const everyMillis = 3_000;
+const pollMillis = 3_000;
 const shownMax = 3;
 
 /** @type {Announcement[]} */
@@ -19,19 +19,19 @@ let steps = [];
 let timer;
 
 /** Polls the notification counts while the current page is open. */
-export function watchTold() {
+export function watchNotificationCounts() {
   const { page } = desk;
-  look(async () => {
+  refreshInBackground(async () => {
     const answer = await ask(path).catch(() => undefined);
     steps = answer?.announcements ?? [];
     if (!answer || answer.sends_messages) {
-      later(page);
+      schedulePoll(page);
     }
   });
 }
 
 /** @param {import('../desk.js').Page | undefined} page */
-function later(page) {
+function schedulePoll(page) {
   if (page !== desk.page) {
     return;
   }
@@ -43,12 +43,12 @@ function later(page) {
         steps = answer.announcements;
         show();
       }
-      later(page);
+      schedulePoll(page);
     }
-  }, everyMillis);
+  }, pollMillis);
 }
 
-export const whoWasTold = () =>
+export const notificationCounts = () =>
   steps.length
     ? html`
   <section class="card announced" aria-live="polite"><h2>${say('staff.notified-title')}</h2>
@@ -57,14 +57,14 @@ export const whoWasTold = () =>
     : nothing;
 
 /** @param {number} value */
-const number = (value) => value.toLocaleString(locale);
+const formatNumber = (value) => value.toLocaleString(locale);
 
 /** @param {Announcement} announcement */
 function step({ time: at, reason, people = 0, told = 0, waiting = 0 }) {
   const rest = people - told - waiting;
   return html`
     <p><small>${shortDay(time(at))} ${clock(time(at))}${reason ? html` · <bdi>${reason}</bdi>` : nothing}</small><br>
-      <b>${say('staff.notified', { told: number(told), count: people })}</b>
-      ${waiting ? say('staff.told-soon', { people: number(waiting) }) : nothing}
-      ${rest ? say('staff.told-not', { people: number(rest) }) : nothing}</p>`;
+      <b>${say('staff.notified', { told: formatNumber(told), count: people })}</b>
+      ${waiting ? say('staff.told-soon', { people: formatNumber(waiting) }) : nothing}
+      ${rest ? say('staff.told-not', { people: formatNumber(rest) }) : nothing}</p>`;
 }

@@ -6,8 +6,8 @@ import { copyable } from '../../copy.js';
 import { isRoom } from '../../standing.js';
 import { lastDay, time } from '../../times.js';
 import { language, say } from '../../words.js';
-import { areaName, attempt, desk, may, open, path, show } from '../desk.js';
-import { areaChoices, box, field, form, seatChoices, select, value } from '../parts.js';
+import { areaName, attempt, desk, may, open, branchPath, show } from '../desk.js';
+import { areaChoices, checkbox, field, form, seatChoices, select, value } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
 import { load, loaded } from '../view-state.js';
 
@@ -17,11 +17,11 @@ import { load, loaded } from '../view-state.js';
 let status;
 
 /** The area whose plan the display shows, or empty for the free seats of all areas. */
-let displayed = '';
+let displayedArea = '';
 
 async function refresh() {
   const { branch } = desk;
-  const answer = branch ? await ask(`${path(branch)}/presence`) : undefined;
+  const answer = branch ? await ask(`${branchPath(branch)}/presence`) : undefined;
   if (branch === desk.branch) {
     status = answer;
   }
@@ -30,7 +30,7 @@ async function refresh() {
 /** @type {import('../desk.js').Page} */
 export const screens = {
   enter() {
-    displayed = '';
+    displayedArea = '';
     load(refresh);
   },
   view() {
@@ -40,28 +40,30 @@ export const screens = {
         <a class="button" href="/hall/codes.html?${branch}">${say('staff.desk-codes')}</a></div>
       <div class="devices">
         <section class="card"><h2>${say('screens.display')}</h2><p>${say('screens.display-how')}</p>
-          ${select(say('staff.area'), 'displayed', places(), displayed, (event) => {
-            displayed = value(event);
+          ${select(say('staff.area'), 'displayed', places(), displayedArea, (event) => {
+            displayedArea = value(event);
             show();
           })}
-          ${copyable(`${location.origin}/hall?${branch}${displayed && `&area=${encodeURIComponent(displayed)}`}`)}
+          ${copyable(
+            `${location.origin}/hall?${branch}${displayedArea && `&area=${encodeURIComponent(displayedArea)}`}`,
+          )}
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyable(`${location.origin}/hall?kiosk&${branch}`)}</section>
-        ${loaded(() => (status ? presence(status) : nothing))}
-        ${seatChoices(isRoom).length ? rooms() : nothing}</div>`;
+        ${loaded(() => (status ? presenceCard(status) : nothing))}
+        ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}</div>`;
   },
 };
 
 const places = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoices()];
 
 /** @param {Schemas['PresenceStatus']} known */
-const presence = ({ areas, caller_address: address }) => html`
+const presenceCard = ({ areas, caller_address: address }) => html`
   <section class="card presence"><h2>${say('screens.presence')}</h2>
     <p>${say('screens.presence-how')} <a href="#rules">${say('staff.rules')}</a></p>
     <ul>${areas.map(
       (each) => html`
-      <li class=${each.suspend_time ? 'off' : ''}><b>${areaName(each.area)}</b> · ${standing(each)}</li>`,
+      <li class=${each.suspend_time ? 'off' : ''}><b>${areaName(each.area)}</b> · ${presenceStatus(each)}</li>`,
     )}</ul>
     <p class="small">${say('staff.your-address', { address })}
       ${areas.some((each) => each.presence === 'network') ? say('staff.networks-how') : nothing}</p>
@@ -74,7 +76,7 @@ const presence = ({ areas, caller_address: address }) => html`
       <button @click=${() => attempt(refresh)}>${say('staff.look-again')}</button></div></section>`;
 
 /** @param {Schemas['AreaPresence']} area */
-function standing(area) {
+function presenceStatus(area) {
   const screens = area.suspend_time
     ? say('staff.screens-silent', { time: dayAndTime(area.suspend_time) })
     : area.screen_time
@@ -117,7 +119,7 @@ function makeKey() {
   );
 }
 
-const rooms = () => html`
+const roomDevicesCard = () => html`
   <section class="card room-devices"><h2>${say('screens.rooms')}</h2><p>${say('screens.rooms-how')}</p>
     ${
       may('administer')
@@ -140,7 +142,7 @@ function makeRoomKey(kind) {
       focus: true,
     })}
     ${select(say('screens.room'), 'room', seatChoices(isRoom))}
-    ${isDoor ? nothing : box(say('screens.calendar-names'), 'names')}
+    ${isDoor ? nothing : checkbox(say('screens.calendar-names'), 'names')}
     ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`,
       {
         text: say('staff.make-key-now'),

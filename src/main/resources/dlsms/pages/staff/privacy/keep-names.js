@@ -4,7 +4,7 @@ import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { count, say } from '../../words.js';
 import { attempt, close, open } from '../desk.js';
-import { fields, form } from '../parts.js';
+import { submittedValues, form } from '../parts.js';
 
 const daysMax = 36_500;
 
@@ -12,9 +12,9 @@ const daysMax = 36_500;
  * @param {number} days the retention period, or 0 to keep names indefinitely
  * @param {() => Promise<unknown>} refresh
  */
-export const keepNames = (days, refresh) => html`
+export const nameRetentionForm = (days, refresh) => html`
   <form class="card history keep-names" @submit=${(/** @type {SubmitEvent} */ event) =>
-    change(days, Number(fields(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
+    saveRetention(days, Number(submittedValues(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
     <p class="now">${days ? count('names.kept', days) : say('names.for-ever')}</p>
     <p class="small">${say('names.how')}</p>
     <div class="row"><label class="field">${say('names.days')}
@@ -27,7 +27,7 @@ export const keepNames = (days, refresh) => html`
  * @param {number} days
  * @param {() => Promise<unknown>} refresh
  */
-function change(before, days, refresh) {
+function saveRetention(before, days, refresh) {
   const send = async () => {
     await ask('/v1/settings', { verb: 'PATCH', body: { keep_names_days: days } });
     close();

@@ -4,22 +4,22 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { clock, day, time } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName } from '../desk.js';
-import { bar, bars, dayChart, heatMap, question } from './report-charts.js';
+import { bar, barTable, dayChart, heatMap, reportSection } from './report-charts.js';
 import {
   dayName,
   everyDay,
   fullestFirst,
   hourName,
   hours,
-  missed,
+  noShowRate,
   number,
   percent,
   period,
   seatHours,
   totals,
-  use,
+  occupancyOf,
   wasOpen,
-  week,
+  hourlyTotals,
 } from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
 
@@ -35,7 +35,7 @@ import { weekdayName } from '../weekdays.js';
 export function mainFigures(report) {
   const all = totals(report);
   return [
-    [say('report.of-open'), percent(use(all))],
+    [say('report.of-open'), percent(occupancyOf(all))],
     [say('report.hours-used'), hours(all.used_minutes)],
     [say('report.check-ins'), number(all.used)],
     report.nameless_reservations
@@ -62,13 +62,13 @@ export function peak(report) {
  * @param {Report} report
  * @param {Report | undefined} before the report on the previous period, or undefined while loading
  */
-export function howFull(report, before) {
+export function occupancySection(report, before) {
   const earlier = before && !before.incomplete && totals(before).used ? before : undefined;
-  const [now, then] = [report, earlier ?? report].map((each) => use(totals(each)));
+  const [now, then] = [report, earlier ?? report].map((each) => occupancyOf(totals(each)));
   // Compare only if at least half of the earlier open days had usage. Otherwise a new installation shows false growth.
-  const isComparable = earlier && earlier.days.filter(use).length >= earlier.days.filter(wasOpen).length / 2;
+  const isComparable = earlier && earlier.days.filter(occupancyOf).length >= earlier.days.filter(wasOpen).length / 2;
   const trend = !isComparable ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
-  return question(
+  return reportSection(
     'full',
     say(`report.full-${trend}`, { share: percent(now), before: percent(then) }),
     html`
@@ -77,22 +77,24 @@ export function howFull(report, before) {
       <div><dt>${name}</dt><dd>${figure}</dd></div>`,
     )}</dl>
     <p>${peak(report)}</p>
-    ${bars(
+    ${barTable(
       say('report.periods'),
       [say('report.period'), say('staff.used'), say('report.hours-used'), say('report.hours-open'), say('report.most')],
       (earlier ? [report, earlier] : [report]).map((each) => {
         const all = totals(each);
         return [
           period(each),
-          bar(use(all)),
+          bar(occupancyOf(all)),
           hours(all.used_minutes),
           hours(all.past_open_minutes),
           number(each.peak_seats),
         ];
       }),
     )}
-    <p class="small">${say('report.full-method')} ${gaps(report, 'report.gaps')}
-      ${earlier ? gaps(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing}</p>`,
+    <p class="small">${say('report.full-method')} ${missingDataWarning(report, 'report.gaps')}
+      ${
+        earlier ? missingDataWarning(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing
+      }</p>`,
   );
 }
 
@@ -102,28 +104,28 @@ export function howFull(report, before) {
  * @param {Report} report
  * @param {'report.gaps' | 'report.gaps-before'} text
  */
-export function gaps(report, text) {
+export function missingDataWarning(report, text) {
   const open = report.days.filter(wasOpen);
-  const used = open.filter(use).length;
+  const used = open.filter(occupancyOf).length;
   return used < open.length ? say(text, { used, open: open.length, count: open.length }) : '';
 }
 
 /** @param {Report} report */
-export function when(report) {
-  const byHour = week(report.areas);
+export function peakTimesSection(report) {
+  const byHour = hourlyTotals(report.areas);
   const [hour] = fullestFirst(byHour);
   const [fullest] = fullestFirst(report.days);
-  if (!hour || !use(hour)) {
-    return question('when', say('staff.not-used'), nothing);
+  if (!hour || !occupancyOf(hour)) {
+    return reportSection('when', say('staff.not-used'), nothing);
   }
-  return question(
+  return reportSection(
     'when',
     say('report.when-answer', {
       weekday: weekdayName(hour.weekday - 1),
       time: hourName(hour.hour),
-      share: percent(use(hour)),
+      share: percent(occupancyOf(hour)),
       day: dayName(fullest.day),
-      dayShare: percent(use(fullest)),
+      dayShare: percent(occupancyOf(fullest)),
     }),
     html`
     <h3>${say('report.by-hour')}</h3>${heatMap(say('report.by-hour'), byHour)}
@@ -143,9 +145,9 @@ function extremes(kind, places) {
   const [fullest, emptiest] = [places[0], places[places.length - 1]];
   const values = {
     fullest: fullest.name,
-    most: percent(use(fullest)),
+    most: percent(occupancyOf(fullest)),
     emptiest: emptiest.name,
-    least: percent(use(emptiest)),
+    least: percent(occupancyOf(emptiest)),
   };
   return say(
     places.length === 1 ? 'report.only' : values.most === values.least ? 'report.alike' : `report.where-${kind}`,
@@ -155,21 +157,21 @@ function extremes(kind, places) {
 
 /** @param {string} title @param {string} column @param {Place[]} places */
 const ranking = (title, column, places) =>
-  bars(
+  barTable(
     title,
     [column, say('staff.used'), say('staff.seats-open'), say('report.hours-used')],
-    places.map((each) => [each.name, bar(use(each)), number(each.seats), hours(each.used_minutes)]),
+    places.map((each) => [each.name, bar(occupancyOf(each)), number(each.seats), hours(each.used_minutes)]),
   );
 
 /**
  * @param {Report} report
  * @param {Place[]} branches all branches that the user may see; empty while loading
  */
-export function where(report, branches) {
+export function areasSection(report, branches) {
   const areas = rankedAreas(report);
   const libraries = fullestFirst(branches.filter(wasOpen));
   return areas.length
-    ? question(
+    ? reportSection(
         'where',
         extremes('areas', areas),
         html`
@@ -185,29 +187,29 @@ export function where(report, branches) {
 }
 
 /** @param {Report} report */
-export function stayedAway(report) {
+export function noShowsSection(report) {
   const all = totals(report);
   if (!all.no_shows) {
-    return question('away', say('report.away-none'), nothing);
+    return reportSection('away', say('report.away-none'), nothing);
   }
-  const mostFirst = (/** @type {Due} */ one, /** @type {Due} */ other) => missed(other) - missed(one);
+  const mostFirst = (/** @type {Due} */ one, /** @type {Due} */ other) => noShowRate(other) - noShowRate(one);
   const areas = report.areas.filter((each) => each.used + each.no_shows).sort(mostFirst);
   const hasNames = !report.nameless_reservations;
   const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
-  const most = Math.max(...[...areas, ...groups].map(missed));
+  const most = Math.max(...[...areas, ...groups].map(noShowRate));
   /** @param {Due} each @returns {[import('../desk.js').Drawn, string, string]} */
   const cells = (each) => [
-    bar(missed(each), percent(missed(each)), most),
+    bar(noShowRate(each), percent(noShowRate(each)), most),
     number(each.no_shows),
     number(each.used + each.no_shows),
   ];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
-  return question(
+  return reportSection(
     'away',
     say('report.away-answer', {
       count: number(all.no_shows),
       all: number(all.used + all.no_shows),
-      share: percent(missed(all)),
+      share: percent(noShowRate(all)),
       lost: seatHours(all.no_show_minutes),
       quantity: all.no_shows,
     }),
@@ -222,7 +224,7 @@ export function stayedAway(report) {
       <div><dt>${say('report.hours-lost')}</dt><dd>${hours(all.no_show_minutes)}</dd></div>
       <div><dt>${say('report.hours-released')}</dt>
         <dd>${hours(all.no_show_booked_minutes - all.no_show_minutes)}</dd></div></dl>
-    ${bars(
+    ${barTable(
       say('report.away-areas'),
       [say('staff.area'), ...columns, say('report.hours-lost')],
       areas.map((each) => [areaName(each.area), ...cells(each), hours(each.no_show_minutes)]),
@@ -230,7 +232,7 @@ export function stayedAway(report) {
     ${
       groups.length
         ? html`<h3>${say('report.away-groups')}</h3>
-      ${bars(
+      ${barTable(
         say('report.away-groups'),
         [say('report.group'), ...columns],
         groups.map((each) => [each.group || say('report.no-group'), ...cells(each)]),

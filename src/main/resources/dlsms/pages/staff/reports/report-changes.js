@@ -5,8 +5,8 @@ import { count, say } from '../../words.js';
 import { areaName, show } from '../desk.js';
 import { select, value } from '../parts.js';
 import { rankedAreas } from './report-answers.js';
-import { bar, bars, question } from './report-charts.js';
-import { hours, minutesBeyond, minutesWith, number, percent, seatHours, share, totals } from './report-figures.js';
+import { bar, barTable, reportSection } from './report-charts.js';
+import { hours, minutesBeyond, minutesWith, number, percent, seatHours, fraction, totals } from './report-figures.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Area} Area */
@@ -15,14 +15,14 @@ import { hours, minutesBeyond, minutesWith, number, percent, seatHours, share, t
 const seatsMax = 20_000;
 
 /** The area and the number of seats for the what-if calculation. Both are unset until staff change them. */
-let tried = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
+let trialInput = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
 
 export function forgetTrial() {
-  tried = {};
+  trialInput = {};
 }
 
 /** @param {Report} report */
-export function changes(report) {
+export function whatIfSection(report) {
   const all = totals(report).used;
   const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
   // Report the most lenient check-in deadline that would have freed a seat.
@@ -36,45 +36,45 @@ export function changes(report) {
         count: all,
       })
     : say('report.change-none');
-  return question(
+  return reportSection(
     'change',
     answer,
     html`
     ${
       mildest
         ? html`
-      ${bars(
+      ${barTable(
         say('report.limit'),
         [say('report.limit'), say('report.hours-freed'), say('report.late'), say('report.late-share')],
         trials.map((each) => [
           say('report.minutes', { minutes: each.minutes, count: each.minutes }),
           bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
           number(each.late_check_ins),
-          percent(share(each.late_check_ins, all)),
+          percent(fraction(each.late_check_ins, all)),
         ]),
       )}
       <p class="small">${say('report.limit-method')}</p>`
         : nothing
     }
-    ${otherSeats(rankedAreas(report).filter((each) => each.seats))}
+    ${seatCountTrial(rankedAreas(report).filter((each) => each.seats))}
     <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`,
   );
 }
 
 /** @param {Area[]} areas the fullest first */
-function otherSeats(areas) {
+function seatCountTrial(areas) {
   if (!areas.length) {
     return nothing;
   }
-  const area = areas.find((each) => each.area === tried.area) ?? areas[0];
-  const typed = tried.seats ?? String(Math.floor(area.seats * 0.8));
-  const isValid = !tried.isNoNumber && /^\d+$/.test(typed) && Number(typed) <= seatsMax;
+  const area = areas.find((each) => each.area === trialInput.area) ?? areas[0];
+  const typed = trialInput.seats ?? String(Math.floor(area.seats * 0.8));
+  const isValid = !trialInput.isNoNumber && /^\d+$/.test(typed) && Number(typed) <= seatsMax;
   const choices = areas.map((each) => ({ id: each.area, text: areaName(each.area) }));
   return html`
     <h3>${say('report.seats')}</h3>
     <div class="trial">
       ${select(say('staff.area'), 'area', choices, area.area, (event) => {
-        tried = { area: value(event) };
+        trialInput = { area: value(event) };
         show();
       })}
       <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
@@ -83,7 +83,7 @@ function otherSeats(areas) {
       <p id="seats-effect" role="status">${
         isValid ? effect(area, Number(typed)) : say('report.seats-invalid', { max: number(seatsMax) })
       }</p></div>
-    ${bars(
+    ${barTable(
       say('report.seats'),
       [say('staff.area'), say('report.most-reserved'), say('report.spare'), say('report.hours-full')],
       areas.map((each) => {
@@ -105,8 +105,8 @@ function otherSeats(areas) {
  * @param {Event} event
  */
 function trySeats(event) {
-  tried.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
-  tried.seats = tried.isNoNumber ? tried.seats : value(event);
+  trialInput.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
+  trialInput.seats = trialInput.isNoNumber ? trialInput.seats : value(event);
   show();
 }
 
@@ -120,7 +120,7 @@ function effect(area, seats) {
     return beyond
       ? say('report.seats-fewer', {
           beyond: seatHours(beyond),
-          share: percent(share(beyond, minutesBeyond(area, 0))),
+          share: percent(fraction(beyond, minutesBeyond(area, 0))),
         })
       : say('report.seats-enough');
   }

@@ -2,12 +2,12 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { dayName, hourName, hours, percent, shortDayName, use, wasOpen } from './report-figures.js';
+import { dayName, hourName, hours, percent, shortDayName, occupancyOf, wasOpen } from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Drawn} Drawn */
 /** @typedef {ReturnType<typeof import('./report-figures.js').everyDay>} Days */
-/** @typedef {ReturnType<typeof import('./report-figures.js').week>} Week */
+/** @typedef {ReturnType<typeof import('./report-figures.js').hourlyTotals>} Week */
 
 const shades = 5;
 
@@ -17,7 +17,7 @@ const shades = 5;
  * @param {string} answer
  * @param {Drawn} content
  */
-export const question = (name, answer, content) => html`
+export const reportSection = (name, answer, content) => html`
   <section class="card question" data-question=${name}><h2>${say(`report.${name}`)}</h2>
     <p class="answer">${answer}</p>${content}</section>`;
 
@@ -33,7 +33,7 @@ export const bar = (part, text = percent(part), whole = 1) => html`
  * @param {string[]} columns
  * @param {[string, Drawn, ...string[]][]} rows
  */
-export const bars = (title, columns, rows) => html`
+export const barTable = (title, columns, rows) => html`
   <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="table bars">
     <thead><tr>${columns.map((text, at) => html`<th scope="col" class=${at > 1 ? 'number' : ''}>${text}</th>`)}</tr>
     </thead>
@@ -49,12 +49,12 @@ export const bars = (title, columns, rows) => html`
 export function weekGrid(week) {
   const first = Math.min(...week.map((each) => each.hour));
   const columns = Array.from({ length: Math.max(...week.map((each) => each.hour)) - first + 1 }, (_, at) => first + at);
-  const most = Math.max(...week.map(use)) || 1;
+  const most = Math.max(...week.map(occupancyOf)) || 1;
   const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
     weekday,
     cells: columns
       .map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
-      .map((each) => each && { share: use(each), strength: use(each) / most }),
+      .map((each) => each && { share: occupancyOf(each), strength: occupancyOf(each) / most }),
   }));
   return { columns, rows };
 }
@@ -93,7 +93,7 @@ export function dayScale(days) {
   const isLabelled = (/** @type {number} */ at) =>
     days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0; // For a year, label every other month.
   return {
-    top: Math.max(Math.ceil(Math.max(...days.map(use)) * 10), 1) / 10,
+    top: Math.max(Math.ceil(Math.max(...days.map(occupancyOf)) * 10), 1) / 10,
     labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),
   };
 }
@@ -105,7 +105,7 @@ export function dayScale(days) {
 export function dayChart(days) {
   const { top, labelled } = dayScale(days);
   const [base, height, width] = [150, 140, 100 / days.length];
-  const most = Math.max(...days.map(use));
+  const most = Math.max(...days.map(occupancyOf));
   return html`
     <div class="chart by-day"><svg height="175" aria-hidden="true">
       ${[0, 0.5, 1].map(
@@ -115,18 +115,18 @@ export function dayChart(days) {
       )}
       ${days.map(
         (each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
-        y=${base - (height * use(each)) / top} height=${(height * use(each)) / top}
-        class=${use(each) === most ? 'fullest' : nothing}
-        ><title>${dayName(each.day)}: ${percent(use(each))}</title></rect>`,
+        y=${base - (height * occupancyOf(each)) / top} height=${(height * occupancyOf(each)) / top}
+        class=${occupancyOf(each) === most ? 'fullest' : nothing}
+        ><title>${dayName(each.day)}: ${percent(occupancyOf(each))}</title></rect>`,
       )}
       ${labelled.map(
         (at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
         >${shortDayName(days[at].day)}</text>`,
       )}</svg></div>
     <details><summary>${say('report.days-table')}</summary>
-      ${bars(
+      ${barTable(
         say('report.by-day'),
         [say('report.day'), say('staff.used'), say('report.hours-used')],
-        days.filter(wasOpen).map((each) => [dayName(each.day), bar(use(each)), hours(each.used_minutes)]),
+        days.filter(wasOpen).map((each) => [dayName(each.day), bar(occupancyOf(each)), hours(each.used_minutes)]),
       )}</details>`;
 }

@@ -13,13 +13,13 @@ import { count, locale } from '../../words.js';
 export const sum = (list, figure) => list.reduce((total, each) => total + Number(figure(each) ?? 0), 0);
 
 /** @param {Figure} part @param {Figure} whole */
-export const share = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
+export const fraction = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
 
 /**
  * Returns the occupancy: the fraction of the elapsed opening time in which the seats were used.
  * @param {Minutes} minutes
  */
-export const use = (minutes) => share(minutes.used_minutes, minutes.past_open_minutes);
+export const occupancyOf = (minutes) => fraction(minutes.used_minutes, minutes.past_open_minutes);
 
 /** @param {Minutes} minutes */
 export const wasOpen = (minutes) => Number(minutes.past_open_minutes ?? 0) > 0;
@@ -29,7 +29,7 @@ export const wasOpen = (minutes) => Number(minutes.past_open_minutes ?? 0) > 0;
  * @template {Minutes} T
  * @param {T[]} list
  */
-export const fullestFirst = (list) => [...list].sort((one, other) => use(other) - use(one));
+export const fullestFirst = (list) => [...list].sort((one, other) => occupancyOf(other) - occupancyOf(one));
 
 /**
  * Sums a report's figures across all areas.
@@ -49,13 +49,13 @@ export const totals = ({ areas }) => ({
  * Returns the fraction of due reservations that were no-shows.
  * @param {{used: number, no_shows: number}} of
  */
-export const missed = (of) => share(of.no_shows, of.used + of.no_shows);
+export const noShowRate = (of) => fraction(of.no_shows, of.used + of.no_shows);
 
 /**
  * Sums the areas' minutes for each hour of the week in which at least one area was open.
  * @param {Area[]} areas
  */
-export function week(areas) {
+export function hourlyTotals(areas) {
   /** @type {Map<number, {weekday: number, hour: number, past_open_minutes: number, used_minutes: number}>} */
   const found = new Map();
   for (const { weekday, hour, past_open_minutes: open, used_minutes: used } of areas.flatMap((each) => each.hours)) {
@@ -77,7 +77,7 @@ export function week(areas) {
 export function everyDay(report) {
   const known = new Map(report.days.map((each) => [each.day, each]));
   return Array.from({ length: dayCount(report.first_day, report.last_day) }, (_, at) => {
-    const day = plus(report.first_day, at);
+    const day = addDays(report.first_day, at);
     return known.get(day) ?? { day, past_open_minutes: 0, used_minutes: 0 };
   });
 }
@@ -103,7 +103,7 @@ export const minutesBeyond = (area, seats) =>
 // Dates are strings such as `2026-12-24`. They have no time zone, so they are computed and formatted in UTC.
 
 /** @param {string} day @param {number} days */
-export const plus = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
+export const addDays = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
 
 /**
  * Returns the number of days from `first` to `last`, inclusive.
@@ -113,24 +113,24 @@ export const plus = (day, days) => new Date(Date.parse(day) + days * dayMillis).
 export const dayCount = (first, last) => (Date.parse(last) - Date.parse(first)) / dayMillis + 1;
 
 /** @param {Intl.DateTimeFormatOptions} how */
-const dates = (how) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...how });
+const dateFormat = (how) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...how });
 
-const inFull = dates({ day: 'numeric', month: 'long', year: 'numeric' });
-const withWeekday = dates({ weekday: 'long', day: 'numeric', month: 'long' });
-const inShort = dates({ day: 'numeric', month: 'short' });
-const onClock = dates({ hour: 'numeric', minute: '2-digit' });
+const fullDateFormat = dateFormat({ day: 'numeric', month: 'long', year: 'numeric' });
+const weekdayFormat = dateFormat({ weekday: 'long', day: 'numeric', month: 'long' });
+const shortDateFormat = dateFormat({ day: 'numeric', month: 'short' });
+const clockFormat = dateFormat({ hour: 'numeric', minute: '2-digit' });
 
 /** @param {Report} report */
-export const period = (report) => inFull.formatRange(new Date(report.first_day), new Date(report.last_day));
+export const period = (report) => fullDateFormat.formatRange(new Date(report.first_day), new Date(report.last_day));
 
 /** @param {string} day */
-export const dayName = (day) => withWeekday.format(new Date(day));
+export const dayName = (day) => weekdayFormat.format(new Date(day));
 
 /** @param {string} day */
-export const shortDayName = (day) => inShort.format(new Date(day));
+export const shortDayName = (day) => shortDateFormat.format(new Date(day));
 
 /** @param {number} hour */
-export const hourName = (hour) => onClock.format(hour * 3_600_000);
+export const hourName = (hour) => clockFormat.format(hour * 3_600_000);
 
 export const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 }).format;
 

@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { areaName } from '../desk.js';
-import { bar, bars, question } from './report-charts.js';
-import { hours, number, share, sum } from './report-figures.js';
+import { bar, barTable, reportSection } from './report-charts.js';
+import { hours, number, fraction, sum } from './report-figures.js';
 
 /** @param {import('./report-figures.js').Report} report @param {import('../desk.js').Drawn[]} files */
-export function onLoan({ loans, areas }, files) {
+export function loansSection({ loans, areas }, files) {
   const lentAreas = areas.filter((each) => each.lent_seats);
   const answer = say('report.lent-answer', {
     lent: number(sum(loans, (each) => each.lent)),
@@ -15,20 +15,20 @@ export function onLoan({ loans, areas }, files) {
     overdue: number(sum(loans, (each) => each.overdue_keys)),
   });
   return loans.length || lentAreas.length
-    ? question(
+    ? reportSection(
         'lent',
         answer,
         html`
-    ${loans.length ? kinds(loans) : nothing}
-    ${lentAreas.length ? seats(lentAreas) : nothing}
+    ${loans.length ? kindTable(loans) : nothing}
+    ${lentAreas.length ? lentSeatsTable(lentAreas) : nothing}
     <div class="tools no-print">${files}</div>`,
       )
     : nothing;
 }
 
 /** @param {import('../desk.js').Schemas['LoanReport'][]} loans */
-const kinds = (loans) =>
-  bars(
+const kindTable = (loans) =>
+  barTable(
     say('report.lent-now'),
     [
       say('report.lent-kind'),
@@ -47,14 +47,14 @@ const kinds = (loans) =>
   );
 
 /** @param {import('./report-figures.js').Area[]} areas */
-const seats = (areas) => html`
+const lentSeatsTable = (areas) => html`
   <h3>${say('report.lent-seats')}</h3>
-  ${bars(
+  ${barTable(
     say('report.lent-seats'),
     [say('staff.area'), say('report.lent-share'), say('report.lent-SEAT'), say('report.lent-hours')],
     areas.map(({ area, lent_seats: count, past_lent_minutes: lent, past_open_minutes: open }) => [
       areaName(area),
-      bar(share(lent, Number(lent) + Number(open))),
+      bar(fraction(lent, Number(lent) + Number(open))),
       number(count),
       hours(lent),
     ]),

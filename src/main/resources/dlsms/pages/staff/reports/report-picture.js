@@ -4,9 +4,9 @@ import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../save-file.js';
 import { locale, say } from '../../words.js';
 import { attempt, branchName, desk } from '../desk.js';
-import { gaps, mainFigures, peak, rankedAreas } from './report-answers.js';
-import { dayScale, question, weekGrid } from './report-charts.js';
-import { everyDay, percent, period, shortDayName, use, week } from './report-figures.js';
+import { missingDataWarning, mainFigures, peak, rankedAreas } from './report-answers.js';
+import { dayScale, reportSection, weekGrid } from './report-charts.js';
+import { everyDay, percent, period, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
@@ -20,7 +20,7 @@ const areasMax = 8;
 const font = "Inter, 'Segoe UI', Helvetica, Arial, 'Noto Sans', sans-serif";
 const [ink, soft, faint, usualColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
 
-const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+const measuringContext = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 
 /**
  * Escapes a string for XML, and drops the characters that XML forbids.
@@ -37,10 +37,10 @@ const escaped = (words) =>
  * @param {{size?: number, weight?: number, fill?: string, anchor?: string, room?: number}} [how]
  */
 function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'start', room = width } = {}) {
-  ruler.font = `${weight} ${size}px ${font}`;
-  const scale = Math.max(Math.min(room / ruler.measureText(words).width, 1), 0.7);
+  measuringContext.font = `${weight} ${size}px ${font}`;
+  const scale = Math.max(Math.min(room / measuringContext.measureText(words).width, 1), 0.7);
   let letters = [...words];
-  while (letters.length > 1 && ruler.measureText(letters.join('')).width * scale > room + 1) {
+  while (letters.length > 1 && measuringContext.measureText(letters.join('')).width * scale > room + 1) {
     letters = [...letters.slice(0, -2), '…'];
   }
   return (
@@ -83,7 +83,7 @@ function head(report, library, colour) {
 }
 
 /** @param {Report} report @param {string} colour */
-function days(report, colour) {
+function dailyChart(report, colour) {
   const all = everyDay(report);
   const { top, labelled } = dayScale(all);
   const [left, base, high] = [margin + 48, 470, 130];
@@ -95,7 +95,15 @@ function days(report, colour) {
       text(percent(part * top), left - 8, base - part * high + 5, { size: 13, anchor: 'end' }),
     ]),
     ...all.map((each, at) =>
-      box([left + (at + 0.12) * wide, base - (high * use(each)) / top, 0.76 * wide, (high * use(each)) / top], colour),
+      box(
+        [
+          left + (at + 0.12) * wide,
+          base - (high * occupancyOf(each)) / top,
+          0.76 * wide,
+          (high * occupancyOf(each)) / top,
+        ],
+        colour,
+      ),
     ),
     ...labelled.map((at) =>
       text(shortDayName(all[at].day), left + (at + 0.5) * wide, base + 20, { size: 13, anchor: 'middle' }),
@@ -104,8 +112,8 @@ function days(report, colour) {
 }
 
 /** @param {Report} report @param {string} colour */
-function hoursOfWeek(report, colour) {
-  const { columns, rows } = weekGrid(week(report.areas));
+function weekHeatMap(report, colour) {
+  const { columns, rows } = weekGrid(hourlyTotals(report.areas));
   const [left, top, high] = [margin + 48, 574, 28];
   const wide = 510 / columns.length;
   const size = Math.min(12, wide / 2.2);
@@ -132,7 +140,7 @@ function hoursOfWeek(report, colour) {
 }
 
 /** @param {Report} report @param {string} colour */
-function areas(report, colour) {
+function areaChart(report, colour) {
   const all = rankedAreas(report);
   const [left, right] = [664, width - margin];
   const high = Math.min(40, 216 / Math.min(all.length, areasMax));
@@ -148,8 +156,8 @@ function areas(report, colour) {
       .flatMap((each, at) => [
         text(each.name, left, 578 + at * high, { size: 15, fill: ink, room: 210 }),
         box([left + 220, 566 + at * high, 190, 14], faint),
-        box([left + 220, 566 + at * high, 190 * Math.min(use(each), 1), 14], colour),
-        text(percent(use(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' }),
+        box([left + 220, 566 + at * high, 190 * Math.min(occupancyOf(each), 1), 14], colour),
+        text(percent(occupancyOf(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' }),
       ]),
   ];
 }
@@ -162,7 +170,7 @@ const names = (library) => [...new Set([library.name, branchName()])].filter(Boo
  * @param {Report} report
  * @param {Library} library
  */
-const description = (report, library) =>
+const altText = (report, library) =>
   [
     `${names(library)}, ${period(report)}`,
     ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`),
@@ -172,16 +180,17 @@ const description = (report, library) =>
 /** @param {Report} report @param {Library} library */
 function drawing(report, library) {
   const colour = escaped(library.colour || usualColour);
-  const note = `${gaps(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
+  const note =
+    `${missingDataWarning(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="297mm" height="210mm" '
       + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
-    `<title>${escaped(description(report, library))}</title>`,
+    `<title>${escaped(altText(report, library))}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
     ...head(report, library, colour),
-    ...days(report, colour),
-    ...hoursOfWeek(report, colour),
-    ...areas(report, colour),
+    ...dailyChart(report, colour),
+    ...weekHeatMap(report, colour),
+    ...areaChart(report, colour),
     text(say('report.full-method'), margin, 798, { size: 12, room: width - 2 * margin }),
     text(note, margin, 815, { size: 12, room: width - 2 * margin }),
     '</svg>',
@@ -192,15 +201,15 @@ function drawing(report, library) {
  * Returns the SVG as a data URL, which the content security policy allows for images.
  * @param {string} svg
  */
-const address = (svg) => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+const dataUrl = (svg) => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
 
 /**
  * Converts the SVG to a PNG, or returns null if the browser can't.
  * @param {string} svg
  * @returns {Promise<Blob | null>}
  */
-async function png(svg) {
-  const image = Object.assign(new Image(), { src: address(svg) });
+async function toPng(svg) {
+  const image = Object.assign(new Image(), { src: dataUrl(svg) });
   await image.decode();
   const canvas = Object.assign(document.createElement('canvas'), { width: pngWidth, height: pngHeight });
   canvas.getContext('2d')?.drawImage(image, 0, 0, pngWidth, pngHeight);
@@ -210,7 +219,7 @@ async function png(svg) {
 /** @param {Report} report @param {string} svg @param {string} format */
 const save = (report, svg, format) =>
   attempt(async () => {
-    const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await png(svg).catch(() => null);
+    const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await toPng(svg).catch(() => null);
     if (!file) {
       desk.problem = say('report.no-png');
       return;
@@ -221,7 +230,7 @@ const save = (report, svg, format) =>
 /** @param {Report} report @param {Library} library */
 export function picture(report, library) {
   const svg = drawing(report, library);
-  return question(
+  return reportSection(
     'picture',
     say('report.picture-answer'),
     html`
@@ -229,6 +238,6 @@ export function picture(report, library) {
       (format) => html`
       <button @click=${() => save(report, svg, format)}>${say('report.save', { format })}</button>`,
     )}</div>
-    <img class="annual" src=${address(svg)} width=${width} height=${height} alt=${description(report, library)}>`,
+    <img class="annual" src=${dataUrl(svg)} width=${width} height=${height} alt=${altText(report, library)}>`,
   );
 }

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { locale, say } from '../../words.js';
-import { bar, bars, question } from './report-charts.js';
+import { bar, barTable, reportSection } from './report-charts.js';
 import { hours, number, period } from './report-figures.js';
 
 /** @typedef {import('../desk.js').Drawn} Drawn */
@@ -30,13 +30,13 @@ const row = (name, days) => [
  * @param {import('./report-figures.js').Report} report
  * @param {Drawn[]} files the download links for the table
  */
-export const board = (report, files) =>
+export const boardSection = (report, files) =>
   report.summary
-    ? question(
+    ? reportSection(
         'board',
         say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }),
         html`
-    ${bars(
+    ${barTable(
       say('report.months'),
       [
         say('report.month'),

@@ -4,16 +4,26 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { date, libraryNow } from '../../times.js';
 import { byName, count, say } from '../../words.js';
-import { areaName, desk, look, path, show } from '../desk.js';
+import { areaName, desk, refreshInBackground, branchPath, show } from '../desk.js';
 import { tabs, value } from '../parts.js';
-import { howFull, stayedAway, when, where } from './report-answers.js';
-import { changes, forgetTrial } from './report-changes.js';
+import { occupancySection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
+import { whatIfSection, forgetTrial } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
-import { dayCount, fullestFirst, number, percent, plus, share, totals, use, week } from './report-figures.js';
-import { onLoan } from './report-loans.js';
+import {
+  dayCount,
+  fullestFirst,
+  number,
+  percent,
+  addDays,
+  fraction,
+  totals,
+  occupancyOf,
+  hourlyTotals,
+} from './report-figures.js';
+import { loansSection } from './report-loans.js';
 import { picture } from './report-picture.js';
-import { board } from './report-year.js';
-import { proofs } from '../reservations/reservation.js';
+import { boardSection } from './report-year.js';
+import { proofMethods } from '../reservations/reservation.js';
 import { clockName, weekdayName } from '../weekdays.js';
 import { load, loaded } from '../view-state.js';
 
@@ -40,18 +50,18 @@ const state = { first: '', last: '', received: /** @type {Received} */ ({}) };
 
 const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
 
-const isPeriod = () =>
+const isValidPeriod = () =>
   state.first >= earliestDay && state.first <= state.last && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
-const read = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: timeoutMillis });
+const read = (branch, days) => ask(`${branchPath(branch)}/report?${days}`, { millisMax: timeoutMillis });
 
 /** @param {{first?: string, last?: string}} days */
-function turnTo(days) {
+function selectPeriod(days) {
   const received = {};
   Object.assign(state, days, { received });
   forgetTrial();
-  if (desk.branch && isPeriod()) {
+  if (desk.branch && isValidPeriod()) {
     load(() => readPeriod(received));
   }
   show();
@@ -62,7 +72,7 @@ async function readPeriod(received) {
   const [report, library] = await Promise.all([read(desk.branch, query()), ask('/v1/library')]);
   report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
   Object.assign(received, { report, library });
-  look(() => readComparisons(received, report));
+  refreshInBackground(() => readComparisons(received, report));
 }
 
 /**
@@ -77,7 +87,7 @@ async function readComparisons(received, report) {
   if (!isWanted() || !hasHistory(report)) {
     return;
   }
-  received.before = await read(branch, query(plus(first, -dayCount(first, last)), plus(first, -1)));
+  received.before = await read(branch, query(addDays(first, -dayCount(first, last)), addDays(first, -1)));
   show();
   const branches = [];
   for (const { id, name } of desk.branches) {
@@ -93,12 +103,12 @@ async function readComparisons(received, report) {
 const hasHistory = (report) => report.areas.some((each) => each.used || each.no_shows);
 
 /** Returns the preset periods. */
-function usualPeriods() {
+function presetPeriods() {
   const today = date(libraryNow());
   const year = Number(today.slice(0, 4));
   return [
-    { text: say('report.weeks', { count: 4 }), first: plus(today, -27), last: today },
-    { text: say('report.weeks', { count: 12 }), first: plus(today, -83), last: today },
+    { text: say('report.weeks', { count: 4 }), first: addDays(today, -27), last: today },
+    { text: say('report.weeks', { count: 12 }), first: addDays(today, -83), last: today },
     { text: say('report.this-year'), first: `${year}-01-01`, last: today },
     { text: say('report.last-year'), first: `${year - 1}-01-01`, last: `${year - 1}-12-31` },
   ];
@@ -107,8 +117,8 @@ function usualPeriods() {
 /** @type {import('../desk.js').Page} */
 export const reports = {
   enter() {
-    const [{ first, last }] = usualPeriods();
-    turnTo({ first, last });
+    const [{ first, last }] = presetPeriods();
+    selectPeriod({ first, last });
   },
   view: () => html`
     <div class="title"><h1>${say('staff.reports')}</h1>
@@ -116,14 +126,14 @@ export const reports = {
     </div>
     <div class="report">
       <div class="tools no-print" role="group" aria-label=${say('report.period')}>
-        ${usualPeriods().map(
+        ${presetPeriods().map(
           ({ text, first, last }) => html`
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
-            @click=${() => turnTo({ first, last })}>${text}</button>`,
+            @click=${() => selectPeriod({ first, last })}>${text}</button>`,
         )}</div>
       ${tabs(say('staff.reports'), parts, shownPart())}
       ${
-        !isPeriod()
+        !isValidPeriod()
           ? html`<p class="alert" role="alert">
       ${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
           : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))
@@ -162,26 +172,28 @@ function part(report, { before, branches = [], library = {} }) {
       <p>${say('report.nothing-yet')}</p></section>`;
   }
   if (shown === '#reports/annual') {
-    return html`${board(report, files('MONTHS'))}${week(report.areas).length ? picture(report, library) : nothing}`;
+    return html`${boardSection(report, downloadLinks('MONTHS'))}${
+      hourlyTotals(report.areas).length ? picture(report, library) : nothing
+    }`;
   }
   return shown === '#reports/no-shows'
-    ? html`${stayedAway(report)}${changes(report)}`
-    : html`${howFull(report, before)}${when(report)}${where(report, branches)}`;
+    ? html`${noShowsSection(report)}${whatIfSection(report)}`
+    : html`${occupancySection(report, before)}${peakTimesSection(report)}${areasSection(report, branches)}`;
 }
 
 /** @param {Report} report */
 const figures = (report) => html`
-  ${onLoan(report, files('LOANS'))}
+  ${loansSection(report, downloadLinks('LOANS'))}
   <section class="all-figures"><h2>${say('report.all-figures')}</h2>
-    <div class="tools no-print">${files('AREAS')}${files('HOURS')}</div>
-    ${report.areas.length ? summary(report.areas) : nothing}${proven(report.areas)}
-    ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
+    <div class="tools no-print">${downloadLinks('AREAS')}${downloadLinks('HOURS')}</div>
+    ${report.areas.length ? summary(report.areas) : nothing}${proofCounts(report.areas)}
+    ${report.areas.filter((each) => each.used || each.waiters_told).map(areaDetails)}</section>`;
 
 /** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS'} table */
-const files = (table) =>
+const downloadLinks = (table) =>
   ['CSV', 'XLSX'].map(
     (format) => html`
-  <a class="button" href="${path(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
+  <a class="button" href="${branchPath(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
     download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
     >${say(`staff.report-${table}`, { format })}</a>`,
   );
@@ -189,7 +201,7 @@ const files = (table) =>
 /** @param {'first' | 'last'} name @param {string} label */
 const dayField = (name, label) => html`
   <label class="field">${label} <input type="date" name=${name} .value=${state[name]} min=${earliestDay} required
-    @change=${(/** @type {Event} */ event) => turnTo({ [name]: value(event) })}></label>`;
+    @change=${(/** @type {Event} */ event) => selectPeriod({ [name]: value(event) })}></label>`;
 
 /** @param {Schemas['AreaReport'][]} areas */
 const summary = (areas) => html`
@@ -201,8 +213,8 @@ const summary = (areas) => html`
       <th scope="col" class="number">${say('staff.given-back')}</th></tr></thead>
     <tbody>${areas.map(
       (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
-      <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
-      <td>${bar(use(each))}</td><td class="number">${number(each.reservations)}</td>
+      <td class="number">${each.seats}</td><td>${bar(fraction(each.reserved_minutes, each.open_minutes))}</td>
+      <td>${bar(occupancyOf(each))}</td><td class="number">${number(each.reservations)}</td>
       <td class="number">${number(each.no_shows)}</td>
       <td class="number">${number(each.cancelled)}</td></tr>`,
     )}</tbody></table></div>`;
@@ -214,16 +226,18 @@ const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one)
  * Shows the counts per proof-of-presence method, if there are any.
  * @param {Schemas['AreaReport'][]} areas
  */
-const proven = (areas) =>
+const proofCounts = (areas) =>
   areas.some(provenCount)
     ? html`
   <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
     <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
-      ${proofs.map((kind) => html`<th scope="col" class="number">${say(`staff.proof-${kind}`)}</th>`)}</tr></thead>
+      ${proofMethods.map(
+        (kind) => html`<th scope="col" class="number">${say(`staff.proof-${kind}`)}</th>`,
+      )}</tr></thead>
     <tbody>${areas.map(
       (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${provenCount(each)}</td>
-      ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`,
+      ${proofMethods.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`,
     )}</tbody>
   </table></div>`
     : nothing;
@@ -232,15 +246,15 @@ const proven = (areas) =>
  * Renders an area's busiest hour, its waitlist figures and an expandable hourly heat map.
  * @param {Schemas['AreaReport']} each
  */
-function area(each) {
-  const hours = week([each]);
+function areaDetails(each) {
+  const hours = hourlyTotals([each]);
   const [busiest] = fullestFirst(hours);
-  const isUsed = busiest && use(busiest) > 0;
+  const isUsed = busiest && occupancyOf(busiest) > 0;
   const said = isUsed
     ? say('staff.busiest', {
         day: weekdayName(busiest.weekday - 1),
         time: clockName(`${busiest.hour}:00`),
-        share: percent(use(busiest)),
+        share: percent(occupancyOf(busiest)),
       })
     : say('staff.not-used');
   return html`

@@ -5,12 +5,12 @@ import { say } from '../../words.js';
 import { attention } from '../attention.js';
 import { areaName, close, open, sayOfSeat } from '../desk.js';
 import { field, form } from '../parts.js';
-import { dayAndDeadline, decide, openReservation, people, roomAnswer, span } from './reservation.js';
+import { dayAndDeadline, decide, openReservation, partyDetails, roomAnswer, periodText } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
 /** Returns a list item for each reservation or series. */
-export const approvals = () => requests(attention().approvals ?? []).map(request);
+export const approvals = () => groupBySeries(attention().approvals ?? []).map(request);
 
 /** @param {Reservation} each */
 const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
@@ -19,7 +19,7 @@ const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaNa
  * Groups the reservations by series. Each group is ordered by start.
  * @param {Reservation[]} those
  */
-function requests(those) {
+function groupBySeries(those) {
   const keyOf = (/** @type {Reservation} */ each) => (each.series_id ? `series ${each.series_id}` : each.id);
   return [...new Set(those.map(keyOf))].map((key) =>
     those
@@ -32,18 +32,19 @@ function requests(those) {
 const request = ([each, ...more]) => html`
   <li class="approvals">
     <h3>${seatOf(each)}</h3>
-    <p>${span(each)}</p>
+    <p>${periodText(each)}</p>
     ${more.map(
       (next) => html`
       <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`,
     )}
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
-    ${roomAnswer(each)}${people(each)}
+    ${roomAnswer(each)}${partyDetails(each)}
     <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
     <div class="row">${button(each, more, true)}${button(each, more, false)}</div></li>`;
 
 /** @param {Reservation} next @param {Reservation} first */
-const dateOf = (next, first) => (next.seat_id === first.seat_id ? span(next) : `${seatOf(next)}, ${span(next)}`);
+const dateOf = (next, first) =>
+  next.seat_id === first.seat_id ? periodText(next) : `${seatOf(next)}, ${periodText(next)}`;
 
 /** @param {Reservation} each @param {Reservation[]} more the rest of its series @param {boolean} approve */
 function button(each, more, approve) {
@@ -54,7 +55,7 @@ function button(each, more, approve) {
     form(
       `${text}: ${each.user_name}`,
       html`
-    <p>${seatOf(each)}<br>${span(each)}${more.map((next) => html`<br>${dateOf(next, each)}`)}</p>
+    <p>${seatOf(each)}<br>${periodText(each)}${more.map((next) => html`<br>${dateOf(next, each)}`)}</p>
     ${field(say('staff.message'), 'reason', '', { hint: say('staff.reason-hint') })}`,
       {
         text,

@@ -3,11 +3,20 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isReported, isRoom } from '../../standing.js';
-import { date, ending, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { date, formatEnd, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
-import { box, field, form, obstacle, reason, select, uncertainty, value } from '../parts.js';
-import { choosePerson, chosenPerson, who } from '../who.js';
+import {
+  checkbox,
+  field,
+  form,
+  unavailableReason,
+  reasonField,
+  select,
+  unknownPeriodWarning,
+  value,
+} from '../parts.js';
+import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -45,8 +54,8 @@ export function bookFor(wish) {
     until: timeOfDay(until),
     isNow: isToday && !wish.from,
   });
-  const usable = free().filter((seat) => !isReported(seat, start()));
-  state.seat ||= similar(usable, wish.like) ?? (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
+  const usable = freeSeats().filter((seat) => !isReported(seat, start()));
+  state.seat ||= wantedOrSimilarSeat(usable, wish.like) ?? (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
   choosePerson(wish.user);
   open(view);
 }
@@ -55,7 +64,7 @@ export function bookFor(wish) {
  * Returns the wanted seat if it is usable, or else one of its kind, preferably in its area.
  * @param {Seat[]} usable
  */
-function similar(usable, id = 0) {
+function wantedOrSimilarSeat(usable, id = 0) {
   const wanted = desk.live?.seats.get(id);
   const alike = usable.filter((seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1));
   return (
@@ -77,13 +86,13 @@ function end() {
  * Returns the seats that are free for the selected period, judging by their listed upcoming reservations.
  * @returns {Seat[]}
  */
-function free() {
+function freeSeats() {
   const [from, until] = [start(), end()];
-  return seats().filter((seat) => !obstacle(seat, from, until));
+  return seats().filter((seat) => !unavailableReason(seat, from, until));
 }
 
 /** @param {'date' | 'from' | 'until'} name */
-const set = (name) => (/** @type {Event} */ event) => {
+const fieldSetter = (name) => (/** @type {Event} */ event) => {
   state[name] = value(event);
   if (name !== 'until') {
     state.isNow = false;
@@ -92,17 +101,17 @@ const set = (name) => (/** @type {Event} */ event) => {
 };
 
 function view() {
-  const choices = free();
+  const choices = freeSeats();
   const chosen = desk.live?.seats.get(state.seat);
   const isTaken = chosen && !choices.includes(chosen);
   const [from, until] = [start(), end()];
-  const isDoubtful = (/** @type {Seat} */ seat) => isReported(seat, from) || Boolean(uncertainty(seat, until));
+  const isDoubtful = (/** @type {Seat} */ seat) => isReported(seat, from) || Boolean(unknownPeriodWarning(seat, until));
   const sorted = [...choices].sort((one, other) => +isDoubtful(one) - +isDoubtful(other));
   const shown = isTaken ? [chosen, ...sorted] : sorted;
   return form(
     say('staff.book-for'),
     html`
-    ${who()}
+    ${personPicker()}
     ${select(
       seatKind(state.seat),
       'seat',
@@ -111,7 +120,7 @@ function view() {
         text: [
           seatName(seat),
           areaName(seat.area),
-          obstacle(seat, from, until) || uncertainty(seat, until),
+          unavailableReason(seat, from, until) || unknownPeriodWarning(seat, until),
           isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
         ]
           .filter(Boolean)
@@ -125,17 +134,17 @@ function view() {
     )}
     <div class="triple">
       <label class="field">${say('staff.date')} <input type="date" name="date" required .value=${state.date}
-        @change=${set('date')}></label>
+        @change=${fieldSetter('date')}></label>
       <label class="field">${say('staff.from')} <input type="time" name="from" required .value=${state.from}
-        @change=${set('from')}></label>
+        @change=${fieldSetter('from')}></label>
       <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
-        @change=${set('until')}></label></div>
+        @change=${fieldSetter('until')}></label></div>
     ${
       state.isNow
-        ? box(say('staff.sits-down'), 'here')
+        ? checkbox(say('staff.sits-down'), 'here')
         : field(say('staff.weeks'), 'weeks', 1, { type: 'number', least: 1 })
     }
-    ${reason()}`,
+    ${reasonField()}`,
     { text: say('staff.book'), send },
   );
 }
@@ -162,7 +171,7 @@ async function send(values) {
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
-  desk.said = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: ending(end()) });
+  desk.said = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) });
   close();
   desk.page?.seatsChanged?.();
 }

@@ -2,9 +2,9 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { calendarDay, time, when } from '../../times.js';
+import { calendarDay, time, formatTimeOrDate } from '../../times.js';
 import { say } from '../../words.js';
-import { desk, path } from '../desk.js';
+import { desk, branchPath } from '../desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDraw']} Draw */
 
@@ -12,7 +12,7 @@ const columns = /** @type {const} */ (['seats', 'entries', 'first', 'second', 'o
 
 /** @returns {Promise<Draw[]>} */
 export const loadDraws = () =>
-  ask(`${path(desk.branch)}/draws`).then(
+  ask(`${branchPath(desk.branch)}/draws`).then(
     ({ draws }) => draws,
     (error) => (error.needsUpgrade ? [] : Promise.reject(error)),
   );
@@ -22,7 +22,9 @@ function row(draw) {
   const [first = 0, second = 0, ...others] = draw.winners;
   const results = [first, second, others.reduce((sum, each) => sum + each, 0), draw.without_seat];
   const figures = [draw.seats, draw.entries, ...(results.some(Boolean) ? results : results.map(() => '–'))];
-  return html`<tr><td><b>${calendarDay(draw.date)}</b></td><td>${draw.draw_time ? when(time(draw.draw_time)) : '–'}</td>
+  return html`<tr><td><b>${calendarDay(draw.date)}</b></td><td>${
+    draw.draw_time ? formatTimeOrDate(time(draw.draw_time)) : '–'
+  }</td>
     ${figures.map((each) => html`<td class="number">${each}</td>`)}</tr>`;
 }
 

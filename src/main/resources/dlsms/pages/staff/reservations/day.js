@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, overlaps } from '../../standing.js';
-import { clock, date, deadline, ending, lastDay, libraryNow, time } from '../../times.js';
+import { clock, date, deadline, formatEnd, lastDay, libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show } from '../desk.js';
-import { keep, kept } from '../kept.js';
-import { openOn } from './open-times.js';
+import { setInStoredList, storedList } from '../kept.js';
+import { openPeriodsOn } from './open-times.js';
 import { openReservation, userName } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -19,25 +19,25 @@ const hour = 60 * minute;
 const step = 15 * minute;
 
 /** The default hour range for a 24-hour opening day. It is extended to cover all reservations. */
-const usual = { from: 7, until: 23 };
+const defaultHours = { from: 7, until: 23 };
 
 /** A pointer movement of fewer pixels than this counts as a click. */
-const moveMin = 5;
+const dragPixelsMin = 5;
 
 /** The width of a block's resize handle: in pixels, and at most this fraction of a narrow block. */
-const edge = 12;
-const edgePart = 1 / 4;
+const handlePixels = 12;
+const handleFractionMax = 1 / 4;
 
-const holdMillis = 350;
+const longPressMillis = 350;
 
 /** The period that is shown, in milliseconds. */
-const shown = { from: 0, until: 1, date: '' };
+const shownPeriod = { from: 0, until: 1, date: '' };
 
 /** Auto-scrolling keeps at least this much of the past visible. */
-const lookBack = 30 * minute;
+const lookBackMillis = 30 * minute;
 
 /** The grid's last auto-scroll position, and the date and hour that it applied to. */
-let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
+let lastAutoScroll = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
 
 /** @typedef {{reservation: Reservation, seat: number, until: number}} Move */
 
@@ -45,74 +45,81 @@ let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, l
  * The move in progress. It has not been sent to the server yet.
  * @type {Move | undefined}
  */
-let moved;
+let pendingMove;
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 function chooseHours(day, reservations) {
   const start = time(day.start_time).getTime();
   const end = time(day.end_time).getTime();
-  const open = desk.areas.flatMap((area) => openOn(day, area.id));
+  const open = desk.areas.flatMap((area) => openPeriodsOn(day, area.id));
   const limited = open.filter((each) => each.end - each.start < end - start);
   const now = libraryNow().getTime();
   const times = [
     ...limited.flatMap((each) => [each.start, each.end]),
     ...(limited.length && limited.length === open.length
       ? []
-      : [start + usual.from * hour, start + usual.until * hour]),
+      : [start + defaultHours.from * hour, start + defaultHours.until * hour]),
     ...(open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : []),
   ];
   const begins = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
   const ends = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
-  shown.from = Math.floor((Math.min(...times, ...begins) - start) / hour) * hour + start;
-  shown.until = Math.ceil((Math.max(...times, ...ends) - start) / hour) * hour + start;
-  shown.date = day.date ?? '';
+  shownPeriod.from = Math.floor((Math.min(...times, ...begins) - start) / hour) * hour + start;
+  shownPeriod.until = Math.ceil((Math.max(...times, ...ends) - start) / hour) * hour + start;
+  shownPeriod.date = day.date ?? '';
 }
 
 /** Scrolls the grid to the current hour. The grid follows the clock until the user scrolls it horizontally. */
 export function keepNearNow() {
   const grid = document.querySelector('section.grid');
   const now = libraryNow();
-  const hours = date(now) === shown.date ? Math.max(0, Math.floor((now.getTime() - lookBack - shown.from) / hour)) : 0;
-  const isNew = grid !== placed.grid || shown.date !== placed.date;
-  if (grid && !moved && (isNew || (hours !== placed.hours && grid.scrollLeft === placed.left))) {
+  const hours =
+    date(now) === shownPeriod.date
+      ? Math.max(0, Math.floor((now.getTime() - lookBackMillis - shownPeriod.from) / hour))
+      : 0;
+  const isNew = grid !== lastAutoScroll.grid || shownPeriod.date !== lastAutoScroll.date;
+  if (grid && !pendingMove && (isNew || (hours !== lastAutoScroll.hours && grid.scrollLeft === lastAutoScroll.left))) {
     const width = grid.querySelector('.hours span')?.getBoundingClientRect().width ?? 0;
     grid.scrollLeft = hours * width * (getComputedStyle(grid).direction === 'rtl' ? -1 : 1);
-    placed = { grid, date: shown.date, hours, left: grid.scrollLeft };
+    lastAutoScroll = { grid, date: shownPeriod.date, hours, left: grid.scrollLeft };
   }
 }
 
 export function returnToNow() {
-  placed.grid = null;
+  lastAutoScroll.grid = null;
 }
 
 /** @param {number} at */
-const share = (at) =>
-  (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from)) / (shown.until - shown.from);
+const percentOfPeriod = (at) =>
+  (100 * (Math.min(Math.max(at, shownPeriod.from), shownPeriod.until) - shownPeriod.from))
+  / (shownPeriod.until - shownPeriod.from);
 
 /**
  * Returns the CSS position of a block. A block at the very end of the day stays wide enough to click.
  * @param {number} from
  * @param {number} until
  */
-const place = (from, until) => `inset-inline-start: min(${share(from)}% + 1px, 100% - 24px);
-  inline-size: calc(${share(until) - share(from)}% - 3px)`;
+const blockPosition = (from, until) => `inset-inline-start: min(${percentOfPeriod(from)}% + 1px, 100% - 24px);
+  inline-size: calc(${percentOfPeriod(until) - percentOfPeriod(from)}% - 3px)`;
 
 /** @param {string | undefined} area */
 const foldName = (area) => `${desk.branch}/${area}`;
 
 /** @param {string | undefined} area */
-const isFolded = (area) => kept('folded').includes(foldName(area));
+const isFolded = (area) => storedList('folded').includes(foldName(area));
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 export function dayGrid(day, reservations) {
   chooseHours(day, reservations);
-  const length = Math.round((shown.until - shown.from) / hour);
-  const hours = Array.from({ length }, (_, at) => shown.from + at * hour);
+  const length = Math.round((shownPeriod.until - shownPeriod.from) / hour);
+  const hours = Array.from({ length }, (_, at) => shownPeriod.from + at * hour);
   /** @type {Map<number, Reservation[]>} */
   const bySeat = new Map();
   for (const each of reservations) {
     // A reservation that is being moved is shown in both places.
-    for (const seat of new Set([each.seat_id, moved?.reservation.id === each.id ? moved?.seat : each.seat_id])) {
+    for (const seat of new Set([
+      each.seat_id,
+      pendingMove?.reservation.id === each.id ? pendingMove?.seat : each.seat_id,
+    ])) {
       bySeat.set(seat ?? 0, [...(bySeat.get(seat ?? 0) ?? []), each]);
     }
   }
@@ -123,7 +130,7 @@ export function dayGrid(day, reservations) {
   return html`
     <section class="grid" aria-label=${say('staff.seats-by-hours')}
         .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
-        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @keyup=${revealFocused}
+        @click=${bookAt} @pointerdown=${onPointerDown} @keydown=${onKeyDown} @keyup=${revealFocused}
         @touchmove=${touchGuard} @contextmenu=${touchGuard}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
         <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
@@ -134,14 +141,14 @@ export function dayGrid(day, reservations) {
             isFolded(id)
               ? nothing
               : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
-            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
+            <ul>${seats(id).map((seat) => seatRow(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
           }</section>`,
       )}
       <p class="unseen" role="status">${
-        moved
-          ? sayOfSeat('staff.moving', moved.seat, {
-              name: moved.reservation.user_name ?? '',
-              time: ending(new Date(moved.until)),
+        pendingMove
+          ? sayOfSeat('staff.moving', pendingMove.seat, {
+              name: pendingMove.reservation.user_name ?? '',
+              time: formatEnd(new Date(pendingMove.until)),
             })
           : ''
       }</p>
@@ -160,8 +167,8 @@ function revealFocused(event) {
 
 function nowMark() {
   const now = libraryNow().getTime();
-  return now >= shown.from && now < shown.until
-    ? html`<i class="now" .style=${`inset-inline-start: ${share(now)}%`}></i>`
+  return now >= shownPeriod.from && now < shownPeriod.until
+    ? html`<i class="now" .style=${`inset-inline-start: ${percentOfPeriod(now)}%`}></i>`
     : nothing;
 }
 
@@ -170,13 +177,13 @@ function heading(area, day, reservations) {
   const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   const all = seats(area).length;
   const fold = () => {
-    keep('folded', foldName(area), !isFolded(area));
+    setInStoredList('folded', foldName(area), !isFolded(area));
     show();
   };
   return html`
     <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
       <small>${
-        !openOn(day, area).length
+        !openPeriodsOn(day, area).length
           ? say('staff.closed')
           : day.date === date(libraryNow())
             ? say('staff.in-use', { used, all })
@@ -190,9 +197,9 @@ function heading(area, day, reservations) {
  * @param {Schemas['OpenDay']} day
  */
 function closedHours(area, day) {
-  const open = openOn(day, area);
-  return [shown.from, ...open.map((each) => each.end)]
-    .map((from, at) => [share(from), share(open[at]?.start ?? shown.until)])
+  const open = openPeriodsOn(day, area);
+  return [shownPeriod.from, ...open.map((each) => each.end)]
+    .map((from, at) => [percentOfPeriod(from), percentOfPeriod(open[at]?.start ?? shownPeriod.until)])
     .filter(([from, until]) => from < until)
     .map(
       ([from, until]) => html`
@@ -201,7 +208,7 @@ function closedHours(area, day) {
 }
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
-const line = (seat, reservations) => html`
+const seatRow = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
     <button class="seat-name" aria-label=${sayOfSeat('staff.book-seat', seat.id)}
       @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${
@@ -212,12 +219,12 @@ const line = (seat, reservations) => html`
             : ''
       }</small>
     </button>
-    <div class="track">${closed(seat)}${lent(seat)}${reservations
+    <div class="track">${closureBlocks(seat)}${loanBlocks(seat)}${reservations
       .filter((each) => each.status !== 'CANCELLED')
       .map((each) => block(each, reservations, seat))}</div></li>`;
 
 /** @param {Seat} seat */
-function closed(seat) {
+function closureBlocks(seat) {
   const closures = (seat.closings ?? []).map((each) => ({
     from: time(each.start_time).getTime(),
     until: time(each.end_time).getTime(),
@@ -225,21 +232,21 @@ function closed(seat) {
   }));
   const now = libraryNow().getTime();
   const isForGood = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
-  return (isForGood ? [{ from: shown.from, until: shown.until, reason: '' }] : closures)
-    .filter(({ from, until }) => from < shown.until && until > shown.from)
+  return (isForGood ? [{ from: shownPeriod.from, until: shownPeriod.until, reason: '' }] : closures)
+    .filter(({ from, until }) => from < shownPeriod.until && until > shownPeriod.from)
     .map(
-      ({ from, until, reason }) => html`<span class="block blocked" .style=${place(from, until)}>
+      ({ from, until, reason }) => html`<span class="block blocked" .style=${blockPosition(from, until)}>
       <span>${reason ? say('staff.closed-why', { reason }) : say('staff.closed')}</span></span>`,
     );
 }
 
 /** @param {Seat} seat */
-const lent = (seat) =>
+const loanBlocks = (seat) =>
   seat.lent_periods
-    .filter((each) => overlaps(each, new Date(shown.from), new Date(shown.until)))
+    .filter((each) => overlaps(each, new Date(shownPeriod.from), new Date(shownPeriod.until)))
     .map(
       ({ start_time: start, end_time: end }) => html`
-    <span class="block blocked lent" .style=${place(time(start).getTime(), time(end).getTime())}>
+    <span class="block blocked lent" .style=${blockPosition(time(start).getTime(), time(end).getTime())}>
       <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`,
     );
 
@@ -253,9 +260,9 @@ const kinds = /** @type {const} */ ({
 /** @param {Reservation} each @param {Reservation[]} others of the same seat @param {Seat} seat */
 function block(each, others, seat) {
   const from = time(each.start_time).getTime();
-  const isMoved = moved?.reservation.id === each.id && moved?.seat === seat.id;
-  const isLeft = moved?.reservation.id === each.id && !isMoved;
-  const end = isMoved && moved ? moved.until : time(each.end_time).getTime();
+  const isMoved = pendingMove?.reservation.id === each.id && pendingMove?.seat === seat.id;
+  const isLeft = pendingMove?.reservation.id === each.id && !isMoved;
+  const end = isMoved && pendingMove ? pendingMove.until : time(each.end_time).getTime();
   // End a no-show's block where the seat's next reservation starts.
   const next =
     each.status === 'NO_SHOW'
@@ -267,13 +274,13 @@ function block(each, others, seat) {
     : kinds[/** @type {keyof kinds} */ (each.status)];
   const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
   const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
-  const times = `${clock(new Date(from))} – ${ending(new Date(end), new Date(from))}`;
+  const times = `${clock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
   const where = sayOfSeat('staff.seat-named', seat.id);
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
       title="${userName(each)}, ${times}, ${said}" aria-label="${userName(each)}, ${where}, ${times}, ${said}"
-      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
+      .style=${blockPosition(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
         each.away ? ` · ${said}` : ''
       }</span></button>`;
 }
@@ -287,7 +294,7 @@ function bookAt(event) {
   if (track.classList.contains('track')) {
     const { left, right, width } = track.getBoundingClientRect();
     const part = (getComputedStyle(track).direction === 'rtl' ? right - event.clientX : event.clientX - left) / width;
-    const from = Math.floor((shown.from + part * (shown.until - shown.from)) / step) * step;
+    const from = Math.floor((shownPeriod.from + part * (shownPeriod.until - shownPeriod.from)) / step) * step;
     const seat = Number(/** @type {HTMLElement} */ (track.closest('[data-seat]')).dataset.seat);
     bookFor({ seat, from: new Date(from).toISOString() });
   }
@@ -302,9 +309,9 @@ const isMovable = (each) => each?.status === 'CONFIRMED' || each?.status === 'CH
 const blockAt = (event) => /** @type {HTMLElement} */ (event.target).closest('.block[data-reservation]');
 
 /** @param {Reservation} reservation @returns {Move} */
-const begin = (reservation) =>
-  moved && moved.reservation.id === reservation.id
-    ? moved
+const beginMove = (reservation) =>
+  pendingMove && pendingMove.reservation.id === reservation.id
+    ? pendingMove
     : {
         reservation,
         seat: reservation.seat_id ?? 0,
@@ -313,8 +320,8 @@ const begin = (reservation) =>
 
 /** Finishes a move by opening the form that asks for a reason and sends the change. */
 function drop() {
-  const to = moved;
-  moved = undefined;
+  const to = pendingMove;
+  pendingMove = undefined;
   show();
   if (to) {
     openReservation(to.reservation, { seat: to.seat, until: new Date(to.until) });
@@ -322,67 +329,70 @@ function drop() {
 }
 
 /** @param {PointerEvent} event */
-function grab(event) {
+function onPointerDown(event) {
   const block = blockAt(event);
   if (!block?.reservation || !isMovable(block.reservation) || event.button !== 0) {
     return;
   }
   if (event.pointerType === 'touch') {
-    hold(event, () => carry(event, block, /** @type {Reservation} */ (block.reservation)));
+    awaitLongPress(event, () => dragBlock(event, block, /** @type {Reservation} */ (block.reservation)));
   } else {
-    carry(event, block, block.reservation);
+    dragBlock(event, block, block.reservation);
   }
 }
 
 /** Whether a block is being dragged by touch. A long press picks up the block; an immediate swipe scrolls the page. */
-let isHeld = false;
+let isTouchDragging = false;
 
 /** @param {PointerEvent} event @param {() => void} pickUp */
-function hold(event, pickUp) {
+function awaitLongPress(event, pickUp) {
   const stop = () => {
     clearTimeout(timer);
     ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => removeEventListener(each, leave));
   };
   const leave = (/** @type {Event} */ now) => {
     const { clientX, clientY } = /** @type {PointerEvent} */ (now);
-    if (now.type !== 'pointermove' || Math.hypot(clientX - event.clientX, clientY - event.clientY) > moveMin) {
+    if (now.type !== 'pointermove' || Math.hypot(clientX - event.clientX, clientY - event.clientY) > dragPixelsMin) {
       stop();
     }
   };
   const timer = setTimeout(() => {
     stop();
-    isHeld = true;
+    isTouchDragging = true;
     pickUp();
-  }, holdMillis);
+  }, longPressMillis);
   ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => addEventListener(each, leave));
 }
 
 /** The event listener that prevents scrolling and the context menu while a block is dragged by touch. */
-const touchGuard = { handleEvent: (/** @type {Event} */ event) => isHeld && event.preventDefault(), passive: false };
+const touchGuard = {
+  handleEvent: (/** @type {Event} */ event) => isTouchDragging && event.preventDefault(),
+  passive: false,
+};
 
 /**
  * @param {PointerEvent} event the event that started the drag
  * @param {HTMLElement} block
  * @param {Reservation} reservation
  */
-function carry(event, block, reservation) {
+function dragBlock(event, block, reservation) {
   const rectangle = block.getBoundingClientRect();
   const width = /** @type {HTMLElement} */ (block.parentElement).getBoundingClientRect().width;
   const direction = getComputedStyle(block).direction === 'rtl' ? -1 : 1;
   const toEnd = direction === 1 ? rectangle.right - event.clientX : event.clientX - rectangle.left;
-  const start = begin(reservation);
+  const start = beginMove(reservation);
   const move = (/** @type {PointerEvent} */ now) => {
     const [x, y] = [(now.clientX - event.clientX) * direction, now.clientY - event.clientY];
-    if (!moved && Math.hypot(x, y) < moveMin) {
+    if (!pendingMove && Math.hypot(x, y) < dragPixelsMin) {
       return;
     }
     const under = document
       .elementsFromPoint(now.clientX, now.clientY)
       .map((each) => each.closest('[data-seat]'))
       .find(Boolean);
-    moved =
-      toEnd <= Math.min(edge, rectangle.width * edgePart)
-        ? { ...start, until: snapped(start.until + (x / width) * (shown.until - shown.from), reservation) }
+    pendingMove =
+      toEnd <= Math.min(handlePixels, rectangle.width * handleFractionMax)
+        ? { ...start, until: snapped(start.until + (x / width) * (shownPeriod.until - shownPeriod.from), reservation) }
         : { ...start, seat: Number(/** @type {HTMLElement} */ (under)?.dataset.seat ?? start.seat) };
     show();
   };
@@ -390,8 +400,8 @@ function carry(event, block, reservation) {
     removeEventListener('pointermove', move);
     removeEventListener('pointerup', end);
     removeEventListener('pointercancel', end);
-    isHeld = false;
-    if (moved) {
+    isTouchDragging = false;
+    if (pendingMove) {
       // Swallow the click at the end of a drag, which would otherwise open the block under the pointer.
       const swallow = (/** @type {Event} */ click) => click.stopPropagation();
       addEventListener('click', swallow, true);
@@ -407,7 +417,7 @@ function carry(event, block, reservation) {
 }
 
 function cancelMove() {
-  moved = undefined;
+  pendingMove = undefined;
   show();
 }
 
@@ -419,23 +429,23 @@ const snapped = (at, reservation) =>
  * Handles keys on a block: arrows move or extend the reservation, Enter opens the form, and Escape cancels the move.
  * @param {KeyboardEvent} event
  */
-function key(event) {
+function onKeyDown(event) {
   const reservation = blockAt(event)?.reservation;
   if (!reservation || !isMovable(reservation)) {
     return;
   }
-  const to = begin(reservation);
+  const to = beginMove(reservation);
   const all = desk.areas.filter((area) => !isFolded(area.id)).flatMap((area) => seats(area.id));
   const at = all.findIndex((seat) => seat.id === to.seat);
   const isFromRight = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
   const later = isFromRight ? 'ArrowLeft' : 'ArrowRight';
   if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-    moved = { ...to, seat: all[at + (event.key === 'ArrowUp' ? -1 : 1)]?.id ?? to.seat };
+    pendingMove = { ...to, seat: all[at + (event.key === 'ArrowUp' ? -1 : 1)]?.id ?? to.seat };
   } else if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {
-    moved = { ...to, until: snapped(to.until + (event.key === later ? step : -step), reservation) };
-  } else if (event.key === 'Escape' && moved) {
-    moved = undefined;
-  } else if (event.key === 'Enter' && moved) {
+    pendingMove = { ...to, until: snapped(to.until + (event.key === later ? step : -step), reservation) };
+  } else if (event.key === 'Escape' && pendingMove) {
+    pendingMove = undefined;
+  } else if (event.key === 'Enter' && pendingMove) {
     event.preventDefault();
     drop();
     return;

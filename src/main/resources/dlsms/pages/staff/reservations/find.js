@@ -3,8 +3,8 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow, time } from '../../times.js';
-import { count, plain, say } from '../../words.js';
-import { areaName, attempt, desk, look, may, sayOfSeat, seatName, seats, show } from '../desk.js';
+import { count, toSearchText, say } from '../../words.js';
+import { areaName, attempt, desk, refreshInBackground, may, sayOfSeat, seatName, seats, show } from '../desk.js';
 import { openSeat } from './live-plan.js';
 import { findPeople, moreHint, value } from '../parts.js';
 import { openPerson } from '../account/person.js';
@@ -16,7 +16,7 @@ import { openPerson } from '../account/person.js';
 const debounceMillis = 120;
 const seatsMax = 6;
 
-/** How long after its end a reservation is found. An offline phone doesn't know that it was released or moved. */
+/** How long an ended reservation stays searchable. An offline phone doesn't know that it was released or moved. */
 const shownMillisMax = 12 * 3_600_000;
 
 const state = {
@@ -35,7 +35,7 @@ const state = {
 };
 
 /** @param {string | undefined} one @param {string} other */
-const isSame = (one, other) => plain(one ?? '') === plain(other);
+const isSame = (one, other) => toSearchText(one ?? '') === toSearchText(other);
 
 async function search() {
   const { text } = state;
@@ -44,7 +44,7 @@ async function search() {
     state.people = people;
     state.seats = text
       ? seats()
-          .filter((each) => plain(seatName(each)).startsWith(plain(text)))
+          .filter((each) => toSearchText(seatName(each)).startsWith(toSearchText(text)))
           .slice(0, seatsMax)
       : [];
     state.at = -1;
@@ -56,16 +56,16 @@ async function search() {
 /** Repeats a search that has no answer yet. */
 export const searchAgain = () => (state.text === state.searched ? undefined : search());
 
-const forget = () => Object.assign(state, { text: '', searched: '', people: [], seats: [], at: -1 });
+const resetSearch = () => Object.assign(state, { text: '', searched: '', people: [], seats: [], at: -1 });
 
 function clear() {
-  forget();
+  resetSearch();
   /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
   show();
 }
 
 /** @returns {Found[]} */
-const found = () =>
+const searchResults = () =>
   state.text !== state.searched
     ? []
     : [
@@ -92,15 +92,15 @@ const found = () =>
 /** @param {string} text */
 const isNumber = (text) => /^[1-9]\d{0,8}$/.test(text);
 
-/** Returns what the results alone don't tell. */
-function note() {
+/** Returns a note to show with the search results. */
+function resultsNote() {
   const { text } = state;
   if (text.length < 2 || desk.problem) {
     return '';
   } else if (text !== state.searched) {
     return say('loading');
   }
-  return found().length
+  return searchResults().length
     ? moreHint(state.people)
     : say(isNumber(text) ? 'today.found-number' : 'today.found-none', { number: text });
 }
@@ -118,14 +118,14 @@ async function holderOf(text) {
 }
 
 /** Opens the user, seat or reservation that matches exactly, or the only result. */
-const take = () =>
+const openBestMatch = () =>
   attempt(async () => {
     clearTimeout(state.next);
     const { text } = state;
     await search();
     const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
     const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
-    const all = found();
+    const all = searchResults();
     const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
     const holder = match ? undefined : await holderOf(text);
     const one = match ?? (all.length === 1 ? all[0] : undefined);
@@ -142,8 +142,8 @@ const take = () =>
   });
 
 /** @param {KeyboardEvent} event */
-function key(event) {
-  const all = found();
+function onKeyDown(event) {
+  const all = searchResults();
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     const step = event.key === 'ArrowDown' ? 1 : -1;
     state.at = all.length ? (state.at + step + all.length) % all.length : -1;
@@ -152,7 +152,7 @@ function key(event) {
     if (state.at >= 0) {
       all[state.at].go();
     } else {
-      take();
+      openBestMatch();
     }
     return;
   } else if (event.key === 'Escape') {
@@ -165,14 +165,14 @@ function key(event) {
 }
 
 /** @param {Event} event */
-function typed(event) {
+function onInput(event) {
   state.text = value(event).trim();
   clearTimeout(state.next);
   desk.problem = '';
   state.at = -1;
   show();
   // Not an action, or Enter during the search would count as a second press and be ignored.
-  state.next = setTimeout(() => look(search), debounceMillis);
+  state.next = setTimeout(() => refreshInBackground(search), debounceMillis);
 }
 
 // A scanner types wherever the focus is. Its number would be lost, and its Enter would press the focused button.
@@ -190,29 +190,29 @@ addEventListener('keydown', (event) => {
 });
 
 /** @param {import('../desk.js').Reservation[]} current the current reservations */
-export function finder(current) {
+export function searchBox(current) {
   if (!document.getElementById('find')) {
-    forget(); // the box is new, and so it is empty
+    resetSearch(); // the box is new, and so it is empty
   }
   state.current = current;
-  const all = found();
+  const all = searchResults();
   const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');
   return html`
     <div class="finder">
       <input id="find" type="search" role="combobox" aria-label=${hint} placeholder=${hint}
         aria-expanded=${all.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
         aria-activedescendant=${state.at >= 0 ? `found-${all[state.at]?.key}` : nothing}
-        @input=${typed} @keydown=${key}>
-      <div class="results" ?hidden=${!all.length && !note()}>
+        @input=${onInput} @keydown=${onKeyDown}>
+      <div class="results" ?hidden=${!all.length && !resultsNote()}>
         <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
           ${all.map(
             (each, at) => html`
             <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
               <b>${each.name}</b> <small>${each.more}</small></li>`,
           )}</ul>
-        <p class="small" ?hidden=${!note()}>${note()}</p></div>
+        <p class="small" ?hidden=${!resultsNote()}>${resultsNote()}</p></div>
       <p class="unseen" role="status">${
-        all.length ? count('today.found', all.length) : state.text === state.searched ? note() : ''
+        all.length ? count('today.found', all.length) : state.text === state.searched ? resultsNote() : ''
       }</p>
     </div>`;
 }

@@ -1,13 +1,13 @@
 /** Shows who is at an area's seats right now. A seat opens its reservation, or the form for a new one. */
 
 import { html } from '../../lib/lit-html.js';
-import { arrange, centreSeats, room, words } from '../../room.js';
-import { isReported, isRoom, standing } from '../../standing.js';
+import { arrange, centreSeats, room, seatStateText } from '../../room.js';
+import { isReported, isRoom, availability } from '../../standing.js';
 import { clock, deadline, libraryNow, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { areaName, desk, sayOfSeat, seats, show } from '../desk.js';
-import { openOn } from './open-times.js';
+import { openPeriodsOn } from './open-times.js';
 import { value } from '../parts.js';
 import { isOpen, openReservation, userName } from './reservation.js';
 
@@ -60,7 +60,7 @@ export function openSeat(seat, reservations) {
 export function livePlan(today, reservations) {
   const area = shownArea();
   const now = libraryNow();
-  const isAreaOpen = openOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
+  const isAreaOpen = openPeriodsOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
   const holders = holdersBySeat(reservations);
   const pressed = (/** @type {Event} */ event) => {
     const seat = Number(itemAt(event)?.dataset.seat);
@@ -91,7 +91,7 @@ function shownSeat(seat, holder, isAreaOpen) {
   const until = new Date(+from + minute);
   const now = holder
     ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
-    : standing(seat, { from, until, closing: isAreaOpen ? until : from }, []);
+    : availability(seat, { from, until, closing: isAreaOpen ? until : from }, []);
   const by = holder?.check_in_deadline;
   const isExpected = by && (holder.away || holder.status === 'CONFIRMED');
   const hasReport = isReported(seat, from);
@@ -100,7 +100,7 @@ function shownSeat(seat, holder, isAreaOpen) {
     holder && userName(holder),
     isExpected
       ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(by))) })
-      : words(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
+      : seatStateText(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
     hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
   ]
     .filter(Boolean)
@@ -125,10 +125,10 @@ function moveFocus(event) {
 }
 
 /**
- * What the seats were last arranged for.
+ * The inputs of the last seat layout.
  * @type {unknown[]}
  */
-let arranged = [];
+let lastLayout = [];
 
 /** Positions the seats, and scales the plan to the space that it has. */
 export function fitPlan() {
@@ -140,10 +140,10 @@ export function fitPlan() {
   const all = seats(area?.id);
   const order = all.map(({ id }) => id).join();
   const inputs = [frame, area, order, desk.live?.layout, frame.offsetWidth, frame.offsetHeight];
-  if (inputs.every((each, at) => each === arranged[at])) {
+  if (inputs.every((each, at) => each === lastLayout[at])) {
     return;
   }
-  arranged = inputs;
+  lastLayout = inputs;
   const floor = /** @type {HTMLElement} */ (frame.querySelector('.floor'));
   floor.removeAttribute('style');
   const size = arrange(floor, all, area);

@@ -15,7 +15,7 @@ import { withSeats } from '../view-state.js';
 /** @typedef {import('../desk.js').Seat} Seat */
 
 /** @param {Reservation[]} reservations today's, to find out who has reported a seat */
-export function needs(reservations) {
+export function attentionCard(reservations) {
   const items = allItems(reservations);
   return html`
     <section class="card needs"><h2>${say('today.needs')}</h2>
@@ -24,7 +24,7 @@ export function needs(reservations) {
       }</section>`;
 }
 
-export const needCount = () => allItems([]).length;
+export const attentionCount = () => allItems([]).length;
 
 /** @param {Reservation[]} reservations */
 function allItems(reservations) {
@@ -39,10 +39,10 @@ function allItems(reservations) {
       <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`,
     ),
     ...reported.map((seat) => report(seat, reservations)),
-    ...unresolved(reported, reservations),
+    ...unresolvedReportItems(reported, reservations),
     ...approvals(),
     ...awaited.map((each) =>
-      linked(
+      linkItem(
         say('lending.number-waits', { title: each.terms.title }),
         `#loans/allocations/${each.id}`,
         say('lending.enter-number'),
@@ -50,7 +50,7 @@ function allItems(reservations) {
     ),
     ...(overdue
       ? [
-          linked(
+          linkItem(
             overdue > overdueMax
               ? say('lending.overdue-more', { count: overdueMax })
               : count('lending.overdue', overdue),
@@ -63,7 +63,7 @@ function allItems(reservations) {
 }
 
 /** @param {string} text @param {string} address @param {string} action */
-const linked = (text, address, action) => html`
+const linkItem = (text, address, action) => html`
   <li class="needs-staff"><h3>${text}</h3><a class="button" href=${address}>${action}</a></li>`;
 
 /** @param {number | undefined} seat @param {{kind?: string, create_time?: string} | undefined} problem */
@@ -103,7 +103,7 @@ const endReport = (seat, closes) =>
  * @param {Seat[]} reported
  * @param {Reservation[]} reservations
  */
-const unresolved = (reported, reservations) =>
+const unresolvedReportItems = (reported, reservations) =>
   reservations
     .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
     .filter((each) => !reported.some(({ id }) => id === each.seat_id))

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { periods } from '../../hall/hours.js';
+import { mergedPeriods } from '../../hall/hours.js';
 import { day as fullDay, time } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, desk, path } from '../desk.js';
+import { areaName, desk, branchPath } from '../desk.js';
 import { dayAndTime } from './reservation.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -15,9 +15,9 @@ import { dayAndTime } from './reservation.js';
 const daysAhead = 31;
 
 /** How long the opening hours are cached. A colleague may change them at any time. */
-const keptMillis = 5 * 60_000;
+const cacheMillis = 5 * 60_000;
 
-let known = {
+let cachedHours = {
   of: '',
   at: 0,
   /** The opening periods of areas that have their own hours. The empty key is the branch itself. */
@@ -25,25 +25,25 @@ let known = {
 };
 
 export function forgetOpenTimes() {
-  known.at = 0;
+  cachedHours.at = 0;
 }
 
-/** @param {Schemas['OpenDay']} day @returns {Promise<typeof known>} for `useOpenTimes` */
+/** @param {Schemas['OpenDay']} day @returns {Promise<typeof cachedHours>} for `useOpenTimes` */
 export async function loadOpenTimes(day) {
   const { branch } = desk;
   const of = [branch, day.date].join();
-  if (known.of === of && Date.now() - known.at < keptMillis) {
-    return known;
+  if (cachedHours.of === of && Date.now() - cachedHours.at < cacheMillis) {
+    return cachedHours;
   }
   // Start a day earlier, because that day's opening period may last past midnight.
   const before = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
   /** @param {string} area @returns {Promise<[string, Period[]]>} */
   const load = async (area) => [
     area,
-    periods(
+    mergedPeriods(
       (
         await ask(
-          `${path(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`,
+          `${branchPath(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`,
         )
       ).days,
     ),
@@ -56,9 +56,9 @@ export async function loadOpenTimes(day) {
   return { of, at: Date.now(), periods: new Map([whole, ...(await Promise.all(own.map(({ id = '' }) => load(id))))]) };
 }
 
-/** @param {typeof known} loaded */
+/** @param {typeof cachedHours} loaded */
 export function useOpenTimes(loaded) {
-  known = loaded;
+  cachedHours = loaded;
 }
 
 /**
@@ -66,9 +66,9 @@ export function useOpenTimes(loaded) {
  * @param {Schemas['OpenDay']} day
  * @param {string} [area]
  */
-export function openOn(day, area = '') {
+export function openPeriodsOn(day, area = '') {
   const [start, end] = [time(day.start_time).getTime(), time(day.end_time).getTime()];
-  return (known.periods.get(area) ?? known.periods.get('') ?? [])
+  return (cachedHours.periods.get(area) ?? cachedHours.periods.get('') ?? [])
     .filter((each) => each.start < end && each.end > start)
     .map((each) => ({ start: Math.max(each.start, start), end: Math.min(each.end, end) }));
 }
@@ -81,8 +81,8 @@ export function closedNotice(day) {
   if (day.open_periods?.length) {
     return nothing;
   }
-  const next = known.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
-  const open = desk.areas.filter(({ id = '' }) => known.periods.has(id) && openOn(day, id).length);
+  const next = cachedHours.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
+  const open = desk.areas.filter(({ id = '' }) => cachedHours.periods.has(id) && openPeriodsOn(day, id).length);
   return html`
     <p class="closed-day"><b>${say('today.closed-on', { day: fullDay(time(day.start_time)) })}</b>
       ${day.reason ? html`<bdi>${day.reason}</bdi>` : nothing}

@@ -6,7 +6,7 @@ import { clock, date, datedPeriod, deadline, libraryNow, moment, shortDay, time,
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
-import { field, form, obstacle, reason, seatChoices, select, uncertainty } from '../parts.js';
+import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
@@ -64,7 +64,7 @@ export async function decide(each, approve, message, wholeSeries = false) {
  * Renders the number of people, and the guests with their replies.
  * @param {Reservation} each
  */
-export function people(each) {
+export function partyDetails(each) {
   const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
   return html`
     ${all ? html`<p>${count('staff.party', all)}</p>` : nothing}
@@ -96,21 +96,21 @@ export const roomAnswer = ({ room_answer: answer }) =>
   answer ? html`<span class="room-answer">${say('staff.room-answer', { answer })}</span>` : nothing;
 
 /** The API names of the proof-of-presence methods. */
-export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
+export const proofMethods = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
 /** @param {Reservation} each */
 function particulars(each) {
-  const proof = proofs.find((kind) => kind === each.proof);
+  const proof = proofMethods.find((kind) => kind === each.proof);
   return each.party || each.room_answer || proof
     ? html`<div class="particulars">
-    ${roomAnswer(each)}${people(each)}
+    ${roomAnswer(each)}${partyDetails(each)}
     ${each.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
     ${proof ? html`<p>${say('staff.proven-by', { proof: say(`staff.proof-${proof}`) })}</p>` : nothing}</div>`
     : nothing;
 }
 
 /** @param {Reservation} each */
-export function standing(each) {
+export function statusText(each) {
   if (awaitsApproval(each)) {
     return say('staff.awaits-approval', { time: dayAndDeadline(each.party?.approval_deadline) });
   }
@@ -135,7 +135,7 @@ export function standing(each) {
 }
 
 /** @param {Reservation} each */
-export const span = (each) => datedPeriod(each.start_time, each.end_time);
+export const periodText = (each) => datedPeriod(each.start_time, each.end_time);
 
 /**
  * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.
@@ -161,8 +161,8 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const note = (/** @type {import('../desk.js').Seat} */ seat) =>
     seat.id === each.seat_id
       ? ''
-      : obstacle(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
-        || uncertainty(seat, time(each.end_time));
+      : unavailableReason(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
+        || unknownPeriodWarning(seat, time(each.end_time));
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
@@ -195,7 +195,9 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       userName(each),
       html`
     <p>${sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) })}<br>
-      ${span(each)}<br><span class="small">${[standing(each), each.student_id].filter(Boolean).join(' · ')}</span></p>
+      ${periodText(each)}<br><span class="small">${[statusText(each), each.student_id]
+        .filter(Boolean)
+        .join(' · ')}</span></p>
     ${particulars(each)}
     ${
       isOpen(each)
@@ -204,7 +206,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
       ${
         awaitsApproval(each)
-          ? reason()
+          ? reasonField()
           : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })
       }`
         : nothing

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, lentAt } from '../../standing.js';
+import { isClosed, loanPeriodAt } from '../../standing.js';
 import { clock, date, deadline, libraryNow, moment, shortDay, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import { attention, loadAttention, loadLending } from '../attention.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { all, desk, look, path, seatKind, seatNameOf, seats, show } from '../desk.js';
-import { finder, searchAgain } from './find.js';
-import { keep, kept } from '../kept.js';
+import { loadAllPages, desk, refreshInBackground, branchPath, seatKind, seatNameOf, seats, show } from '../desk.js';
+import { searchBox, searchAgain } from './find.js';
+import { setInStoredList, storedList } from '../kept.js';
 import { areaChoice, fitPlan, livePlan } from './live-plan.js';
-import { needs } from './needs.js';
+import { attentionCard } from './needs.js';
 import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, openReservation } from './reservation.js';
 import { load, loaded, loading, withSeats } from '../view-state.js';
@@ -24,12 +24,12 @@ const minute = 60_000;
 const hour = 60 * minute;
 
 /** How long before its start a reservation is listed as due. */
-const soon = 15 * minute;
+const dueAheadMillis = 15 * minute;
 
-/** The minimum delay for batching reloads. The actual delay is at least `restTimes` times the last load's duration. */
-const restMillis = 250;
-const restTimes = 4;
-const everyMillis = 10_000;
+/** The minimum delay for batching reloads. It is also at least `reloadDelayFactor` times the last load time. */
+const reloadDelayMillisMin = 250;
+const reloadDelayFactor = 4;
+const pollMillis = 10_000;
 
 const state = {
   date: '',
@@ -71,16 +71,19 @@ async function read() {
     return;
   }
   const began = performance.now();
-  const branch = path(desk.branch);
+  const branch = branchPath(desk.branch);
   const now = libraryNow().getTime();
-  const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + soon).toISOString()}`;
+  const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + dueAheadMillis).toISOString()}`;
   const from = state.date && `&from_date=${state.date}`;
   const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
   const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
   const [reservations, waitlist, current, openTimes] = await Promise.all([
-    all(`${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`, 'reservations'),
-    all(`${branch}/waitlist?`, 'entries'),
-    isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
+    loadAllPages(
+      `${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`,
+      'reservations',
+    ),
+    loadAllPages(`${branch}/waitlist?`, 'entries'),
+    isToday ? undefined : loadAllPages(`${branch}/reservations?${soonest}`, 'reservations'),
     loadOpenTimes(day),
     attention().needsApproval ? loadAttention() : undefined,
   ]);
@@ -95,16 +98,16 @@ async function read() {
 
 // A refresh that succeeds clears the message of a failed search, so it must include that search.
 const refresh = () =>
-  look(async () => {
+  refreshInBackground(async () => {
     await Promise.all([read(), searchAgain()]);
   });
 
 function refreshSoon() {
-  state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
+  state.next ??= setTimeout(refresh, Math.max(reloadDelayMillisMin, reloadDelayFactor * state.tookMillis));
 }
 
 // Poll as well: the seat stream doesn't report breaks or new waitlist entries, and deadlines pass without an event.
-setInterval(() => desk.page === today && !document.hidden && refresh(), everyMillis);
+setInterval(() => desk.page === today && !document.hidden && refresh(), pollMillis);
 
 /** @type {import('../desk.js').Page} */
 export const today = {
@@ -124,22 +127,24 @@ export const today = {
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
     <div class="top">
-      ${finder(state.current)}
+      ${searchBox(state.current)}
       <p class="small grow">${summary()}</p>
       ${dayChoice()}
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
-    ${loaded(work)}`,
+    ${loaded(dayView)}`,
 };
 
-function work() {
+function dayView() {
   const day = state.asked === [desk.branch, state.date].join() ? state.day : undefined;
   return !state.day
     ? loading()
     : html`
     <div class="work">
-      <div class="todo" @focusin=${keepFocus}>${needs(state.current)}
-        <section class="card right-now"><h2>${say('today.right-now')}</h2>${due()}${away()}${waiting()}</section></div>
+      <div class="todo" @focusin=${keepFocus}>${attentionCard(state.current)}
+        <section class="card right-now"><h2>${say(
+          'today.right-now',
+        )}</h2>${dueList()}${breakList()}${waiting()}</section></div>
       <section class="day-sheet" aria-label=${say('today.seats')}>
         <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
           <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
@@ -153,16 +158,18 @@ function work() {
 }
 
 /** The storage key for the view and the unfolded lists that staff have chosen. */
-const choices = 'today';
+const viewStorageKey = 'today';
 
 /** The plan shows the present, so other days have only the timeline. */
 const isPlanShown = () =>
-  !kept(choices).includes('timeline') && desk.areas.length > 0 && (!state.date || state.date === date(libraryNow()));
+  !storedList(viewStorageKey).includes('timeline')
+  && desk.areas.length > 0
+  && (!state.date || state.date === date(libraryNow()));
 
 /** @param {import('../../words.js').Text} title @param {boolean} isPlan */
 const viewButton = (title, isPlan) => html`
   <button class="chip" aria-pressed=${isPlan === isPlanShown()} @click=${() => {
-    keep(choices, 'timeline', !isPlan);
+    setInStoredList(viewStorageKey, 'timeline', !isPlan);
     return isPlan && !isPlanShown() ? backToNow() : show();
   }}>${say(title)}</button>`;
 
@@ -170,20 +177,20 @@ const viewButton = (title, isPlan) => html`
  * The list button that last had the focus.
  * @type {Element | undefined}
  */
-let focused;
+let lastFocused;
 
 /** Moves the focus to the search box if the focused row has disappeared, as it does after a check-in. */
 function keepFocus() {
-  if (focused && !focused.isConnected && document.activeElement === document.body) {
+  if (lastFocused && !lastFocused.isConnected && document.activeElement === document.body) {
     document.getElementById('find')?.focus({ preventScroll: true });
   }
-  focused = document.activeElement?.closest('.todo button') ?? undefined;
+  lastFocused = document.activeElement?.closest('.todo button') ?? undefined;
 }
 
 function summary() {
   const now = libraryNow();
-  const usable = seats().filter((seat) => !isClosed(seat) && !lentAt(seat, now)).length;
-  const lent = seats().filter((seat) => lentAt(seat, now)).length;
+  const usable = seats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
+  const lent = seats().filter((seat) => loanPeriodAt(seat, now)).length;
   const used = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
   const next = state.current.filter(
     (each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() < now.getTime() + hour,
@@ -202,7 +209,7 @@ function summary() {
 }
 
 /** @param {number} days */
-function turn(days) {
+function shiftDay(days) {
   const noon = moment(state.date || date(libraryNow()), '12:00').getTime();
   state.date = date(new Date(noon + days * 24 * hour));
   show();
@@ -220,10 +227,10 @@ function dayChoice() {
   const shown = state.date || date(libraryNow());
   return html`
     <div class="days row" role="group" aria-label=${say('staff.day')}>
-      <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => turn(-1)}><span
+      <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => shiftDay(-1)}><span
         class="turns">‹</span></button>
       <span aria-live="polite">${shortDay(moment(shown, '12:00'))}</span>
-      <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => turn(1)}><span
+      <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => shiftDay(1)}><span
         class="turns">›</span></button>
       <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
     </div>`;
@@ -236,12 +243,12 @@ function dayChoice() {
  * @param {'due' | 'away' | 'waiting'} name
  * @param {unknown[]} rows
  */
-function list(name, rows) {
-  const isUnfolded = kept(choices).includes(name);
+function collapsibleList(name, rows) {
+  const isUnfolded = storedList(viewStorageKey).includes(name);
   return html`
     <h3><button class="count" data-list=${name} aria-expanded=${isUnfolded}
       @click=${() => {
-        keep(choices, name, !isUnfolded);
+        setInStoredList(viewStorageKey, name, !isUnfolded);
         show();
       }}>${say(`staff.${name}`)} <b>${rows.length}</b>
     </button></h3>
@@ -275,27 +282,27 @@ const seatOf = (id) => html`
 const byDeadline = (one, other) =>
   time(one.check_in_deadline ?? one.start_time).getTime() - time(other.check_in_deadline ?? other.start_time).getTime();
 
-function due() {
-  const until = libraryNow().getTime() + soon;
+function dueList() {
+  const until = libraryNow().getTime() + dueAheadMillis;
   const those = state.current
     .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
     .sort(byDeadline);
-  return list(
+  return collapsibleList(
     'due',
     those.map((each) => person(each, 'staff.check-in')),
   );
 }
 
-function away() {
+function breakList() {
   const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
-  return list(
+  return collapsibleList(
     'away',
     those.map((each) => person(each, 'staff.is-back')),
   );
 }
 
 function waiting() {
-  return list(
+  return collapsibleList(
     'waiting',
     state.waiting.map(
       (each) => html`<li>

@@ -2,14 +2,23 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, deadline, ending, shortDay, time } from '../../times.js';
+import { clock, deadline, formatEnd, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
 import { bookFor } from './booking.js';
 import { dailyDraws, loadDraws } from './daily-draws.js';
-import { all, areaName, attempt, desk, look, path, sayOfSeat, seatNameOf } from '../desk.js';
+import {
+  loadAllPages,
+  areaName,
+  attempt,
+  desk,
+  refreshInBackground,
+  branchPath,
+  sayOfSeat,
+  seatNameOf,
+} from '../desk.js';
 import { load, loaded } from '../view-state.js';
 
-const restMillis = 500;
+const reloadDelayMillis = 500;
 
 const state = {
   /**
@@ -27,18 +36,21 @@ async function read() {
   clearTimeout(state.next);
   state.next = undefined;
   if (desk.branch) {
-    [state.entries, state.draws] = await Promise.all([all(`${path(desk.branch)}/waitlist?`, 'entries'), loadDraws()]);
+    [state.entries, state.draws] = await Promise.all([
+      loadAllPages(`${branchPath(desk.branch)}/waitlist?`, 'entries'),
+      loadDraws(),
+    ]);
     desk.waiting = state.entries.filter((each) => !each.notify_time).length;
   }
 }
 
-const refresh = () => look(read);
+const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
 export const waiting = {
   enter: () => load(read),
   seatsChanged() {
-    state.next ??= setTimeout(refresh, restMillis);
+    state.next ??= setTimeout(refresh, reloadDelayMillis);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.waiting')}</h1></div>
@@ -51,25 +63,25 @@ export const waiting = {
 };
 
 /** @param {string | undefined} text */
-const when = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+const formatTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
 
 /** @param {any} each */
-const wanted = (each) =>
+const requestedTimeText = (each) =>
   !each.desired_time
     ? say('staff.any-time')
-    : `${when(each.desired_time)}${
-        each.desired_end_time ? ` – ${ending(time(each.desired_end_time), time(each.desired_time))}` : ''
+    : `${formatTime(each.desired_time)}${
+        each.desired_end_time ? ` – ${formatEnd(time(each.desired_end_time), time(each.desired_time))}` : ''
       }`;
 
 /** @param {any} each */
-const stands = (each) =>
+const statusText = (each) =>
   !each.notify_time
-    ? say('staff.waits-since', { time: when(each.create_time) })
+    ? say('staff.waits-since', { time: formatTime(each.create_time) })
     : each.offer_end_time
       ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id, {
           time: clock(deadline(time(each.offer_end_time))),
         })
-      : say('staff.told', { time: when(each.notify_time) });
+      : say('staff.told', { time: formatTime(each.notify_time) });
 
 const table = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.waiting')}><table class="table">
@@ -80,7 +92,7 @@ const table = () => html`
       (each) => html`<tr>
       <td><b>${each.user_name}</b><br><small>${each.student_id}</small></td>
       <td>${each.seat_id ? seatNameOf(each.seat_id) : areaName(each.area) || say('staff.any')}</td>
-      <td>${wanted(each)}</td><td>${stands(each)}</td>
+      <td>${requestedTimeText(each)}</td><td>${statusText(each)}</td>
       <td class="number">
         <button @click=${() =>
           bookFor({

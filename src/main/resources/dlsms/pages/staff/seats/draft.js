@@ -1,7 +1,15 @@
 /** A plan that is being edited, with its selection and undo history. Positions are in square units. */
 
-import { extentOf, stretched, whole } from '../../plan-picture.js';
-import { cellMax, cellMin, cellOnPictureMax, onPicture, place, separate, typicalDistance } from '../../room.js';
+import { extentOf, rescaled, apiPlanSize } from '../../plan-picture.js';
+import {
+  cellMax,
+  cellMin,
+  cellOnPictureMax,
+  onPicture,
+  seatPosition,
+  separateOverlapping,
+  typicalDistance,
+} from '../../room.js';
 import { labelAfter } from './labels.js';
 
 /**
@@ -35,18 +43,18 @@ export class Draft {
     const placed = seats.filter((seat) => seat.position);
     this.picture = picture?.hash ? picture : undefined;
     this.extent = extentOf(picture);
-    this.cell = this.picture ? cellOn(this.picture, placed, seats.length) : cellOf(placed, seats.length);
+    this.cell = this.picture ? seatSizeOnPicture(this.picture, placed, seats.length) : seatSize(placed, seats.length);
     this.count = 0;
     /** @type {Item[]} */
     this.items = [
       ...shapes.map((each) => ({
-        ...stretched(each, this.extent),
+        ...rescaled(each, this.extent),
         key: this.key(),
         kind: kindOf(each.kind),
         text: each.text ?? '',
       })),
       ...placed.map((seat) => {
-        const { x, y } = stretched(place(seat), this.extent);
+        const { x, y } = rescaled(seatPosition(seat), this.extent);
         return this.seat(seat, x - this.cell / 2, y - this.cell / 2);
       }),
     ];
@@ -86,7 +94,7 @@ export class Draft {
     const from = this.extent;
     this.picture = picture?.hash ? picture : undefined;
     this.extent = extentOf(picture);
-    this.convert((each) => stretched(each, this.extent, from));
+    this.convert((each) => rescaled(each, this.extent, from));
   }
 
   /**
@@ -189,7 +197,7 @@ export class Draft {
       .sort((one, other) => Number(this.chosen.has(one.key)) - Number(this.chosen.has(other.key)));
     const limit = { x: this.extent.width - this.cell, y: this.extent.height - this.cell };
     return new Map(
-      separate(seats, this.cell, limit).flatMap((spot, at) =>
+      separateOverlapping(seats, this.cell, limit).flatMap((spot, at) =>
         spot === seats[at] ? [] : [/** @type {const} */ ([seats[at], spot])],
       ),
     );
@@ -414,9 +422,9 @@ const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
  * Returns the seat size: the typical distance between seats, or else a size at which all seats fit.
  * @param {any[]} placed
  */
-function cellOf(placed, /** @type {number} */ count) {
-  const room = Math.floor(whole / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
-  return Math.max(cellMin, Math.min(cellMax, typicalDistance(placed.map(place)) ?? room));
+function seatSize(placed, /** @type {number} */ count) {
+  const room = Math.floor(apiPlanSize / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
+  return Math.max(cellMin, Math.min(cellMax, typicalDistance(placed.map(seatPosition)) ?? room));
 }
 
 /**
@@ -425,7 +433,7 @@ function cellOf(placed, /** @type {number} */ count) {
  * @param {import('../desk.js').Seat[]} placed
  * @param {number} count
  */
-function cellOn(picture, placed, count) {
+function seatSizeOnPicture(picture, placed, count) {
   const { width, height } = extentOf(picture);
   const room = placed.length < count ? Math.min(cellMax, Math.sqrt((width * height) / (3 * count))) : Infinity;
   return Math.max(cellMin, Math.floor(Math.min(room, onPicture(placed, { picture }).cell)));

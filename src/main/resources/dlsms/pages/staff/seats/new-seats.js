@@ -3,7 +3,7 @@
 import { ask, Problem } from '../../api.js';
 import { say } from '../../words.js';
 import { importOf } from '../imports/csv.js';
-import { path } from '../desk.js';
+import { branchPath } from '../desk.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 
@@ -24,7 +24,7 @@ export async function createSeats(place, labels, details) {
     throw new Problem(400, { detail: say('staff.label-taken') });
   }
   await ask('/v1/seats:import', { verb: 'POST', body: table });
-  const { seats } = await ask(`${path(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
+  const { seats } = await ask(`${branchPath(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
   const byLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
   const made = labels.map((label) => byLabel.get(label));
   await Promise.all(

@@ -17,7 +17,7 @@ const sidePixelsMax = 4_096;
 export const budgets = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
 
 /** The scales and qualities that are tried in turn, until a picture is within its budget. */
-const attempts = [
+const encodingSteps = [
   [1, 0.85],
   [1, 0.65],
   [0.75, 0.65],
@@ -43,7 +43,7 @@ export class Unusable extends Error {
  * @returns {Promise<Blob>}
  * @throws {Unusable}
  */
-export async function prepared(file, budget) {
+export async function prepareUpload(file, budget) {
   if (file.size > fileMegabytesMax * 1e6) {
     throw new Unusable('too-large');
   }
@@ -77,7 +77,7 @@ export async function rasterised(file, budget) {
     file.type === svgType ? Infinity : 1,
   );
   let result = file;
-  for (const [scale, quality] of attempts) {
+  for (const [scale, quality] of encodingSteps) {
     result = await encoded(image, fitting * scale, quality).catch(unreadable);
     if (result.size <= budget.bytes) {
       break;
@@ -93,7 +93,7 @@ export async function rasterised(file, budget) {
  * Returns a `data:` address, because the content security policy forbids `blob:`.
  * @param {Blob} file
  */
-export const dataAddress = async (file) => `data:${file.type};base64,${await inBase64(file)}`;
+export const dataUrl = async (file) => `data:${file.type};base64,${await inBase64(file)}`;
 
 /**
  * Decodes a file with an image element, which applies the Exif orientation and runs no script of an SVG file.
@@ -101,7 +101,7 @@ export const dataAddress = async (file) => `data:${file.type};base64,${await inB
  * @returns {Promise<HTMLImageElement>}
  */
 async function decoded(file) {
-  const src = await dataAddress(file.type === svgType ? await withSize(file) : file);
+  const src = await dataUrl(file.type === svgType ? await withSize(file) : file);
   return new Promise((resolve, reject) => {
     const image = new Image();
     Object.assign(image, { onload: () => resolve(image), onerror: reject, src });

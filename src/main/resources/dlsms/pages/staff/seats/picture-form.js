@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { addressOf } from '../../plan-picture.js';
 import { languages, say } from '../../words.js';
-import { areaName, close, desk, open, path, refreshAreas, sayOfSeat, seatName, show } from '../desk.js';
+import { areaName, close, desk, open, branchPath, refreshAreas, sayOfSeat, seatName, show } from '../desk.js';
 import { form, inBase64 } from '../parts.js';
-import { budgets, dataAddress, fileMegabytesMax, prepared, rasterised, svgType, Unusable } from './picture-file.js';
+import { budgets, dataUrl, fileMegabytesMax, prepareUpload, rasterised, svgType, Unusable } from './picture-file.js';
 
 /**
  * @typedef {object} Subject
@@ -25,7 +25,7 @@ export const editAreaPicture = (id) =>
     kind: 'plan',
     name: areaName(id),
     alt: say('staff.plan-of', { area: areaName(id) }),
-    address: `${path(desk.branch)}/areas/${encodeURIComponent(id)}/picture`,
+    address: `${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}/picture`,
     picture: desk.areas.find((each) => each.id === id)?.picture,
   });
 
@@ -122,9 +122,9 @@ class PictureForm {
       return;
     }
     this.refusal = '';
-    this.preparing = prepared(chosen, budgets[this.subject.kind])
+    this.preparing = prepareUpload(chosen, budgets[this.subject.kind])
       .then(async (file) => {
-        Object.assign(this, { file, preview: await dataAddress(file) });
+        Object.assign(this, { file, preview: await dataUrl(file) });
       })
       .catch((error) => this.refuse(error))
       .finally(() => {

@@ -12,7 +12,7 @@ const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-k
  * @param {PointerEvent} event
  * @param {Draft} draft
  */
-export function grab(event, draft) {
+export function onPointerDown(event, draft) {
   const item = itemAt(event);
   const key = item?.dataset.key ?? '';
   const isHandle = /** @type {Element} */ (event.target).classList.contains('handle');
@@ -36,7 +36,7 @@ export function grab(event, draft) {
     const x = (now.clientX - event.clientX) * scale;
     const y = (now.clientY - event.clientY) * scale;
     if (!item) {
-      chooseWithin(canvas, event, now, draft);
+      selectWithin(canvas, event, now, draft);
     } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
       // Reset to the state before the drag, so that the whole drag is a single undo step.
       Object.assign(draft, { items, before });
@@ -62,7 +62,7 @@ function toggle(key, draft) {
 }
 
 /** @param {SVGSVGElement} canvas @param {PointerEvent} from @param {PointerEvent} to @param {Draft} draft */
-function chooseWithin(canvas, from, to, draft) {
+function selectWithin(canvas, from, to, draft) {
   const [left, right] = [from.clientX, to.clientX].sort((one, other) => one - other);
   const [top, bottom] = [from.clientY, to.clientY].sort((one, other) => one - other);
   const within = /** @type {SVGElement[]} */ ([...canvas.querySelectorAll('[data-key]')]).filter((each) => {
@@ -80,7 +80,7 @@ const arrows = /** @type {Record<string, [number, number]>} */ ({
 });
 
 /** @param {KeyboardEvent} event @param {Draft} draft */
-export function key(event, draft) {
+export function onKeyDown(event, draft) {
   const focused = itemAt(event)?.dataset.key ?? '';
   const arrow = arrows[event.key];
   const command = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';

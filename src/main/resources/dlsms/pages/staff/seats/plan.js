@@ -2,15 +2,15 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { backdrop, extentOf, stretched, whole } from '../../plan-picture.js';
+import { backdrop, extentOf, rescaled, apiPlanSize } from '../../plan-picture.js';
 import { shortNames } from '../../room.js';
 import { contextOf, labelCharsMax } from '../../standing.js';
 import { count, say } from '../../words.js';
-import { areaName, attempt, close, desk, open, path, refreshAreas, seats, show } from '../desk.js';
+import { areaName, attempt, close, desk, open, branchPath, refreshAreas, seats, show } from '../desk.js';
 import { Draft } from './draft.js';
 import { createSeats } from './new-seats.js';
 import { editAreaPicture } from './picture-form.js';
-import { grab, key } from './plan-moves.js';
+import { onPointerDown, onKeyDown } from './plan-moves.js';
 import { field, form } from '../parts.js';
 import { change, featureBoxes, features } from './seat-forms.js';
 
@@ -57,7 +57,7 @@ addEventListener('beforeunload', (event) => {
 });
 
 /** @param {() => void} work */
-const does = (work) => () => {
+const withRender = (work) => () => {
   work();
   show();
 };
@@ -95,7 +95,7 @@ const addSeats = () =>
     ),
   );
 
-const number = () =>
+const openNumbering = () =>
   open(() =>
     form(
       say('staff.number'),
@@ -112,7 +112,7 @@ const number = () =>
     ),
   );
 
-const write = () =>
+const editText = () =>
   open(() =>
     form(
       say('staff.text'),
@@ -130,20 +130,20 @@ const write = () =>
 
 /** Returns a seat's centre in API units. @param {Item} item @param {Draft} plan */
 function positionOf(item, plan) {
-  const { x, y, width, height } = stretched(item, extentOf(), plan.extent);
+  const { x, y, width, height } = rescaled(item, extentOf(), plan.extent);
   return { x: Math.max(1, Math.round(x + width / 2)), y: Math.max(1, Math.round(y + height / 2)) };
 }
 
 /** Returns a shape in API units. @param {Item} item @param {Draft} plan */
 function shapeOf(item, plan) {
-  const box = stretched(item, extentOf(), plan.extent);
+  const box = rescaled(item, extentOf(), plan.extent);
   const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
   return {
     kind: item.kind,
     x,
     y,
-    width: Math.min(width, whole - x),
-    height: Math.min(height, whole - y),
+    width: Math.min(width, apiPlanSize - x),
+    height: Math.min(height, apiPlanSize - y),
     text: item.text,
   };
 }
@@ -185,15 +185,15 @@ async function saveShapes(items, plan, place) {
     from.filter((each) => each.kind !== 'SEAT').map((each) => shapeOf(each, plan));
   if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
     const body = { plan: { shapes: shapes(items) } };
-    await ask(`${path(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
+    await ask(`${branchPath(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
   }
 }
 
 // Drawing -------------------------------------------------------------------------------------------------------------
 
 /** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isOff] */
-const tool = (text, work, isOff = false) => html`
-  <button ?disabled=${isOff} @click=${does(work)}>${say(text)}</button>`;
+const toolButton = (text, work, isOff = false) => html`
+  <button ?disabled=${isOff} @click=${withRender(work)}>${say(text)}</button>`;
 
 export function planEditor() {
   const { those } = draft;
@@ -204,8 +204,8 @@ export function planEditor() {
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
       <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
       <button class="edit-picture" @click=${() => editAreaPicture(area)}>${say('picture.title-plan')}</button>
-      ${tool('staff.undo', () => draft.undo(), !draft.before.length)}
-      ${tool('staff.redo', () => draft.redo(), !draft.after.length)}
+      ${toolButton('staff.undo', () => draft.undo(), !draft.before.length)}
+      ${toolButton('staff.redo', () => draft.redo(), !draft.after.length)}
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
     ${
       draft.addedCount
@@ -215,18 +215,22 @@ export function planEditor() {
     }
     <div class="tools" role="group" aria-label=${say('staff.tools')}>
       <button @click=${addSeats}>${say('staff.add-seats')}</button>
-      ${tool('staff.add-room', () => add('WALL'))}${tool('staff.add-table', () => add('TABLE'))}
-      ${tool('staff.add-text', () => add('LABEL'))}<i></i>
-      ${tool('staff.copy', () => draft.copy(), !those.length)}
-      ${tool('staff.one-row', () => draft.align('y'), few)}${tool('staff.one-column', () => draft.align('x'), few)}
-      ${tool('staff.spread', () => draft.spread(), those.length < 3)}
-      <button @click=${number}>${say('staff.number')}</button>
-      <button ?disabled=${!one} @click=${write}>${say('staff.edit-text')}</button>
-      ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
+      ${toolButton('staff.add-room', () => add('WALL'))}${toolButton('staff.add-table', () => add('TABLE'))}
+      ${toolButton('staff.add-text', () => add('LABEL'))}<i></i>
+      ${toolButton('staff.copy', () => draft.copy(), !those.length)}
+      ${toolButton('staff.one-row', () => draft.align('y'), few)}${toolButton(
+        'staff.one-column',
+        () => draft.align('x'),
+        few,
+      )}
+      ${toolButton('staff.spread', () => draft.spread(), those.length < 3)}
+      <button @click=${openNumbering}>${say('staff.number')}</button>
+      <button ?disabled=${!one} @click=${editText}>${say('staff.edit-text')}</button>
+      ${toolButton('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
       ${
         draft.picture
-          ? html`<i></i>${tool('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
-        ${tool('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}`
+          ? html`<i></i>${toolButton('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
+        ${toolButton('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}`
           : nothing
       }</div>
     <div class="canvas">${drawing(new Set(overlapping))}</div>
@@ -238,7 +242,7 @@ export function planEditor() {
 const overlapWarning = (those) => html`
   <div class="warning row"><span class="grow">
     ${count('staff.overlap', those.length, { seat: those[0].text || String(those[0].id ?? '') })}</span>
-    ${tool('staff.move-apart', () => {
+    ${toolButton('staff.move-apart', () => {
       draft.moveApart();
       /** @type {SVGElement | null} */ (document.querySelector(`[data-key=${those[0].key}]`))?.focus();
     })}</div>`;
@@ -248,7 +252,7 @@ function drawing(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
   const { width, height } = draft.picture
     ? draft.extent
-    : { width: whole, height: Math.min(whole, Math.max(bottom, whole * 0.45)) };
+    : { width: apiPlanSize, height: Math.min(apiPlanSize, Math.max(bottom, apiPlanSize * 0.45)) };
   const placed = draft.items.filter((each) => each.kind === 'SEAT');
   const names = shortNames(placed.map((each) => each.text || String(each.id ?? '')));
   const captions = new Map(placed.map((each, at) => [each, names[at]]));
@@ -259,8 +263,8 @@ function drawing(overlapping) {
   return html`
     <svg viewBox="0 0 ${width} ${height}" role="application" class=${draft.picture ? 'on-picture' : nothing}
         aria-label=${say('staff.plan-of', { area: areaName(area) })}
-        @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, draft)}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => key(event, draft)}>
+        @pointerdown=${(/** @type {PointerEvent} */ event) => onPointerDown(event, draft)}
+        @keydown=${(/** @type {KeyboardEvent} */ event) => onKeyDown(event, draft)}>
       <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
       ${

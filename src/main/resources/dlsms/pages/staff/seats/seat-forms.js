@@ -10,9 +10,9 @@ import {
   attempt,
   close,
   desk,
-  look,
+  refreshInBackground,
   open,
-  path,
+  branchPath,
   refreshAreas,
   refreshBranches,
   sayOfSeat,
@@ -23,7 +23,7 @@ import {
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
-import { box, field, form, reason } from '../parts.js';
+import { checkbox, field, form, reasonField } from '../parts.js';
 import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
@@ -46,12 +46,12 @@ const hour = 3_600_000;
 /** @param {string[]} [has] @param {readonly typeof features[number][]} [offered] */
 export const featureBoxes = (has = [], offered = features) => html`
   <fieldset class="features"><legend>${say('staff.features')}</legend>
-    ${offered.map((each) => box(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
+    ${offered.map((each) => checkbox(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
 
 /** @param {{id?: number}} seat @param {object} body */
 export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
 
-const fieldOfAreas = (/** @type {string} */ area) => html`
+const areaField = (/** @type {string} */ area) => html`
   <label class="field">${say('staff.area')}
     <input name="area" required maxlength="100" list="areas" autocomplete="off" .value=${area}
       placeholder=${say('staff.area-hint')}></label>
@@ -62,13 +62,13 @@ const fieldOfAreas = (/** @type {string} */ area) => html`
  * @param {string} name
  */
 const areaId = (name) =>
-  (desk.areas.find((each) => each.name === name) ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
+  (desk.areas.find((each) => each.name === name) ?? desk.areas.find((each) => defaultName(each) === name))?.id ?? name;
 
 /**
  * Returns the default name of a branch or area, which is used for languages without a translation.
  * @param {{name?: string, usual_name?: string}} [place]
  */
-const usualName = (place) => place?.usual_name ?? place?.name;
+const defaultName = (place) => place?.usual_name ?? place?.name;
 
 /** @param {{names?: Record<string, string>}} [place] */
 const localNames = (place) => html`
@@ -83,7 +83,7 @@ const localNames = (place) => html`
 
 /** @param {string} area the area's name @param {string} label */
 const newSeatFields = (area, label, areRooms = false) => html`
-  ${fieldOfAreas(area)}
+  ${areaField(area)}
   ${area ? html`<p class="small">${say('staff.new-area-how')}</p>` : nothing}
   <div class="pair">
     ${field(say(areRooms ? 'staff.how-many-rooms' : 'staff.how-many'), 'count', areRooms ? 1 : 10, {
@@ -132,7 +132,7 @@ export const addBranch = () =>
           text: say('staff.add'),
           send: async (values) => {
             await refreshBranches();
-            const names = desk.branches.flatMap((each) => [each.id, usualName(each)]);
+            const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
             if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
               desk.problem = say('staff.branch-exists');
               return;
@@ -180,7 +180,7 @@ export function editSeats(those, done) {
   const people = String(those[0].people ?? 1);
   const area = areaName(those[0].area);
   let previewedArea = area;
-  const preview = previewed(those, () => ({ area: areaId(previewedArea) }));
+  const preview = changePreview(those, () => ({ area: areaId(previewedArea) }));
   open(() =>
     form(
       titleOf(those),
@@ -189,8 +189,8 @@ export function editSeats(those, done) {
     ${featureBoxes(had)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
     ${one ? field(say('staff.note'), 'note', one.note) : nothing}
-    ${fieldOfAreas(area)}
-    ${reason()}
+    ${areaField(area)}
+    ${reasonField()}
     ${preview.affected() ? preview.view() : nothing}`,
       {
         text: say('staff.save'),
@@ -242,7 +242,7 @@ const titleOf = (those) => (those.length === 1 ? sayOfSeat('staff.seat-named', t
  * @param {Seat[]} those
  * @param {() => object} body returns the change
  */
-function previewed(those, body) {
+function changePreview(those, body) {
   /** @type {import('../change-preview.js').Preview[]} */
   let previews = [];
   let moves = true;
@@ -262,7 +262,7 @@ function previewed(those, body) {
     <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
       @change=${() => {
         moves = value;
-        return look(refresh);
+        return refreshInBackground(refresh);
       }}> ${text}</label>`;
   const view = () =>
     affected()
@@ -308,14 +308,14 @@ export const closeSeats = (those, done) =>
               reason: why,
             },
           };
-    const preview = previewed(those, what);
+    const preview = changePreview(those, what);
     // A period is incomplete or reversed while it is being typed.
     const update = () =>
       times.isForGood
       || (Object.values(times).every((each) => each !== '')
         && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}`
         && times.day > '2000')
-        ? look(preview.refresh)
+        ? refreshInBackground(preview.refresh)
         : undefined;
     const replaced = () =>
       times.isForGood || times.day < '2000' || !times.from
@@ -340,7 +340,7 @@ export const closeSeats = (those, done) =>
         return update();
       }}>
       ${say('staff.until-opened')}</label>
-    ${reason()}
+    ${reasonField()}
     ${preview.view()}
     ${closureList(those)}
     ${replaced().map(
@@ -423,7 +423,7 @@ export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).lengt
  * @param {Seat[]} those
  * @param {() => void} done
  */
-export const openSeats = (those, done) =>
+export const reopenSeats = (those, done) =>
   attempt(async () => {
     for (const seat of those.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
@@ -440,13 +440,13 @@ export const openSeats = (those, done) =>
 /** @param {Seat[]} those @param {() => void} done */
 export const retireSeats = (those, done) =>
   attempt(async () => {
-    const preview = previewed(those, () => ({ retired: true }));
+    const preview = changePreview(those, () => ({ retired: true }));
     await preview.refresh();
     open(() =>
       form(
         `${say('staff.retire')} · ${titleOf(those)}`,
         html`
-    <p>${say('staff.retire-what')}</p>${reason()}${preview.view()}`,
+    <p>${say('staff.retire-what')}</p>${reasonField()}${preview.view()}`,
         {
           text: say('staff.retire'),
           said: say('staff.said-retired'),
@@ -485,7 +485,7 @@ export function editArea(id) {
     form(
       say('staff.edit-area'),
       html`
-    ${field(say('staff.area-name'), 'name', usualName(area), { isNeeded: true, max: 100, focus: true })}
+    ${field(say('staff.area-name'), 'name', defaultName(area), { isNeeded: true, max: 100, focus: true })}
     ${localNames(area)}
     ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
     ${field(say('staff.contact'), 'contact', area?.contact)}`,
@@ -493,7 +493,7 @@ export function editArea(id) {
         text: say('staff.save'),
         send: async (values) => {
           const body = withNewNames(values, area);
-          await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
+          await ask(`${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
           await refreshAreas();
           close();
         },
@@ -508,13 +508,13 @@ export function editBranch() {
     form(
       say('staff.edit-branch'),
       html`
-    ${field(say('staff.branch-name'), 'name', usualName(branch), { isNeeded: true, max: 100, focus: true })}
+    ${field(say('staff.branch-name'), 'name', defaultName(branch), { isNeeded: true, max: 100, focus: true })}
     ${localNames(branch)}
     ${field(say('staff.contact'), 'contact', branch?.contact)}`,
       {
         text: say('staff.save'),
         send: async (values) => {
-          await ask(path(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
+          await ask(branchPath(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
           await refreshBranches();
           close();
         },

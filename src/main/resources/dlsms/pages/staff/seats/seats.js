@@ -2,7 +2,7 @@
 
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, isRoom, lentAt } from '../../standing.js';
+import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
 import { fullDate, lastDay, libraryNow, time } from '../../times.js';
 import { count, say } from '../../words.js';
 import {
@@ -14,7 +14,7 @@ import {
   editBranch,
   editSeats,
   namesOf,
-  openSeats,
+  reopenSeats,
   retireSeats,
 } from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
@@ -22,7 +22,7 @@ import { editRoomPhoto } from './picture-form.js';
 import { openPlan, planEditor } from './plan.js';
 import { whoSatHere } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
-import { watchTold, whoWasTold } from '../messages/told.js';
+import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -31,10 +31,10 @@ import { withSeats } from '../view-state.js';
  * The ids of the selected seats.
  * @type {Set<number>}
  */
-const chosen = new Set();
+const selectedIds = new Set();
 
 /** @type {Record<string, string>} */
-const marks = {
+const featureSymbols = {
   power: '⚡',
   monitor: '▭',
   window: '☼',
@@ -44,13 +44,13 @@ const marks = {
   group_room: '⌂',
 };
 
-const drawnArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
+const editedArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
 
 /** @type {import('../desk.js').Page} */
 export const seatsPage = {
   enter() {
-    watchTold();
-    chosen.clear();
+    watchNotificationCounts();
+    selectedIds.clear();
     if (!desk.branch && location.hash === '#seats/new') {
       // the link in the setup checklist
       history.replaceState(null, '', '#seats');
@@ -58,7 +58,7 @@ export const seatsPage = {
     }
   },
   view() {
-    const area = drawnArea();
+    const area = editedArea();
     if (area && desk.live?.seats.size && desk.areas.some((each) => each.id === area)) {
       openPlan(area);
       return planEditor();
@@ -94,17 +94,17 @@ export const seatsPage = {
           ? html`<p class="lead">${say('staff.seats-how')}</p>`
           : html`<p class="lead">${say('staff.branch-how')}</p>`
       }
-      ${whoWasTold()}
+      ${notificationCounts()}
       ${withSeats(() => html`${desk.areas.map(section)}`)}
-      ${chosen.size ? actions() : nothing}`;
+      ${selectedIds.size ? actions() : nothing}`;
   },
 };
 
 /** @param {Seat} seat */
 function toggle(seat) {
   const id = seat.id ?? 0;
-  if (!chosen.delete(id)) {
-    chosen.add(id);
+  if (!selectedIds.delete(id)) {
+    selectedIds.add(id);
   }
   show();
 }
@@ -112,29 +112,31 @@ function toggle(seat) {
 /** @param {import('../desk.js').Schemas['Area']} place */
 function section({ id: area = '', floor = '', seat_count: size = 0 }) {
   const all = seats(area);
-  const isAll = all.length > 0 && all.every((seat) => chosen.has(seat.id ?? 0));
+  const isAll = all.length > 0 && all.every((seat) => selectedIds.has(seat.id ?? 0));
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
       <div class="row"><h2 class="grow">${areaName(area)}
         <small>${all.length ? seatCount(all) : count('staff.seat-count', size)}
           ${floor && `· ${floorName(floor)}`}</small></h2>
         <button class="quiet" @click=${() => {
-          all.forEach((seat) => chosen[isAll ? 'delete' : 'add'](seat.id ?? 0));
+          all.forEach((seat) => selectedIds[isAll ? 'delete' : 'add'](seat.id ?? 0));
           show();
         }}>${say(isAll ? 'staff.choose-none' : 'staff.choose-all')}</button>
         <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
         <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
       <ul class="chips">${all.map(
-        (seat) => html`<li><button class="seat-chip ${looks(seat)}"
-        aria-pressed=${chosen.has(seat.id ?? 0)} aria-label=${described(seat)} title=${described(seat)}
-        @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map((each) => marks[each] ?? '')}</small>
+        (seat) => html`<li><button class="seat-chip ${seatClass(seat)}"
+        aria-pressed=${selectedIds.has(seat.id ?? 0)} aria-label=${seatDescription(seat)} title=${seatDescription(seat)}
+        @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map(
+          (each) => featureSymbols[each] ?? '',
+        )}</small>
         </button></li>`,
       )}</ul>
     </section>`;
 }
 
 /** @param {Seat} seat */
-const described = (seat) =>
+const seatDescription = (seat) =>
   [
     sayOfSeat('staff.seat-named', seat.id),
     ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
@@ -152,13 +154,13 @@ const described = (seat) =>
   ].join(', ');
 
 /** @param {Seat} seat */
-const looks = (seat) => (isClosed(seat) ? 'shut' : lentAt(seat, libraryNow()) ? 'lent' : '');
+const seatClass = (seat) => (isClosed(seat) ? 'shut' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '');
 
 function actions() {
-  const those = seats().filter((seat) => chosen.has(seat.id ?? 0));
+  const those = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
   const isAnyShut = those.some(canReopen);
   const done = () => {
-    chosen.clear();
+    selectedIds.clear();
     show();
   };
   return html`
@@ -173,7 +175,9 @@ function actions() {
           : nothing
       }
       <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
-      ${isAnyShut ? html`<button @click=${() => openSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing}
+      ${
+        isAnyShut ? html`<button @click=${() => reopenSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing
+      }
       <button class="danger" @click=${() => retireSeats(those, done)}>${say('staff.retire')}</button>
       <button class="quiet" aria-label=${say('staff.choose-none')} @click=${done}>✕</button>
     </section>`;

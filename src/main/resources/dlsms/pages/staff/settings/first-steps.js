@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { allRules, ask } from '../../api.js';
 import { dayMillis, libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
-import { desk, glance, may, open, path, seatCount, show } from '../desk.js';
-import { keep, kept } from '../kept.js';
-import { box, form, mailOffNotice } from '../parts.js';
+import { desk, loadOptional, may, open, branchPath, seatCount, show } from '../desk.js';
+import { setInStoredList, storedList } from '../kept.js';
+import { checkbox, form, mailOffNotice } from '../parts.js';
 import { load, loaded, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -18,43 +18,44 @@ const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes
 /** Nodes don't serve the manual, so there is no address to link to. */
 const manualFolder = '/usr/share/doc/dlsms';
 
-const everyMillis = 15_000;
+const pollMillis = 15_000;
 
 /** The library counts as being in use if it has users and a reservation within this many days of now. */
-const runsDays = 3;
+const inUseWithinDays = 3;
 
 /** The storage key for the list of manually checked steps. The list contains `away` once the checklist is dismissed. */
-const ticks = 'first-steps';
+const checkedStepsKey = 'first-steps';
 
 /**
  * The steps that were detected as completed for the selected branch.
  * @type {Partial<Record<Step, boolean>> | undefined}
  */
-let found;
-let foundOf = '';
+let detectedSteps;
+let detectedBranch = '';
 
 /** @type {Partial<Schemas['SignInWays']>} */
 let ways = {};
 let isMailOff = false;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
-let asked = 0;
-let answered = 0;
+let lastRequest = 0;
+let lastResponse = 0;
 
-const isKnown = () => found !== undefined && foundOf === desk.branch;
-const isAway = () => kept(ticks).includes('away');
+const isKnown = () => detectedSteps !== undefined && detectedBranch === desk.branch;
+const isDismissed = () => storedList(checkedStepsKey).includes('away');
 
 /**
  * Returns a step's storage key. Steps are tracked per branch, except sign-in, which all branches share.
  * @param {Step} step
  */
-const tickOf = (step) => (step === 'sign-in' ? step : `${step}/${desk.branch}`);
+const stepKey = (step) => (step === 'sign-in' ? step : `${step}/${desk.branch}`);
 
 /** @param {Step} step */
-const isFound = (step) => (step === 'seats' ? Boolean(desk.live?.seats.size) : isKnown() && Boolean(found?.[step]));
+const isDetected = (step) =>
+  step === 'seats' ? Boolean(desk.live?.seats.size) : isKnown() && Boolean(detectedSteps?.[step]);
 
 /** @param {Step} step */
-const isDone = (step) => isFound(step) || kept(ticks).includes(tickOf(step));
+const isDone = (step) => isDetected(step) || storedList(checkedStepsKey).includes(stepKey(step));
 
 const doneCount = () => steps.filter(isDone).length;
 const nextStep = () => steps.find((step) => !isDone(step));
@@ -72,46 +73,47 @@ const isReader = (user) =>
 
 async function read() {
   const { branch } = desk;
-  const number = ++asked;
+  const number = ++lastRequest;
   const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
-  const lately = `start_time=${around(-runsDays)}&end_time=${around(runsDays)}&over=true&page_size=1`;
+  const lately = `start_time=${around(-inUseWithinDays)}&end_time=${around(inUseWithinDays)}&over=true&page_size=1`;
   const [hours, rules, people, screens, signIn, used, told] = await Promise.all([
     ask('/v1/openingHours'),
     allRules(),
     ask('/v1/users'),
     ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'),
-    branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
+    branch ? ask(`${branchPath(branch)}/reservations?${lately}`) : { reservations: [] },
     ask('/v1/announcements'),
   ]);
-  if (number < answered) {
+  if (number < lastResponse) {
     return;
   }
-  answered = number;
+  lastResponse = number;
   const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
   ways = signIn;
   isMailOff = told.mail_off;
-  foundOf = branch;
-  found = {
+  detectedBranch = branch;
+  detectedSteps = {
     hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
     rules: rules.some(applies),
     people: people.users.some(isReader),
     screen: screens.users.some(isScreen),
     'sign-in': signIn.university,
   };
-  const isInUse = found.people && used.reservations.length > 0;
-  if (!branch || !found.people) {
-    keep(ticks, 'begun', true); // whoever sets up the library keeps the list after a trial reservation
+  const isInUse = detectedSteps.people && used.reservations.length > 0;
+  if (!branch || !detectedSteps.people) {
+    // Whoever sets up the library keeps the list after a trial reservation.
+    setInStoredList(checkedStepsKey, 'begun', true);
   }
-  if (!nextStep() || (isInUse && !kept(ticks).includes('begun'))) {
-    keep(ticks, 'away', true);
+  if (!nextStep() || (isInUse && !storedList(checkedStepsKey).includes('begun'))) {
+    setInStoredList(checkedStepsKey, 'away', true);
   }
 }
 
 /** Loads the checklist's progress for the menu, unless the checklist has been dismissed. */
 export function refreshSteps() {
-  if (may('administer') && (!isAway() || desk.page === firstSteps || !desk.branch)) {
-    glance(read);
+  if (may('administer') && (!isDismissed() || desk.page === firstSteps || !desk.branch)) {
+    loadOptional(read);
   }
 }
 
@@ -125,7 +127,7 @@ export function refreshStepsAfterAction() {
   lastConfirmation = desk.said;
 }
 
-setInterval(() => !document.hidden && refreshSteps(), everyMillis);
+setInterval(() => !document.hidden && refreshSteps(), pollMillis);
 addEventListener('focus', refreshSteps); // a screen may have been set up in another tab
 
 /** @type {import('../desk.js').Page} */
@@ -133,7 +135,7 @@ export const firstSteps = {
   enter: () => load(read),
   view: () => html`
     <div class="title"><h1>${say('steps.title')}</h1>
-      ${isAway() ? nothing : html`<button @click=${putAway}>${say('steps.put-away')}</button>`}</div>
+      ${isDismissed() ? nothing : html`<button @click=${dismiss}>${say('steps.put-away')}</button>`}</div>
     ${loaded(() =>
       withSeats(
         () => html`
@@ -143,8 +145,8 @@ export const firstSteps = {
     )}`,
 };
 
-function putAway() {
-  keep(ticks, 'away', true);
+function dismiss() {
+  setInStoredList(checkedStepsKey, 'away', true);
   show();
   /** @type {HTMLElement | null} */ (document.querySelector('.menu [href="#start"]'))?.focus();
 }
@@ -155,7 +157,7 @@ function putAway() {
  */
 export function stepsLink(isShown) {
   const next = nextStep();
-  const isOpen = next && !isAway() && isKnown() && (!desk.branch || desk.live?.isKnown);
+  const isOpen = next && !isDismissed() && isKnown() && (!desk.branch || desk.live?.isKnown);
   return html`
     <a class="to-steps ${isOpen ? 'open' : ''}" href="#start" aria-current=${isShown ? 'page' : nothing}>
       ${say('steps.title')}
@@ -178,23 +180,23 @@ export const stepList = () =>
 /** @param {Step} step @param {number} at */
 function item(step, at) {
   const ticked = (/** @type {Event} */ event) => {
-    keep(ticks, tickOf(step), /** @type {HTMLInputElement} */ (event.target).checked);
+    setInStoredList(checkedStepsKey, stepKey(step), /** @type {HTMLInputElement} */ (event.target).checked);
     show();
   };
   const waits = !desk.branch && !['seats', 'people', 'sign-in'].includes(step);
-  const mayTick = step !== 'seats' && step !== 'people' && !waits && !isFound(step);
+  const mayTick = step !== 'seats' && step !== 'people' && !waits && !isDetected(step);
   return html`
     <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
       <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
-        </h2><p>${standing(step)} ${step === 'people' && ways.registration ? say('steps.people-register') : ''}</p>
-        ${mayTick ? box(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
+        </h2><p>${stepStatus(step)} ${step === 'people' && ways.registration ? say('steps.people-register') : ''}</p>
+        ${mayTick ? checkbox(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
       ${waits ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
 
 /** @param {Step} step */
-function standing(step) {
-  if (step === 'codes' || !isFound(step)) {
+function stepStatus(step) {
+  if (step === 'codes' || !isDetected(step)) {
     return say(`steps.${step}-how`);
   }
   return step !== 'seats'

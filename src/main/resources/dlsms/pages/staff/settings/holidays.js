@@ -13,7 +13,7 @@ import { cancelBox, form, inBase64 } from '../parts.js';
  * The explanations for days that are not preselected.
  * @type {Record<string, import('../../words.js').Text>}
  */
-const kinds = {
+const kindExplanations = {
   REGIONAL: 'staff.day-regional',
   OBSERVANCE: 'staff.day-observance',
   WORKDAY: 'staff.day-workday',
@@ -53,7 +53,7 @@ export function importHolidays(place, done) {
   const row = (/** @type {Holiday} */ { date, reason, kind }) => html`
     <li><label class="box"><input type="checkbox" .checked=${ticked.has(date)} @change=${() => tick(date)}>
       <span>${shortDay(moment(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
-        ${kinds[kind] ? html`<small>${say(kinds[kind])}</small>` : nothing}</span></label></li>`;
+        ${kindExplanations[kind] ? html`<small>${say(kindExplanations[kind])}</small>` : nothing}</span></label></li>`;
   open(() =>
     form(
       say('staff.holidays'),

@@ -2,15 +2,15 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, day, moment, shortDay, time, timeOfDay, useZone, zoneNow } from '../../times.js';
+import { clock, date, day, moment, shortDay, time, timeOfDay, useZone, currentZone } from '../../times.js';
 import { locale, say } from '../../words.js';
 import { previewedHours } from '../change-preview.js';
-import { areaName, close, desk, look, open, path, show, zoneOf } from '../desk.js';
+import { areaName, close, desk, refreshInBackground, open, branchPath, show, zoneOf } from '../desk.js';
 import { importHolidays } from './holidays.js';
 import { areaChoices, cancelBox, field, form, select, value } from '../parts.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
-import { watchTold, whoWasTold } from '../messages/told.js';
+import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
 import { clockName, weekdayName, weekdays } from '../weekdays.js';
 import { browserZone } from './time-zone.js';
@@ -33,12 +33,12 @@ const state = {
 };
 
 /** @param {string} date @param {number} days */
-const plus = (date, days) => new Date(Date.parse(date) + days * 24 * hour).toISOString().slice(0, 10);
+const addDays = (date, days) => new Date(Date.parse(date) + days * 24 * hour).toISOString().slice(0, 10);
 
 /** Returns the Monday on or before the first day of the month. */
-function firstShown() {
+function firstShownDay() {
   const first = `${state.month}-01`;
-  return plus(first, -((new Date(first).getUTCDay() + 6) % 7));
+  return addDays(first, -((new Date(first).getUTCDay() + 6) % 7));
 }
 
 async function read() {
@@ -46,20 +46,23 @@ async function read() {
     return;
   }
   state.month ||= date(new Date()).slice(0, 7);
-  const window = `from_date=${firstShown()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
-  const [calendar, all] = await Promise.all([ask(`${path(desk.branch)}/openDays?${window}`), ask('/v1/openingHours')]);
+  const window = `from_date=${firstShownDay()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
+  const [calendar, all] = await Promise.all([
+    ask(`${branchPath(desk.branch)}/openDays?${window}`),
+    ask('/v1/openingHours'),
+  ]);
   useZone(calendar.time_zone);
   state.days = calendar.days;
   state.all = all.opening_hours;
   desk.lacksZone = !zoneOf(state.all, desk.branch);
 }
 
-const refresh = () => look(read);
+const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
 export const hours = {
   enter() {
-    watchTold();
+    watchNotificationCounts();
     state.area = '';
     load(read);
   },
@@ -78,44 +81,54 @@ export const hours = {
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
-    ${whoWasTold()}
+    ${notificationCounts()}
     ${loaded(
       () => html`
       <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>${weekButton()}</div>
         ${week()}
-        <p class="small">${say('zone.named', { zone: zoneNow() ?? '' })}</p></section>
+        <p class="small">${say('zone.named', { zone: currentZone() ?? '' })}</p></section>
       ${calendar()}`,
     )}`,
 };
 
 const place = () => ({ branch: desk.branch, area: state.area });
 
-const own = () => state.all.find((each) => (each.branch ?? '') === desk.branch && (each.area ?? '') === state.area);
+const ownHours = () =>
+  state.all.find((each) => (each.branch ?? '') === desk.branch && (each.area ?? '') === state.area);
 
 /** @param {Schemas['OpeningHours'] | undefined} set */
 const hasWeek = (set) => Boolean(set?.week?.length || set?.closed_all_week);
 
 /** Returns the opening hours that are set for all branches. */
-const ofAll = () => state.all.find((each) => !each.branch && !each.area);
+const libraryHours = () => state.all.find((each) => !each.branch && !each.area);
 
 /** Describes the inherited hours, which apply if the selected branch or area has none of its own. */
-const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'staff.as-all' : 'staff.always-open');
+const inheritedHoursText = () =>
+  say(state.area ? 'staff.as-library' : hasWeek(libraryHours()) ? 'staff.as-all' : 'staff.always-open');
 
 /** Returns the time zone to prefill: the configured zone, an empty string if inherited, or else the browser's zone. */
-const zone = () => own()?.time_zone || (state.area || ofAll()?.time_zone ? '' : browserZone());
+const prefilledZone = () => ownHours()?.time_zone || (state.area || libraryHours()?.time_zone ? '' : browserZone());
 
 function weekButton() {
-  const isFirst = !state.area && !hasWeek(own()) && !hasWeek(ofAll());
-  const edit = () => editWeek({ ...place(), time_zone: zone() }, isFirst ? proposedWeek : own(), wider(), refresh);
+  const isFirst = !state.area && !hasWeek(ownHours()) && !hasWeek(libraryHours());
+  const edit = () =>
+    editWeek(
+      { ...place(), time_zone: prefilledZone() },
+      isFirst ? proposedWeek : ownHours(),
+      inheritedHoursText(),
+      refresh,
+    );
   return html`
     <button class=${isFirst ? 'main' : ''} @click=${edit}>${say(isFirst ? 'steps.hours-go' : 'staff.change')}</button>`;
 }
 
 function week() {
-  if (!hasWeek(own())) {
-    return html`<p class="small">${state.area || hasWeek(ofAll()) ? wider() : say('staff.no-week')}</p>`;
+  if (!hasWeek(ownHours())) {
+    return html`<p class="small">${
+      state.area || hasWeek(libraryHours()) ? inheritedHoursText() : say('staff.no-week')
+    }</p>`;
   }
-  const set = own()?.week ?? [];
+  const set = ownHours()?.week ?? [];
   return html`<dl>${weekdays.map((weekday, at) => {
     const times = set.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
@@ -133,7 +146,7 @@ function week() {
 // The calendar -------------------------------------------------------------------------------------------------------
 
 /** @param {number} months */
-function turn(months) {
+function shiftMonth(months) {
   const [year, month] = state.month.split('-').map(Number);
   state.month = new Date(Date.UTC(year, month - 1 + months)).toISOString().slice(0, 7);
   refresh();
@@ -146,9 +159,9 @@ function calendar() {
   return html`
     <section class="calendar" aria-label=${say('staff.calendar')}>
       <div class="row"><h2 class="grow" aria-live="polite">${title}</h2>
-        <button class="quiet" aria-label=${say('staff.month-before')} @click=${() => turn(-1)}>
+        <button class="quiet" aria-label=${say('staff.month-before')} @click=${() => shiftMonth(-1)}>
           <span class="turns">‹</span></button>
-        <button class="quiet" aria-label=${say('staff.month-after')} @click=${() => turn(1)}>
+        <button class="quiet" aria-label=${say('staff.month-after')} @click=${() => shiftMonth(1)}>
           <span class="turns">›</span></button></div>
       <table><thead><tr>${weekdays.map((_, at) => html`<th scope="col">${weekdayName(at, 'short')}</th>`)}</tr></thead>
         <tbody>${weeks.map((days) => html`<tr>${days.map((each) => html`<td>${cell(each, today)}</td>`)}</tr>`)}</tbody>
@@ -169,7 +182,7 @@ function times(each) {
 /** @param {Schemas['OpenDay']} each @param {string} today */
 function cell(each, today) {
   const id = each.date ?? '';
-  const isSpecial = Boolean(own()?.special_days?.some((one) => one.date === id));
+  const isSpecial = Boolean(ownHours()?.special_days?.some((one) => one.date === id));
   const kind = [
     each.open_periods?.length ? '' : 'shut',
     isSpecial ? 'special' : '',
@@ -227,7 +240,7 @@ function editDay(each, isSpecial) {
         said: say('staff.said-hours'),
         send: async (values) => {
           const dates = [];
-          for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = plus(next, 1)) {
+          for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = addDays(next, 1)) {
             dates.push(next);
           }
           if (kind === 'open' && !spans.length) {

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { brand, links, useLibrary } from '../../library.js';
+import { brand, legalLinks, useLibrary } from '../../library.js';
 import { languages, say } from '../../words.js';
 import { attempt, show } from '../desk.js';
 import { field, inBase64, select, value } from '../parts.js';
@@ -12,8 +12,8 @@ import { mergeDraft } from './draft.js';
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;
 
-const pictures = 'image/png,image/jpeg,image/webp,image/svg+xml';
-const colourFirst = '#1d4f91';
+const logoTypes = 'image/png,image/jpeg,image/webp,image/svg+xml';
+const defaultColour = '#1d4f91';
 
 const titles = /** @type {const} */ ({
   imprint_url: 'library.imprint',
@@ -45,7 +45,7 @@ export const library = {
 };
 
 const settings = () => html`
-  <form class="with-preview" novalidate @input=${typed} @submit=${save}>
+  <form class="with-preview" novalidate @input=${onInput} @submit=${save}>
     <div>
       <section class="card columns">
         ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
@@ -57,7 +57,7 @@ const settings = () => html`
           state.draft.default_language ?? 'en',
         )}
         <label class="field">${say('staff.logo')}
-          <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
+          <input type="file" name="logo" accept=${logoTypes} @change=${chooseLogo}></label>
         ${
           state.draft.logo
             ? html`
@@ -69,16 +69,16 @@ const settings = () => html`
             : nothing
         }
         <div class="row colour">
-          ${field(say('staff.colour'), 'colour', state.draft.colour, { hint: colourFirst, max: 7 })}
+          ${field(say('staff.colour'), 'colour', state.draft.colour, { hint: defaultColour, max: 7 })}
           <input type="color" name="colour" aria-label=${say('staff.choose-colour')}
-            .value=${isColour() ? state.draft.colour : colourFirst}></div>
+            .value=${isColour() ? state.draft.colour : defaultColour}></div>
       </section>
       <section class="card columns"><h2>${say('staff.links')}</h2>
         ${linkNames.map((name) =>
           field(say(titles[name]), name, state.draft[name], { type: 'url', max: 500, hint: 'https://' }),
         )}</section>
     </div>
-    <section class="card effect">${preview([brand(state.draft), links(state.draft)])}
+    <section class="card effect">${preview([brand(state.draft), legalLinks(state.draft)])}
       <button class="main">${say('staff.save')}</button></section>
   </form>`;
 
@@ -89,7 +89,7 @@ const preview = (parts) =>
 const isColour = () => /^#[0-9a-f]{6}$/i.test(state.draft.colour ?? '');
 
 /** @param {Event} event */
-function typed(event) {
+function onInput(event) {
   const { name, type } = /** @type {HTMLInputElement} */ (event.target);
   if (type !== 'file') {
     state.draft = { ...state.draft, [name]: value(event) };
@@ -98,18 +98,18 @@ function typed(event) {
 }
 
 /** @param {Event} event */
-const choose = (event) =>
+const chooseLogo = (event) =>
   attempt(async () => {
     const input = /** @type {HTMLInputElement} */ (event.target);
     const file = input.files?.[0];
     input.value = ''; // so that the same file can be selected again after editing it
     if (file && file.size > logoBytesMax) {
-      throw refusal('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
+      throw fieldError('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
     } else if (file) {
       const picture = new Image();
       picture.src = `data:${file.type};base64,${await inBase64(file)}`;
       await picture.decode().catch(() => {
-        throw refusal('logo', say('staff.logo-wrong'));
+        throw fieldError('logo', say('staff.logo-wrong'));
       });
       state.draft.logo = picture.src;
     }
@@ -127,7 +127,7 @@ function save(event) {
       state.saved = await ask('/v1/library', { verb: 'PATCH', body });
       state.draft = { ...state.saved };
     } catch (error) {
-      throw error instanceof Problem && error.field in body ? refusal(error.field, sentence(error)) : error;
+      throw error instanceof Problem && error.field in body ? fieldError(error.field, refusalText(error)) : error;
     }
     useLibrary(state.draft);
   }, say('staff.said-library'));
@@ -137,7 +137,7 @@ function save(event) {
  * Explains why the API refused a field.
  * @param {Problem} refused
  */
-function sentence({ field: name, message }) {
+function refusalText({ field: name, message }) {
   if (name in titles) {
     return say('staff.link-wrong', { link: say(titles[/** @type {keyof typeof titles} */ (name)]) });
   }
@@ -153,7 +153,7 @@ function sentence({ field: name, message }) {
  * @param {string} name
  * @param {string} detail
  */
-function refusal(name, detail) {
+function fieldError(name, detail) {
   /** @type {HTMLElement | null} */ (document.querySelector(`form [name=${name}]`))?.focus();
   return new Problem(400, { detail });
 }

@@ -1,7 +1,7 @@
 /** Describes each booking rule: its topic, the values that it accepts, and how to display them. */
 
 import { weekday } from '../../times.js';
-import { locale, plain, say, texts } from '../../words.js';
+import { locale, toSearchText, say, texts } from '../../words.js';
 
 /** @typedef {import('../../words.js').Text} Text */
 /** @typedef {string | number | boolean | undefined} Value */
@@ -210,10 +210,10 @@ export function valueError(name, value) {
 export function findRules(query) {
   const described = Object.entries(topics).flatMap(([topic, rules]) =>
     Object.entries(rules).map(([name, { unit }]) =>
-      plain([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' ')),
+      toSearchText([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' ')),
     ),
   );
-  return plain(query)
+  return toSearchText(query)
     .split(',')
     .flatMap((phrase) => {
       const words = phrase.split(/[^\p{L}\p{M}]+/u).filter((word) => !/^[a-z]?$/.test(word));

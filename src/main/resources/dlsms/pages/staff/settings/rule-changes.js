@@ -25,7 +25,7 @@ export function checkDays({ first_day: first, last_day: last }) {
  * @param {Edits} edits
  * @returns {import('./rule-draft.js').Rules[]}
  */
-function requests({ scope, title, values }) {
+function editRequests({ scope, title, values }) {
   const rules = edited(scope);
   const wrong = ruleNames.find((name) => valueError(name, rules[name]));
   const isMoved = !isSameScope(rules, scope);
@@ -59,7 +59,7 @@ const post = (method, body) =>
  * @returns {Promise<import('../desk.js').Schemas['BookingRulesTrial']>}
  */
 export async function tryChanges() {
-  const [first, ...others] = unsaved().flatMap(requests);
+  const [first, ...others] = unsaved().flatMap(editRequests);
   return post('try', { booking_rules: first, more_booking_rules: others });
 }
 
@@ -74,7 +74,7 @@ export async function loadRules() {
 export async function saveChanges(reason) {
   // The API replaces all rules of a scope, so apply the edits on top of colleagues' latest changes.
   await loadRules();
-  for (const { edits, bodies } of unsaved().map((each) => ({ edits: each, bodies: requests(each) }))) {
+  for (const { edits, bodies } of unsaved().map((each) => ({ edits: each, bodies: editRequests(each) }))) {
     const stored = [];
     for (const body of bodies) {
       stored.push(await post('set', { ...body, reason }));

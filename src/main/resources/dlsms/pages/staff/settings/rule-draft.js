@@ -59,7 +59,7 @@ export const scopeOf = (rules) => ({
 const daysOf = (scope) => (scope.weekdays?.length ? scope.weekdays : weekdays);
 
 /** Whether a scope is limited to some dates or weekdays. @param {Scope} scope */
-export const hasDays = (scope) => Boolean(scope.first_day || scope.weekdays?.length);
+export const isLimitedToDays = (scope) => Boolean(scope.first_day || scope.weekdays?.length);
 
 export const saved = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 

@@ -6,11 +6,11 @@ import { count, say } from '../../words.js';
 import { show } from '../desk.js';
 import { value } from '../parts.js';
 import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from './rule-catalogue.js';
-import { draft, edit, editsOf, hasDays, layers, layersOn, sourceOf } from './rule-draft.js';
+import { draft, edit, editsOf, isLimitedToDays, layers, layersOn, sourceOf } from './rule-draft.js';
 import { focusRule, ruleRow } from './rule-row.js';
 
 /** The rules that are offered without a search. */
-const suggested = ['day_minutes_max', 'minutes_max', 'ahead_days_max', 'away_minutes'];
+const suggestedRules = ['day_minutes_max', 'minutes_max', 'ahead_days_max', 'away_minutes'];
 
 const filter = { query: '', showsAll: false };
 
@@ -36,7 +36,7 @@ function toFirstResult(event) {
 export function ruleList() {
   const from = layers();
   const isSearching = Boolean(filter.query.trim());
-  const shown = new Set(isSearching ? found(from) : filter.showsAll ? ruleNames : applying(from));
+  const shown = new Set(isSearching ? matchingRules(from) : filter.showsAll ? ruleNames : relevantRules(from));
   const isFiltered = isSearching || filter.showsAll;
   const toggle = () => {
     Object.assign(filter, { query: '', showsAll: !isFiltered });
@@ -47,7 +47,7 @@ export function ruleList() {
       <span class="small ${isSearching ? '' : 'unseen'}" role="status">${
         isSearching ? count('rules.found', shown.size) : ''
       }</span>
-      ${suggested.map((name) =>
+      ${suggestedRules.map((name) =>
         isSearching || shown.has(name)
           ? nothing
           : html`
@@ -67,23 +67,23 @@ export function ruleList() {
 }
 
 /**
- * Returns the search results, and the rules that their values have made relevant.
+ * Returns the search results, and the rules that are relevant because of their values.
  * @param {import('./rule-draft.js').Rules[]} from
  */
-function found(from) {
+function matchingRules(from) {
   const matches = findRules(filter.query);
   const isRelevant = (/** @type {string} */ name) =>
     matches.includes(catalogue[name].needs ?? '') || matches.some((each) => catalogue[each].brings?.[name]);
-  return [...matches, ...applying(from).filter(isRelevant)];
+  return [...matches, ...relevantRules(from).filter(isRelevant)];
 }
 
 /**
  * Returns the rules that have a value, that staff have touched, or whose default matters.
  * @param {import('./rule-draft.js').Rules[]} from
  */
-function applying(from) {
+function relevantRules(from) {
   const valueOf = (/** @type {string} */ name) => sourceOf(name, from)?.[name];
-  const today = hasDays(draft.scope) ? [] : layersOn(date(libraryNow()));
+  const today = isLimitedToDays(draft.scope) ? [] : layersOn(date(libraryNow()));
   /** @type {Record<string, unknown>} */
   const isReplaced = {
     check_in_late_minutes: valueOf('no_check_in'),

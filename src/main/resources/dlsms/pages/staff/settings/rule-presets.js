@@ -8,7 +8,7 @@ import { areaChoices, field, form, select } from '../parts.js';
 import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';
 import { checkDays, invalid } from './rule-changes.js';
 import { draft, edit, scopeName, scopeOf } from './rule-draft.js';
-import { dayFields, ticked, weekdayBoxes } from './rule-scopes.js';
+import { dayFields, checkedWeekdays, weekdayBoxes } from './rule-scopes.js';
 
 /** @typedef {import('./rule-draft.js').Rules} Rules */
 /** @typedef {import('./rule-draft.js').Scope} Scope */
@@ -20,7 +20,7 @@ const titlePrefix = 'preset.';
 const summaryRulesMax = 3;
 
 /** The presets that are shown first. */
-const common = ['two-hours-at-a-time', 'today-and-tomorrow', 'before-the-exams', 'be-on-time'];
+const commonPresets = ['two-hours-at-a-time', 'today-and-tomorrow', 'before-the-exams', 'be-on-time'];
 
 /** @type {Preset[] | undefined} */
 let presets;
@@ -36,10 +36,10 @@ export const choosePreset = (turnTo) =>
     const all = presets;
     const list = (/** @type {boolean} */ areCommon) => html`
     <ul class="people rule-presets">${all
-      .filter(({ name }) => common.includes(name) === areCommon)
+      .filter(({ name }) => commonPresets.includes(name) === areCommon)
       .map(
         (each) => html`
-      <li><button type="button" value=${each.name} ?autofocus=${each.name === common[0]}
+      <li><button type="button" value=${each.name} ?autofocus=${each.name === commonPresets[0]}
         @click=${() => showPreset(each, turnTo)}>${each.title} <small>${summary(each)}</small></button></li>`,
       )}</ul>`;
     open(() =>
@@ -94,8 +94,8 @@ const showPreset = ({ title, parts }, turnTo) =>
         text: say('rules.use-preset'),
         send: async (values) => {
           const chosen = parts.flatMap((part, index) => {
-            const scope = target(part, (name) => values[`${index}-${name}`]);
-            const weekdays = part.weekdays ? ticked(values, `${index}-`) : draft.scope.weekdays;
+            const scope = chosenScope(part, (name) => values[`${index}-${name}`]);
+            const weekdays = part.weekdays ? checkedWeekdays(values, `${index}-`) : draft.scope.weekdays;
             return scope && (!part.weekdays || weekdays?.length)
               ? [{ part, scope: scopeOf({ ...scope, weekdays }) }]
               : [];
@@ -136,7 +136,7 @@ const targetFields = (part, prefix) => html`
  * @param {Rules} part @param {(name: string) => string} entered
  * @returns {Scope | undefined}
  */
-function target(part, entered) {
+function chosenScope(part, entered) {
   const names = placeholders(part);
   if (names.length && !names.some(entered)) {
     return undefined;

@@ -15,7 +15,7 @@ import { changedFields, draft, edited, layers, scopeOf, setTime, sourceOf, unsav
 const debounceMillis = 400;
 
 /** Maps the API's refusal reasons to text keys. */
-const reasons = /** @type {Record<string, Text>} */ ({
+const refusalTextKeys = /** @type {Record<string, Text>} */ ({
   TOO_SHORT: 'staff.because-short',
   LONGER_THAN_ALLOWED: 'staff.because-long',
   START_BETWEEN_STEPS: 'staff.because-start',
@@ -53,7 +53,7 @@ const reasons = /** @type {Record<string, Text>} */ ({
  * The latest trial, with the edits for which it was requested.
  * @type {{edits: string, trial?: import('../desk.js').Schemas['BookingRulesTrial'], error?: string}}
  */
-let latest = { edits: '' };
+let latestTrial = { edits: '' };
 
 const fingerprint = () =>
   JSON.stringify(
@@ -63,13 +63,13 @@ const fingerprint = () =>
 
 /** Schedules a trial if the edits have changed since the last one. */
 export function refreshEffect() {
-  if (latest.edits === fingerprint()) {
+  if (latestTrial.edits === fingerprint()) {
     return;
   }
-  latest = { edits: fingerprint() };
-  const mine = latest;
+  latestTrial = { edits: fingerprint() };
+  const mine = latestTrial;
   setTimeout(async () => {
-    if (mine !== latest || !unsaved().length) {
+    if (mine !== latestTrial || !unsaved().length) {
       return;
     }
     try {
@@ -85,7 +85,7 @@ export function refreshEffect() {
 }
 
 export function effect() {
-  const { trial, error } = latest.edits === fingerprint() ? latest : { trial: undefined, error: undefined };
+  const { trial, error } = latestTrial.edits === fingerprint() ? latestTrial : { trial: undefined, error: undefined };
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
   }
@@ -102,7 +102,7 @@ export function effect() {
       refused
         ? html`<ul>${trial.reasons?.map(
             (each) => html`
-      <li>${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`,
+      <li>${say(refusalTextKeys[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`,
           )}</ul>`
         : nothing
     }

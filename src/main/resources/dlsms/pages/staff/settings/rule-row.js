@@ -21,7 +21,7 @@ import {
   draft,
   edit,
   editsOf,
-  hasDays,
+  isLimitedToDays,
   layersOn,
   saved,
   scopeName,
@@ -45,7 +45,7 @@ export function ruleRow(name, layers) {
   const inherited = parent?.[name] ?? byDefault;
   const isChanged = changedFields().includes(name);
   const error = valueError(name, own);
-  const warning = error || caveat(name, layers);
+  const warning = error || noEffectReason(name, layers);
   return html`
     <li data-rule=${name} class=${isChanged ? 'is-changed' : own === undefined ? 'is-inherited' : ''}>
       <div><label id="label-${name}" for="rule-${name}">${ruleLabel(name)}</label>
@@ -69,13 +69,13 @@ export function ruleRow(name, layers) {
  * Explains why a rule has no effect at the moment.
  * @param {string} name @param {Rules[]} layers
  */
-function caveat(name, layers) {
+function noEffectReason(name, layers) {
   const { needs } = catalogue[name];
   if (needs && layers[0][name] && !sourceOf(needs, layers)) {
     return say('rules.needs', { rule: ruleLabel(needs) });
   }
-  const today = hasDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
-  return today && hasDays(today)
+  const today = isLimitedToDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
+  return today && isLimitedToDays(today)
     ? say('rules.overridden', { value: valueText(name, today[name]), scope: scopeName(today) })
     : '';
 }
@@ -92,7 +92,7 @@ function origin(name, own, parent) {
     return since ? say('rules.since', { day: fullDate(time(since)) }) : '';
   }
   if (parent) {
-    return parent.branch || parent.group || hasDays(parent)
+    return parent.branch || parent.group || isLimitedToDays(parent)
       ? say('rules.from', { scope: scopeName(parent) })
       : say('rules.from-all');
   }

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { weekday, weekdays } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { branchName, close, desk, open, worksEverywhere } from '../desk.js';
-import { areaChoices, box, field, form, select } from '../parts.js';
+import { areaChoices, checkbox, field, form, select } from '../parts.js';
 import { checkDays } from './rule-changes.js';
 import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from './rule-draft.js';
 
@@ -63,7 +63,7 @@ function addScope(turnTo) {
             checkDays(rest);
           }
           close();
-          await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: ticked(rest) });
+          await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: checkedWeekdays(rest) });
         },
       },
     ),
@@ -78,7 +78,7 @@ export const dayFields = (prefix = '') => html`
 /** @param {string} prefix @param {readonly string[]} chosen */
 export const weekdayBoxes = (prefix = '', chosen = []) => html`
   <fieldset class="rule-weekdays"><legend>${say('rules.weekdays')}</legend>
-    ${weekdays.map((day, at) => box(weekday(at + 1, 'short'), prefix + day, chosen.includes(day)))}</fieldset>`;
+    ${weekdays.map((day, at) => checkbox(weekday(at + 1, 'short'), prefix + day, chosen.includes(day)))}</fieldset>`;
 
 /** Returns the days that staff have ticked in `weekdayBoxes`. @param {Record<string, string>} values */
-export const ticked = (values, prefix = '') => weekdays.filter((day) => values[prefix + day]);
+export const checkedWeekdays = (values, prefix = '') => weekdays.filter((day) => values[prefix + day]);

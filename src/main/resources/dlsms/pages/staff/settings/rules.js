@@ -6,12 +6,22 @@ import { firstOn } from '../../student/reservations/slots.js';
 import { date, libraryNow } from '../../times.js';
 import { count, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { attempt, choose, desk, look, path, show } from '../desk.js';
-import { field, fields, value } from '../parts.js';
+import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../desk.js';
+import { field, submittedValues, value } from '../parts.js';
 import { refreshSteps } from './first-steps.js';
 import { ruleNames } from './rule-catalogue.js';
 import { loadRules, saveChanges } from './rule-changes.js';
-import { changedFields, draft, edit, edited, hasDays, isEmpty, isSameScope, scopeOf, unsaved } from './rule-draft.js';
+import {
+  changedFields,
+  draft,
+  edit,
+  edited,
+  isLimitedToDays,
+  isEmpty,
+  isSameScope,
+  scopeOf,
+  unsaved,
+} from './rule-draft.js';
 import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
 import { effect, refreshEffect, studentText } from './rule-preview.js';
@@ -35,10 +45,10 @@ export const rules = {
       state.editor = desk.user?.id;
       draft.edits.clear();
     }
-    turnTo({ branch: desk.branch }, load);
+    selectScope({ branch: desk.branch }, load);
   },
   view: () => html`
-    <div class="title"><h1>${say('staff.rules')}</h1>${isLoaded() ? scopeChips(turnTo) : nothing}</div>
+    <div class="title"><h1>${say('staff.rules')}</h1>${isLoaded() ? scopeChips(selectScope) : nothing}</div>
     ${loaded(editor)}`,
   drawn: refreshEffect,
 };
@@ -50,7 +60,7 @@ addEventListener('beforeunload', (event) => {
 });
 
 /** @param {Scope} scope */
-function turnTo(scope, request = look) {
+function selectScope(scope, request = refreshInBackground) {
   draft.scope = scopeOf(scope);
   clearFilter();
   show();
@@ -59,9 +69,9 @@ function turnTo(scope, request = look) {
 
 async function refresh() {
   const { scope } = draft;
-  const day = hasDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
+  const day = isLimitedToDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
   const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day });
-  const [inEffect] = await Promise.all([ask(`${path(desk.branch)}/bookingRules?${query}`), loadRules()]);
+  const [inEffect] = await Promise.all([ask(`${branchPath(desk.branch)}/bookingRules?${query}`), loadRules()]);
   if (scope === draft.scope) {
     draft.sources = inEffect.sources ?? [];
   }
@@ -74,13 +84,13 @@ function editor() {
     <form class="rule-editor" novalidate @submit=${save}>
       <div>
         <div class="rule-tools">${ruleSearch()}
-          <button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.presets')}</button></div>
+          <button type="button" @click=${() => choosePreset(selectScope)}>${say('rules.presets')}</button></div>
         ${ruleList()}
         ${draft.scope.first_day || !isEmpty(edited()) || edited().explanation ? scopeDetails() : nothing}
         ${
           changes
             ? html`
-          <button type="button" class="main rule-jump" @click=${toStatus}>${say('rules.review')}</button>`
+          <button type="button" class="main rule-jump" @click=${focusStatus}>${say('rules.review')}</button>`
             : nothing
         }
       </div>
@@ -102,7 +112,7 @@ function editor() {
     </form>`;
 }
 
-const toStatus = () => document.getElementById('rule-status')?.focus();
+const focusStatus = () => document.getElementById('rule-status')?.focus();
 
 const scopeDetails = () => html`
   <section class="card columns rule-details">
@@ -144,7 +154,7 @@ function removeAll() {
   ruleNames.filter((name) => edited()[name] !== undefined).forEach((name) => edit(name, undefined));
   edit('explanation', '');
   show();
-  toStatus();
+  focusStatus();
 }
 
 /** Lists the scopes that "Save" will change, unless that is only the selected one. */
@@ -154,31 +164,31 @@ const changedScopes = () =>
     : html`
   <ul class="changed-scopes">${unsaved().map(
     ({ scope, title }) => html`
-    <li><button type="button" class="rule-link" @click=${() => visit(scope)}>${title}</button>
+    <li><button type="button" class="rule-link" @click=${() => openScope(scope)}>${title}</button>
       ${changedFields(scope).length}</li>`,
   )}</ul>`;
 
 /** @param {Scope} scope */
-const visit = (scope) =>
+const openScope = (scope) =>
   attempt(async () => {
     if (scope.branch && scope.branch !== desk.branch) {
-      await choose(scope.branch);
+      await selectBranch(scope.branch);
       refreshAttention();
     }
-    await turnTo(scope);
-    toStatus();
+    await selectScope(scope);
+    focusStatus();
   });
 
 /** @param {SubmitEvent} event */
 function save(event) {
-  const { reason } = fields(event);
+  const { reason } = submittedValues(event);
   return (
     unsaved().length
     && attempt(async () => {
       await saveChanges(reason);
-      toStatus();
+      focusStatus();
       refreshSteps();
-      await Promise.all([turnTo(draft.scope), refreshAttention()]);
+      await Promise.all([selectScope(draft.scope), refreshAttention()]);
     }, say('staff.said-rules'))
   );
 }
@@ -187,5 +197,5 @@ function discard() {
   draft.edits.clear();
   desk.problem = '';
   show();
-  toStatus();
+  focusStatus();
 }

@@ -11,10 +11,10 @@ import { value } from '../parts.js';
  * Converts 24:00 to 00:00, because time fields don't accept 24:00.
  * @param {string | undefined} text
  */
-const inField = (text) => (text === '24:00' ? '00:00' : (text ?? ''));
+const toFieldTime = (text) => (text === '24:00' ? '00:00' : (text ?? ''));
 
 /** @param {{opens?: string, closes?: string}} open @returns {Span} */
-export const span = (open) => ({ opens: inField(open.opens), closes: inField(open.closes) });
+export const span = (open) => ({ opens: toFieldTime(open.opens), closes: toFieldTime(open.closes) });
 
 /**
  * @param {Span[]} spans modified in place

@@ -23,13 +23,13 @@ const state = {
 };
 
 /** @param {import('../../terms.js').Terms} terms */
-function use({ version, text, url, translations }) {
+function useTerms({ version, text, url, translations }) {
   const empty = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
   state.version = version;
   mergeDraft(state, { ...empty, ...translations, text, url });
 }
 
-const read = async () => use(await ask('/v1/terms'));
+const read = async () => useTerms(await ask('/v1/terms'));
 
 /** @type {import('../desk.js').Page} */
 export const terms = {
@@ -48,7 +48,7 @@ function editor(saved) {
   const isEmpty = !(text + url).trim();
   const isEdited = Object.entries(state.draft).some(([name, each]) => each !== saved[name]);
   return html`
-    <section class="card terms-editor" @input=${typed}>
+    <section class="card terms-editor" @input=${onInput}>
       <h2>${version ? say('staff.terms-version', { version }) : say('staff.terms-none')}</h2>
       <label class="field">${say('staff.terms-text')}
         <textarea name="text" rows="12" dir="auto" maxlength=${textCharactersMax} .value=${text}></textarea></label>
@@ -79,7 +79,7 @@ function editor(saved) {
 }
 
 /** @param {Event} event */
-function typed(event) {
+function onInput(event) {
   state.draft = { ...state.draft, [/** @type {HTMLInputElement} */ (event.target).name]: value(event) };
   show();
 }
@@ -89,7 +89,7 @@ const save = (body) =>
   ask('/v1/terms:set', { verb: 'POST', body }).then(
     (saved) => {
       state.draft = {};
-      use(saved);
+      useTerms(saved);
     },
     (error) => {
       throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;

@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { saveFile } from '../../save-file.js';
-import { count, language, plain, say } from '../../words.js';
-import { attempt, close, look, open, show } from '../desk.js';
+import { count, language, toSearchText, say } from '../../words.js';
+import { attempt, close, refreshInBackground, open, show } from '../desk.js';
 import { field, form, inBase64, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
@@ -28,14 +28,14 @@ const state = {
 };
 
 /** The language that was requested last. Responses for other languages are outdated. */
-let wanted = language;
+let requestedLanguage = language;
 
 const path = (tag = state.language) => `/v1/texts/${encodeURIComponent(tag)}`;
 
 async function read(tag = state.language) {
-  wanted = tag;
+  requestedLanguage = tag;
   const answer = await ask(path(tag));
-  if (tag === wanted) {
+  if (tag === requestedLanguage) {
     Object.assign(state, answer);
     state.showsUntranslated = state.showsUntranslated && state.texts.some((each) => each.untranslated);
   }
@@ -61,7 +61,8 @@ function languageCard() {
   return html`
     <section class="card">
       <label class="field">${say('staff.language')}
-        <select name="language" @change=${(/** @type {Event} */ event) => look(() => read(value(event)))}>
+        <select name="language" @change=${(/** @type {Event} */ event) =>
+          refreshInBackground(() => read(value(event)))}>
           ${Object.entries(state.languages).map(
             ([tag, name]) => html`
             <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`,
@@ -71,7 +72,9 @@ function languageCard() {
         <button @click=${download}>${say('texts.download')}</button>
         <button @click=${() => upload(state.language)}>${say('texts.upload')}</button>
         <button @click=${() => upload('')}>${say('texts.add')}</button>
-        ${state.texts.some(isOwn) ? html`<button class="danger" @click=${remove}>${removal()}</button>` : nothing}</div>
+        ${
+          state.texts.some(isOwn) ? html`<button class="danger" @click=${remove}>${removalLabel()}</button>` : nothing
+        }</div>
     </section>`;
 }
 
@@ -84,10 +87,10 @@ function paragraphCard() {
 }
 
 /** Returns the texts that match the search, or the library's own texts if there is no search. */
-function found() {
-  const words = plain(state.query).split(/\s+/).filter(Boolean);
+function matchingTexts() {
+  const words = toSearchText(state.query).split(/\s+/).filter(Boolean);
   const matches = (/** @type {Entry} */ entry) => {
-    const all = plain(
+    const all = toSearchText(
       [entry.key, entry.english, ...entry.forms.flatMap((each) => [each.default_text, each.own_text])].join(' '),
     );
     return words.every((word) => all.includes(word));
@@ -100,7 +103,7 @@ function found() {
 }
 
 function searchCard() {
-  const all = found();
+  const all = matchingTexts();
   const isSearch = state.query.trim() || state.showsUntranslated;
   return html`
     <section class="card">
@@ -136,7 +139,7 @@ const row = (entry) => html`
   </button></li>`;
 
 /** Labels a plural form with some of the numbers that use it. @param {Entry} entry @param {Form} each */
-function label(entry, each) {
+function pluralFormLabel(entry, each) {
   if (entry.forms.length === 1) {
     return say('texts.text');
   }
@@ -158,7 +161,7 @@ function edit(entry) {
     ${entry.problem ? html`<p>${say('texts.unused-why', { problem: entry.problem })}</p>` : nothing}
     ${entry.forms.map(
       (each, at) => html`
-      <label class="field">${label(entry, each)}
+      <label class="field">${pluralFormLabel(entry, each)}
         <textarea name=${each.key} rows="3" lang=${state.language} dir="auto" maxlength=${textCharsMax}
           ?autofocus=${!at} .value=${wording(each)}></textarea></label>`,
     )}
@@ -213,12 +216,12 @@ function upload(tag) {
   );
 }
 
-const removal = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
+const removalLabel = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
 
 function remove() {
   open(() =>
-    form(removal(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
-      text: removal(),
+    form(removalLabel(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
+      text: removalLabel(),
       said: say('texts.saved'),
       send: async () => {
         await ask(path(), { verb: 'DELETE' });

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { previewedHours } from '../change-preview.js';
-import { allHours, choose, close, desk, open, refreshAreas, refreshBranches, zoneOf } from '../desk.js';
+import { allHours, selectBranch, close, desk, open, refreshAreas, refreshBranches, zoneOf } from '../desk.js';
 import { cancelBox, form } from '../parts.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -71,7 +71,7 @@ export async function setUpNewBranches(zone) {
       }
     }
   } finally {
-    await (added.length ? choose(added[0]) : refreshAreas());
+    await (added.length ? selectBranch(added[0]) : refreshAreas());
     close();
   }
 }
@@ -96,7 +96,7 @@ function editZone() {
         send: async (values) => {
           const body = withZone(await allHours(), desk.branch, values.time_zone);
           await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
-          await choose(desk.branch);
+          await selectBranch(desk.branch);
           close();
         },
       },

@@ -1,11 +1,11 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { zoneNow } from '../../times.js';
+import { currentZone } from '../../times.js';
 import { say } from '../../words.js';
 import { previewedHours } from '../change-preview.js';
 import { close, desk, open, show } from '../desk.js';
-import { cancelBox, form, reason } from '../parts.js';
+import { cancelBox, form, reasonField } from '../parts.js';
 import { addButton, span, spanFields } from './spans.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 import { zoneField } from './time-zone.js';
@@ -13,10 +13,10 @@ import { zoneField } from './time-zone.js';
 /** @typedef {import('../desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {import('./spans.js').Span} Span */
 
-const usual = { opens: '08:00', closes: '20:00' };
+const defaultHours = { opens: '08:00', closes: '20:00' };
 
 /** The hours that the form proposes to a library that has none. */
-export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...usual }] };
+export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...defaultHours }] };
 
 /**
  * @param {{branch: string, area: string, time_zone: string}} place
@@ -40,7 +40,7 @@ export function editWeek(place, set, wider, done) {
   const isEmpty = () => week.every((spans) => !spans.length);
   /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
   const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
-    spans.length ? { opens: '', closes: '' } : { ...(week[Math.max(day - 1, 0)][0] ?? usual) };
+    spans.length ? { opens: '', closes: '' } : { ...(week[Math.max(day - 1, 0)][0] ?? defaultHours) };
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`
     <tr><th scope="row">${weekdayName(day)}</th><td>${spanFields(spans, weekdayName(day))}
       ${
@@ -72,8 +72,8 @@ export function editWeek(place, set, wider, done) {
       week.slice(1, 5).forEach((spans) => spans.splice(0, spans.length, ...week[0].map((each) => ({ ...each }))));
       show();
     }}>${say('staff.like-monday')}</button></div>
-    ${zoneField(place.time_zone, { inherited: zoneNow() })}
-    ${set === proposedWeek && !desk.refusal ? nothing : reason()}${change.view()}${cancelBox()}`,
+    ${zoneField(place.time_zone, { inherited: currentZone() })}
+    ${set === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelBox()}`,
       {
         text: say('staff.save'),
         said: say('staff.said-hours'),

@@ -2,15 +2,15 @@
 
 import { currentSuspensions } from '../../suspensions.js';
 import { clock, day, libraryNow, time } from '../../times.js';
-import { plain, say } from '../../words.js';
+import { toSearchText, say } from '../../words.js';
 import { page } from '../page.js';
-import { items } from '../reservations/slots.js';
+import { splitList } from '../reservations/slots.js';
 
 /**
  * Returns a sentence for a block and for each current suspension.
  * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
  */
-export function suspensions(isOfInterest = () => true) {
+export function suspensionTexts(isOfInterest = () => true) {
   const sentences = currentSuspensions(page.user ?? {})
     .filter((each) => !each.branch || isOfInterest(each))
     .map(({ branch, area, end_time: end }) =>
@@ -25,9 +25,10 @@ export function suspensions(isOfInterest = () => true) {
  * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
  * @param {import('../page.js').BookingRules} rules
  */
-export function whyExcluded({ groups_only: only, groups_excluded: excluded }) {
+export function exclusionReason({ groups_only: only, groups_excluded: excluded }) {
   const { role, blocked, group = '' } = page.user ?? {};
-  const lists = (/** @type {string | undefined} */ groups) => items(groups).map(plain).includes(plain(group));
+  const lists = (/** @type {string | undefined} */ groups) =>
+    splitList(groups).map(toSearchText).includes(toSearchText(group));
   return role !== 'STUDENT'
     ? undefined
     : blocked
@@ -50,7 +51,7 @@ export function reasonCannotReserve(rules) {
   const isFull = most && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= most;
   return page.user?.role !== 'STUDENT'
     ? undefined
-    : (whyExcluded(rules)
-        ?? suspensions(isHere)[0]
+    : (exclusionReason(rules)
+        ?? suspensionTexts(isHere)[0]
         ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: most }) : undefined));
 }

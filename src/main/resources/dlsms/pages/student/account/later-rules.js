@@ -41,7 +41,7 @@ export const periodsRead = () => readPeriods({ subject: [page.branch, page.area]
  * Returns the rules without the one for desk staff, unless it concerns the user.
  * @param {BookingRules} rules @returns {BookingRules}
  */
-function relevant(rules) {
+function rulesForUser(rules) {
   const permissions = page.user?.permissions ?? [];
   const isDeskStaff = permissions.includes('desk') && !permissions.includes('manage');
   return isDeskStaff ? rules : { ...rules, limits_for_desk_staff: undefined };
@@ -54,7 +54,7 @@ function relevant(rules) {
 export function currentRules(group) {
   const week = Array.from({ length: 7 }, (_, days) => daysAfter(date(libraryNow()), days));
   if (!week.some((day) => rulesOn(day).sources?.some((each) => each.weekdays?.length))) {
-    return ruleLists(relevant(page.rules), group);
+    return ruleLists(rulesForUser(page.rules), group);
   }
   /** @type {Map<string, string[]>} */
   const alike = new Map();
@@ -64,14 +64,14 @@ export function currentRules(group) {
   }
   return [...alike.values()].map(
     (days) => html`
-    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(relevant(rulesOn(days[0])), group)}`,
+    <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(rulesForUser(rulesOn(days[0])), group)}`,
   );
 }
 
 /** @param {string} group the user's group */
 export function laterRules(group) {
   const lists = (periodsRead().value ?? []).flatMap(({ day, weekdays, rules }) =>
-    ruleLists(relevant(rules), group, day, weekdays),
+    ruleLists(rulesForUser(rules), group, day, weekdays),
   );
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;
 }

@@ -4,32 +4,38 @@ import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { copyable } from '../../copy.js';
 import { addSecondFactor } from '../../credentials.js';
-import { brand, links, loadLibrary } from '../../library.js';
-import { isFromUniversity, leaveUniversity, newPassword, signInWays, staysSignedIn } from '../../session.js';
+import { brand, legalLinks, loadLibrary } from '../../library.js';
+import {
+  isFromUniversity,
+  signOutOfUniversity,
+  newPasswordOptions,
+  signInMethods,
+  staysSignedIn,
+} from '../../session.js';
 import { loaded } from '../../view-state.js';
 import { count, language, languages, say, speak } from '../../words.js';
-import { messages, settingsRead, writeIn } from '../messages/messages.js';
+import { messages, settingsRead, setEmailLanguage } from '../messages/messages.js';
 import { areaOf, attempt, page, show, signedOut } from '../page.js';
-import { leavePhone, phoneCard } from '../messages/phone.js';
+import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
 import { myData } from '../privacy/my-data.js';
 import { reader, stateOf } from '../reads.js';
-import { suspensions } from './barred.js';
+import { suspensionTexts } from './barred.js';
 import { currentRules, laterRules, periodsRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';
 
 const signOut = () =>
   attempt(async () => {
-    await leavePhone().catch(() => {}); // sign out even if this fails
+    await turnOffPush().catch(() => {}); // sign out even if this fails
     await ask('/v1/sessions/current', { verb: 'DELETE' });
     signedOut();
-    leaveUniversity();
+    signOutOfUniversity();
   });
 
 const signOutEverywhere = () =>
   attempt(async () => {
     await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
     signedOut();
-    leaveUniversity();
+    signOutOfUniversity();
   });
 
 /** @param {SubmitEvent} event */
@@ -79,27 +85,29 @@ const removeSecondFactor = () =>
  * Switches the UI language, and tries to save it as the user's email language.
  * @param {Event} event
  */
-async function choose(event) {
+async function chooseLanguage(event) {
   const next = /** @type {HTMLSelectElement} */ (event.target).value;
-  await writeIn(next).catch(() => {});
+  await setEmailLanguage(next).catch(() => {});
   speak(next);
 }
 
-/** How often each section with a read of its own has been closed. Opening it again loads it anew. */
-const closings = { subscription: 0, 'my-data': 0 };
+/** How often each section that loads its own data has been closed. Reopening a section reloads it. */
+const closeCounts = { subscription: 0, 'my-data': 0 };
 
 /**
  * Renders a section whose content is loaded when the user opens it.
- * @param {keyof closings} name @param {string} title @param {(subject: string) => unknown} content
+ * @param {keyof closeCounts} name @param {string} title @param {(subject: string) => unknown} content
  */
 function section(name, title, content) {
   const toggle = (/** @type {Event} */ event) => {
-    closings[name] += Number(!(/** @type {HTMLDetailsElement} */ (event.target).open));
+    closeCounts[name] += Number(!(/** @type {HTMLDetailsElement} */ (event.target).open));
     show();
   };
   return html`
     <details class="card ${name}" @toggle=${toggle}><summary>${title}</summary>
-      ${document.querySelector(`.${name}[open]`) ? content([page.visit, closings[name]].join()) : nothing}</details>`;
+      ${
+        document.querySelector(`.${name}[open]`) ? content([page.visit, closeCounts[name]].join()) : nothing
+      }</details>`;
 }
 
 const readCalendar = reader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
@@ -129,8 +137,8 @@ export function meTab() {
     loadLibrary(show);
   }
   const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
-  const ways = page.asOf ? undefined : signInWays(show);
-  const password = newPassword(ways);
+  const ways = page.asOf ? undefined : signInMethods(show);
+  const password = newPasswordOptions(ways);
   const hasNoPassword = isFromUniversity() || (ways?.directory && user.linked_services?.length);
   const misses = user.no_show_times?.length ?? 0;
   const branch = page.branches.find((each) => each.id === page.branch);
@@ -146,7 +154,7 @@ export function meTab() {
           <dt>${say('me.card')}</dt><dd>${user.card || say('me.no-card')}</dd>
           ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
         </dl>
-        ${suspensions().map((each) => html`<p class="alert">${each}</p>`)}
+        ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
         ${misses ? html`<p>${count('me.missed', misses)}</p>` : nothing}
       </section>
       <section class="card">
@@ -158,10 +166,10 @@ export function meTab() {
       </section>
       ${stateOf(periodsRead(), settingsRead(), termsRead())}
       ${messages()}
-      ${phoneCard()}
+      ${pushSettingsCard()}
       <section class="card">
         <label>${say('me.language')}
-          <select name="language" @change=${choose}>${Object.entries(languages).map(
+          <select name="language" @change=${chooseLanguage}>${Object.entries(languages).map(
             ([key, name]) => html`
             <option value=${key} lang=${key} ?selected=${key === language}>${name}</option>`,
           )}</select></label>
@@ -196,6 +204,6 @@ export function meTab() {
       ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
-      ${links()}
+      ${legalLinks()}
     </main>`;
 }

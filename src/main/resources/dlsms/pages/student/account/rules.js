@@ -1,9 +1,9 @@
 /** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, span, time, weekday, weekdayList } from '../../times.js';
+import { date, formatMinutes, time, weekday, weekdayList } from '../../times.js';
 import { count, locale, say } from '../../words.js';
-import { isSittingOnly, items } from '../reservations/slots.js';
+import { isWalkInOnly, splitList } from '../reservations/slots.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
@@ -13,7 +13,7 @@ import { isSittingOnly, items } from '../reservations/slots.js';
  */
 
 /** The least restrictive value of each rule. A rule with this value is not shown. */
-const widest = {
+const leastRestrictive = {
   minutes_max: 1_440,
   start_step_minutes: 1,
   ahead_days_max: 366,
@@ -44,16 +44,16 @@ const proofs = /** @type {const} */ ({
 });
 
 /** @param {import('../../words.js').Text} text @param {number | undefined} minutes */
-const lasting = (text, minutes) => minutes && say(text, { span: span(minutes) });
+const durationSentence = (text, minutes) => minutes && say(text, { span: formatMinutes(minutes) });
 
 /** @param {import('../../words.js').Text} text @param {number} [number] */
-const counted = (text, number) => number && count(text, number);
+const countSentence = (text, number) => number && count(text, number);
 
 /** @param {import('../../words.js').Text} text @param {number} minutes */
 const inMinutes = (text, minutes) => count(text, minutes, { minutes });
 
 /** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
-const written = (day, year) =>
+const formatDate = (day, year) =>
   new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', year, timeZone: 'UTC' }).format(new Date(day));
 
 /** @param {string} list such as `08:00-13:00, 13:00-18:00` */
@@ -64,32 +64,32 @@ const periods = (list) => ({ periods: list.replace(/-/g, '–') });
  * @param {string} group the user's group
  * @returns {Sentences}
  */
-const ofPeople = (rules, group) => ({
+const peopleSentences = (rules, group) => ({
   groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
-  groups_excluded: items(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
+  groups_excluded: splitList(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
   people_min: rules.people_min && say('rule.people', { count: rules.people_min }),
-  confirmations_min: counted('rule.confirm', rules.confirmations_min),
-  confirm_minutes: rules.confirmations_min && lasting('rule.confirm-within', rules.confirm_minutes),
-  approval_hours: lasting('rule.approval', (rules.approval_hours ?? 0) * 60),
+  confirmations_min: countSentence('rule.confirm', rules.confirmations_min),
+  confirm_minutes: rules.confirmations_min && durationSentence('rule.confirm-within', rules.confirm_minutes),
+  approval_hours: durationSentence('rule.approval', (rules.approval_hours ?? 0) * 60),
 });
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofLength = (rules) => ({
+const lengthSentences = (rules) => ({
   slots: rules.slots && say('rule.slots', periods(rules.slots)),
-  minutes_max: lasting('rule.longest', rules.minutes_max),
-  extra_minutes: rules.minutes_max && lasting('rule.extra', rules.extra_minutes),
-  minutes_min: lasting('rule.shortest', rules.minutes_min),
-  length_step_minutes: lasting('rule.length-step', rules.length_step_minutes),
-  extend_within_minutes: lasting('rule.extend-within', rules.extend_within_minutes),
+  minutes_max: durationSentence('rule.longest', rules.minutes_max),
+  extra_minutes: rules.minutes_max && durationSentence('rule.extra', rules.extra_minutes),
+  minutes_min: durationSentence('rule.shortest', rules.minutes_min),
+  length_step_minutes: durationSentence('rule.length-step', rules.length_step_minutes),
+  extend_within_minutes: durationSentence('rule.extend-within', rules.extend_within_minutes),
   extensions_max:
-    rules.extensions_max === 0 ? say('rule.no-extension') : counted('rule.extensions', rules.extensions_max),
+    rules.extensions_max === 0 ? say('rule.no-extension') : countSentence('rule.extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
 });
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofStart = ({ ahead_days_max: days, ...rules }) =>
+const startSentences = ({ ahead_days_max: days, ...rules }) =>
   rules.only_for_now
-    ? { only_for_now: say(isSittingOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') }
+    ? { only_for_now: say(isWalkInOnly(rules) ? 'rule.only-sitting-down' : 'rule.only-for-now') }
     : {
         start_step_minutes:
           rules.start_step_minutes
@@ -100,31 +100,31 @@ const ofStart = ({ ahead_days_max: days, ...rules }) =>
             : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
         daily_draw:
           rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
-        ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
-        reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
-        reserve_before_days: counted('rule.days-before', rules.reserve_before_days),
-        cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
+        ahead_hours_max: durationSentence('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
+        reserve_before_minutes: durationSentence('rule.reserve-before', rules.reserve_before_minutes),
+        reserve_before_days: countSentence('rule.days-before', rules.reserve_before_days),
+        cancel_before_minutes: durationSentence('rule.cancel-before', rules.cancel_before_minutes),
       };
 
 /** @param {BookingRules} rules @returns {Sentences} */
-function ofLimits(rules) {
+function limitSentences(rules) {
   const ofPeriods = {
-    day_minutes_max: lasting('rule.day-minutes', rules.day_minutes_max),
-    day_reservations_max: counted('rule.day', rules.day_reservations_max),
-    week_minutes_max: lasting('rule.week-minutes', rules.week_minutes_max),
-    week_reservations_max: counted('rule.week', rules.week_reservations_max),
-    month_minutes_max: lasting('rule.month-minutes', rules.month_minutes_max),
-    month_reservations_max: counted('rule.month', rules.month_reservations_max),
-    term_minutes_max: lasting('rule.term-minutes', rules.term_minutes_max),
-    term_reservations_max: counted('rule.term', rules.term_reservations_max),
+    day_minutes_max: durationSentence('rule.day-minutes', rules.day_minutes_max),
+    day_reservations_max: countSentence('rule.day', rules.day_reservations_max),
+    week_minutes_max: durationSentence('rule.week-minutes', rules.week_minutes_max),
+    week_reservations_max: countSentence('rule.week', rules.week_reservations_max),
+    month_minutes_max: durationSentence('rule.month-minutes', rules.month_minutes_max),
+    month_reservations_max: countSentence('rule.month', rules.month_reservations_max),
+    term_minutes_max: durationSentence('rule.term-minutes', rules.term_minutes_max),
+    term_reservations_max: countSentence('rule.term', rules.term_reservations_max),
   };
   const hasQuota = Object.values(ofPeriods).some(Boolean);
   // a leap year, to allow 02-29
-  const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`));
+  const terms = splitList(rules.term_starts || '01-01').map((each) => formatDate(`2000-${each}`));
   return {
-    seats_at_a_time_max: counted('rule.at-a-time', rules.seats_at_a_time_max),
-    open_reservations_max: counted('rule.open', rules.open_reservations_max),
-    gap_minutes: lasting('rule.gap', rules.gap_minutes),
+    seats_at_a_time_max: countSentence('rule.at-a-time', rules.seats_at_a_time_max),
+    open_reservations_max: countSentence('rule.open', rules.open_reservations_max),
+    gap_minutes: durationSentence('rule.gap', rules.gap_minutes),
     ...ofPeriods,
     week_start:
       (rules.week_minutes_max || rules.week_reservations_max)
@@ -140,13 +140,13 @@ function ofLimits(rules) {
 }
 
 /** @param {BookingRules} rules @returns {Sentences} */
-function ofPresence(rules) {
+function presenceSentences(rules) {
   const proof = /** @type {import('../../words.js').Text | undefined} */ (
     proofs[/** @type {'code'} */ (rules.presence)]
   );
   const meal = rules.meal_away_minutes;
   const hasBreaks = rules.away_minutes || meal;
-  const checksIn = !rules.no_check_in && !isSittingOnly(rules); // sitting down includes the check-in
+  const checksIn = !rules.no_check_in && !isWalkInOnly(rules); // sitting down includes the check-in
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
     check_in_early_minutes:
@@ -156,18 +156,22 @@ function ofPresence(rules) {
       && rules.check_in_late_minutes !== neverLate
       && inMinutes('rule.late', rules.check_in_late_minutes || 15),
     presence: proof && say(proof),
-    away_minutes: lasting('rule.away', rules.away_minutes),
+    away_minutes: durationSentence('rule.away', rules.away_minutes),
     meal_away_minutes:
       meal
       && (rules.mealtimes
-        ? say('rule.mealtimes', { span: span(meal), ...periods(rules.mealtimes) })
-        : say('rule.meal', { span: span(meal), from: rules.meal_from ?? '00:00', until: rules.meal_until ?? '24:00' })),
+        ? say('rule.mealtimes', { span: formatMinutes(meal), ...periods(rules.mealtimes) })
+        : say('rule.meal', {
+            span: formatMinutes(meal),
+            from: rules.meal_from ?? '00:00',
+            until: rules.meal_until ?? '24:00',
+          })),
     presence_on_return: proof && hasBreaks && rules.presence_on_return && say('rule.presence-on-return'),
   };
 }
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofNoShows = (rules) =>
+const noShowSentences = (rules) =>
   rules.no_shows_max
     ? {
         no_shows_max: count('rule.no-shows', rules.no_shows_max, {
@@ -176,8 +180,8 @@ const ofNoShows = (rules) =>
         }),
         further_pause_days:
           rules.further_pause_days
-          && count('rule.further-pauses', Number(items(rules.further_pause_days).pop()), {
-            days: items(rules.further_pause_days).join(say('rule.then')),
+          && count('rule.further-pauses', Number(splitList(rules.further_pause_days).pop()), {
+            days: splitList(rules.further_pause_days).join(say('rule.then')),
           }),
         late_return_counts: rules.late_return_counts && say('rule.late-return'),
         late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
@@ -187,9 +191,9 @@ const ofNoShows = (rules) =>
     : {};
 
 /** @param {BookingRules} rules @returns {Sentences} */
-const ofWaitlist = (rules) => ({
-  hold_minutes: lasting('rule.held', rules.hold_minutes),
-  offer_minutes: !rules.hold_minutes && lasting('rule.offered', rules.offer_minutes),
+const waitlistSentences = (rules) => ({
+  hold_minutes: durationSentence('rule.held', rules.hold_minutes),
+  offer_minutes: !rules.hold_minutes && durationSentence('rule.offered', rules.offer_minutes),
 });
 
 /**
@@ -200,8 +204,8 @@ function origin(source) {
   const { first_day: first, last_day: last, weekdays, set_time: set, explanation } = source ?? {};
   return [
     first && last
-      ? say('rule.days', { first: written(first, 'numeric'), last: written(last, 'numeric') })
-      : set && say('rule.since', { day: written(date(time(set)), 'numeric') }),
+      ? say('rule.days', { first: formatDate(first, 'numeric'), last: formatDate(last, 'numeric') })
+      : set && say('rule.since', { day: formatDate(date(time(set)), 'numeric') }),
     weekdays?.length && say('rule.weekdays', { days: weekdayList(weekdays) }),
     explanation && say('news.reason', { reason: explanation }),
   ]
@@ -219,10 +223,18 @@ function sentencesOf(all, group, evenWidest) {
   /** @type {BookingRules} */
   const rules = Object.fromEntries(
     Object.entries(all).filter(
-      ([name, value]) => evenWidest || value !== widest[/** @type {keyof typeof widest} */ (name)],
+      ([name, value]) => evenWidest || value !== leastRestrictive[/** @type {keyof typeof leastRestrictive} */ (name)],
     ),
   );
-  return [ofPeople, ofLength, ofStart, ofLimits, ofPresence, ofNoShows, ofWaitlist]
+  return [
+    peopleSentences,
+    lengthSentences,
+    startSentences,
+    limitSentences,
+    presenceSentences,
+    noShowSentences,
+    waitlistSentences,
+  ]
     .flatMap((part) => Object.entries(part(rules, group)))
     .filter(([, each]) => each);
 }

@@ -1,38 +1,38 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { brand, languageButtons, links } from '../../library.js';
+import { brand, languageButtons, legalLinks } from '../../library.js';
 import { passwordReset } from '../../password-reset.js';
 import {
-  comeBackTo,
+  saveReturnFragment,
   linkForm,
   needsLink,
-  newPassword,
+  newPasswordOptions,
   sessionBegins,
-  signInWays,
+  signInMethods,
   signInWith,
   universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
 import { enterWithRetries } from '../data.js';
-import { attempt, forgetKept, page, show } from '../page.js';
-import { freeByArea, freeInAll, title } from './welcome.js';
+import { attempt, clearOfflineData, page, show } from '../page.js';
+import { freeByArea, totalFreeText, title } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 
 /** @type {Way} */
-let way = 'password';
+let selectedMethod = 'password';
 
 /** Whether the user has opened the password form, which is hidden at first if university sign-in is available. */
-let isOther = false;
+let isPasswordFormOpen = false;
 
 /** Whether the user wants to stay signed in. It is never preselected, because the computer may be shared. */
-let stays = false;
+let wantsToStaySignedIn = false;
 
 /** @type {(() => unknown) | undefined} renders the forms for a forgotten password while they are open */
 let reset;
 
-const ways = /** @type {const} */ ({
+const methodForms = /** @type {const} */ ({
   password: { path: '/v1/sessions', button: 'enter.sign-in' },
   code: { path: '/v1/sessions:redeem', button: 'enter.with-code' },
   new: { path: '/v1/users:register', button: 'enter.register' },
@@ -42,29 +42,34 @@ const ways = /** @type {const} */ ({
 function submit(event) {
   event.preventDefault();
   const body = Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)));
-  return signInWith(ways[way].path, { ...body, stay_signed_in: stays || undefined }, attempt, () => {
-    way = 'password';
-    stays = false;
-    return enterAfterSignIn();
-  });
+  return signInWith(
+    methodForms[selectedMethod].path,
+    { ...body, stay_signed_in: wantsToStaySignedIn || undefined },
+    attempt,
+    () => {
+      selectedMethod = 'password';
+      wantsToStaySignedIn = false;
+      return enterAfterSignIn();
+    },
+  );
 }
 
 function enterAfterSignIn() {
-  forgetKept(); // it may be another user's
+  clearOfflineData(); // it may be another user's
   sessionBegins();
   return enterWithRetries();
 }
 
 /** @param {Way} other @param {string} text */
-const change = (other, text) => html`
+const methodButton = (other, text) => html`
   <button class="quiet" type="button" @click=${() => {
-    way = other;
+    selectedMethod = other;
     page.notice = '';
     show();
   }}>${text}</button>`;
 
 /** @param {import('../../session.js').SignInWays} here */
-const forgot = (here) =>
+const startPasswordReset = (here) =>
   attempt(async () => {
     reset = await passwordReset({
       ways: here,
@@ -79,7 +84,7 @@ const forgot = (here) =>
 
 /** @param {Event} event */
 function chooseToStay(event) {
-  stays = /** @type {HTMLInputElement} */ (event.target).checked;
+  wantsToStaySignedIn = /** @type {HTMLInputElement} */ (event.target).checked;
   show();
 }
 
@@ -87,73 +92,76 @@ function chooseToStay(event) {
 const stayBox = (here) =>
   here.stay_signed_in_days
     ? html`
-  <label class="tick stay"><input type="checkbox" .checked=${stays} @change=${chooseToStay}>
+  <label class="tick stay"><input type="checkbox" .checked=${wantsToStaySignedIn} @change=${chooseToStay}>
     <span>${say('enter.stay')} <small>${say('enter.stay-where')}</small></span></label>`
     : nothing;
 
 /** @param {unknown} notice */
 export function signIn(notice) {
-  const here = signInWays(show);
+  const here = signInMethods(show);
   return html`
   <main class="sign-in">
     ${brand()}
     <h1>${title()}</h1>
-    <p class="free-now">${freeInAll()}</p>
+    <p class="free-now">${totalFreeText()}</p>
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
     ${
       here?.university
         ? html`
       ${stayBox(here)}
-      <p class="university" @click=${() => comeBackTo(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
-        ${universityLinks(here, location.pathname, stays)}</p>
+      <p class="university" @click=${() =>
+        saveReturnFragment(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
+        ${universityLinks(here, location.pathname, wantsToStaySignedIn)}</p>
       ${
-        here.passwords && !isOther
+        here.passwords && !isPasswordFormOpen
           ? html`
         <button class="quiet" @click=${() => {
-          isOther = true;
+          isPasswordFormOpen = true;
           show();
         }}>${say('enter.back')}</button>`
           : nothing
       }`
         : nothing
     }
-    ${here?.passwords && (isOther || !here.university) ? (reset?.() ?? withPassword(here)) : nothing}
+    ${here?.passwords && (isPasswordFormOpen || !here.university) ? (reset?.() ?? passwordForm(here)) : nothing}
     ${freeByArea()}
     ${here?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
     ${languageButtons()}
-    ${links()}
+    ${legalLinks()}
   </main>`;
 }
 
 /** @param {import('../../session.js').SignInWays} here */
-const withPassword = (here) => html`
+const passwordForm = (here) => html`
     <form @submit=${submit}>
       <label>${say('me.student-id')}
         <input name="student_id" autocomplete="username" autocapitalize="none" required></label>
       ${
-        way === 'new'
+        selectedMethod === 'new'
           ? html`
         <label>${say('enter.name')} <input name="name" autocomplete="name" required></label>`
           : nothing
       }
       ${
-        way === 'code'
+        selectedMethod === 'code'
           ? html`
         <label>${say('enter.code')} <input name="code" autocomplete="one-time-code" required></label>`
           : nothing
       }
-      <label>${way === 'password' ? say('enter.password') : newPassword(here).label}
-        <input name="password" type="password" required minlength=${way === 'password' ? 1 : newPassword(here).min}
-          autocomplete=${way === 'password' ? 'current-password' : 'new-password'}></label>
+      <label>${selectedMethod === 'password' ? say('enter.password') : newPasswordOptions(here).label}
+        <input name="password" type="password" required minlength=${
+          selectedMethod === 'password' ? 1 : newPasswordOptions(here).min
+        }
+          autocomplete=${selectedMethod === 'password' ? 'current-password' : 'new-password'}></label>
       ${here.university ? nothing : stayBox(here)}
-      <button class="main wide">${say(ways[way].button)}</button>
+      <button class="main wide">${say(methodForms[selectedMethod].button)}</button>
     </form>
     ${
-      way === 'password'
+      selectedMethod === 'password'
         ? html`
-      <button class="quiet forgot" @click=${() => forgot(here)}>${say('enter.forgot')}</button>
-      ${here.registration ? change('new', say('enter.is-new')) : nothing}
-      ${change('code', say('enter.has-code'))}`
-        : change('password', say('enter.back'))
+      <button class="quiet forgot" @click=${() => startPasswordReset(here)}>${say('enter.forgot')}</button>
+      ${here.registration ? methodButton('new', say('enter.is-new')) : nothing}
+      ${methodButton('code', say('enter.has-code'))}`
+        : methodButton('password', say('enter.back'))
     }`;

@@ -19,7 +19,7 @@ const known = {
 };
 
 /** Refreshes the free-seat counts. If that fails, the old counts are removed because they would mislead. */
-function keepFree() {
+function refreshFreeCounts() {
   if (performance.now() - known.at > freshMillis) {
     known.at = performance.now();
     ask('/v1/free', { token: '' })
@@ -50,8 +50,8 @@ export function title() {
 }
 
 /** Returns a sentence with the number of free seats in the whole library. */
-export function freeInAll() {
-  keepFree();
+export function totalFreeText() {
+  refreshFreeCounts();
   const free = known.branches.reduce((sum, each) => sum + each.free, 0);
   return !known.branches.length
     ? ''
@@ -61,7 +61,7 @@ export function freeInAll() {
 }
 
 /** @param {Place[]} places */
-const inOrder = (places) => [...places].sort((one, other) => byName(one.name, other.name));
+const sortedByName = (places) => [...places].sort((one, other) => byName(one.name, other.name));
 
 /** @param {Place} area */
 const row = ({ name, free, seats, open }) => html`
@@ -72,9 +72,9 @@ const row = ({ name, free, seats, open }) => html`
 export const freeByArea = () =>
   known.branches.length
     ? html`
-  <section class="welcome" aria-label=${say('welcome.title')}>${inOrder(known.branches).map(
+  <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(known.branches).map(
     (branch) => html`
-    <div class="card"><h2>${branch.name}</h2><ul>${inOrder(branch.areas).map(row)}</ul></div>`,
+    <div class="card"><h2>${branch.name}</h2><ul>${sortedByName(branch.areas).map(row)}</ul></div>`,
   )}
   </section>`
     : nothing;

@@ -11,8 +11,8 @@ import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { reader } from '../reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
-import { rulesThen } from '../reservations/wish.js';
-import { whyExcluded } from '../account/barred.js';
+import { rulesAtRequestedStart } from '../reservations/wish.js';
+import { exclusionReason } from '../account/barred.js';
 import { refusalSlot } from '../refusal.js';
 import { timePicker } from '../seats/dock.js';
 import { cardFor } from './entries.js';
@@ -42,7 +42,7 @@ const drawOf = ({ from }) =>
   });
 
 /** Whether the server has no open draw, although the rules of the user's group suggest one. @param {Wish} wish */
-export const isOver = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
+export const isDrawClosed = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
 
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
@@ -89,7 +89,7 @@ export function drawPage(wish, area, drawTime) {
       ? entry.preferences
       : suggested(area.filter((each) => each.fits).map((each) => each.seat)));
   const weekdays = draft.weekdays ?? entry?.weekdays ?? [];
-  const rules = rulesThen();
+  const rules = rulesAtRequestedStart();
   const first = seatsOf(preferences[0]);
   const isShared = (entry?.people ?? 1) > 1 || (first.length > 0 && first.every((seat) => asksForPeople(seat, rules)));
   const known = entry ?? (page.people ? { people: page.people, guests: [] } : undefined);
@@ -115,8 +115,8 @@ export function drawPage(wish, area, drawTime) {
       <div class="dock">${timePicker(wish)}<div class="sheet">
         ${approvalHint(rules)}
         ${
-          whyExcluded(rules)
-            ? html`<p class="barred">${whyExcluded(rules)}</p>`
+          exclusionReason(rules)
+            ? html`<p class="barred">${exclusionReason(rules)}</p>`
             : isShared
               ? peopleForm({ seat: undefined, rules, known }, button, send)
               : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`

@@ -2,11 +2,11 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { dueAt, libraryNow, period, time, weekday } from '../../times.js';
+import { formatDeadline, libraryNow, period, time, weekday } from '../../times.js';
 import { say } from '../../words.js';
 import { act } from '../act.js';
 import { refreshMine, watchSeat } from '../data.js';
-import { drawEntryOn, go, openingDay, page, show, whereIs } from '../page.js';
+import { drawEntryOn, go, openingDay, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
@@ -14,21 +14,21 @@ import { refusalSlot } from '../refusal.js';
 /** The entries are reloaded after one to three times this delay, so that not all phones ask at the same moment. */
 const reloadMillis = 10_000;
 
-const all = () => page.overview?.draw_entries ?? [];
+const drawEntries = () => page.overview?.draw_entries ?? [];
 
 /** @param {Entry} entry */
 const isDue = (entry) => time(entry.draw_time) <= libraryNow();
 
-let isWaiting = false;
+let isReloadScheduled = false;
 
 /** Reloads entries that are due. The stream delivers a result, but not an entry's move to another area's draw. */
 export function awaitResults() {
-  if (!isWaiting && !page.asOf && all().some(isDue)) {
-    isWaiting = true;
+  if (!isReloadScheduled && !page.asOf && drawEntries().some(isDue)) {
+    isReloadScheduled = true;
     setTimeout(
       async () => {
         await refreshMine().catch(() => {}); // the next render retries
-        isWaiting = false;
+        isReloadScheduled = false;
         show();
       },
       reloadMillis * (1 + 2 * Math.random()),
@@ -61,8 +61,10 @@ const dayNames = (weekdays) => weekdays.map((each) => weekday(each, 'short')).jo
 const card = (entry) => html`
   <section class="card waits entered">
     <div class="grow"><h2>${say('daily.entered', { when: period(time(entry.start_time), time(entry.end_time)) })}</h2>
-      <p class="where detail">${whereIs(entry)}</p>
-      <small>${isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: dueAt(entry.draw_time) })}
+      <p class="where detail">${locationText(entry)}</p>
+      <small>${
+        isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: formatDeadline(entry.draw_time) })
+      }
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${
       page.tab === 'mine' && !isDue(entry)
@@ -74,7 +76,7 @@ const card = (entry) => html`
     ${refusalSlot(`entry-${entry.id}`)}
   </section>`;
 
-export const entryCards = () => all().map(card);
+export const entryCards = () => drawEntries().map(card);
 
 /** @param {Date} start */
 export function cardFor(start) {

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
 import { say } from '../../words.js';
-import { areaName, called, lastSeat, page, show, value, whereIs } from '../page.js';
+import { areaName, seatTextValues, lastSeat, page, show, value, locationText } from '../page.js';
 import { isFavourite } from '../seats/choice.js';
 import { areas, featureName, featuresIn } from '../seats/header.js';
 import { titleOf } from '../seats/rooms.js';
@@ -44,12 +44,12 @@ function describe({ seat_id: id, branch, area, features }) {
   if (id) {
     const seat = page.live?.seats.get(id);
     return [
-      seat ? titleOf(seat) : say('seats.seat', called(id)),
+      seat ? titleOf(seat) : say('seats.seat', seatTextValues(id)),
       isFavourite(id) ? say('daily.favourite') : areaName(area),
     ];
   }
   return [
-    area ? areaName(area) : whereIs({ branch }),
+    area ? areaName(area) : locationText({ branch }),
     [say('daily.any-seat'), ...features.map(featureName)].join(' · '),
   ];
 }

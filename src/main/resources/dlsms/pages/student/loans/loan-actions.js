@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html } from '../../lib/lit-html.js';
 import { refreshLoans } from './loan-data.js';
-import { tell } from './loan-words.js';
+import { loanText } from './loan-words.js';
 import { attempt, page, show } from '../page.js';
 
 /**
@@ -26,15 +26,15 @@ export function showTop() {
   requestAnimationFrame(() => document.querySelectorAll('.page, .loans').forEach((each) => each.scrollTo(0, 0)));
 }
 
-let lastDone = '';
+let lastConfirmation = '';
 
 /**
  * Returns the last change's confirmation message. Place selection messages are excluded: they are for screen readers.
  */
-export const outcome = () => (page.said === lastDone ? lastDone : '');
+export const confirmationText = () => (page.said === lastConfirmation ? lastConfirmation : '');
 
 /** The action that is waiting for confirmation. Navigating to another page cancels it. */
-let asking = { id: '', visit: 0 };
+let actionToConfirm = { id: '', visit: 0 };
 
 /**
  * Sends a change and reloads the loans. It also reloads after a refusal, because the page may be out of date.
@@ -47,12 +47,12 @@ export const send = (path, body, done) =>
     try {
       const answer = await ask(path, { verb: 'POST', body });
       await refreshLoans();
-      page.said = lastDone = done(answer);
+      page.said = lastConfirmation = done(answer);
     } catch (error) {
       refreshLoans();
       throw error;
     } finally {
-      asking = { id: '', visit: 0 };
+      actionToConfirm = { id: '', visit: 0 };
       showTop();
     }
   });
@@ -63,16 +63,16 @@ export const send = (path, body, done) =>
  * @param {{text: string, question: string, yes: string}} words
  * @param {() => unknown} act
  */
-export function confirmed(id, { text, question, yes }, act) {
+export function confirmingButton(id, { text, question, yes }, act) {
   const turn = (/** @type {string} */ next) => {
-    asking = { id: next, visit: page.visit };
+    actionToConfirm = { id: next, visit: page.visit };
     showAndFocus('.question .no', `[data-asks="${id}"]`);
   };
-  return asking.id === id && asking.visit === page.visit
+  return actionToConfirm.id === id && actionToConfirm.visit === page.visit
     ? html`
     <div class="question" role="group" aria-labelledby="question">
       <p id="question">${question}</p>
-      <button class="no" @click=${() => turn('')}>${tell('no')}</button>
+      <button class="no" @click=${() => turn('')}>${loanText('no')}</button>
       <button class="yes" @click=${act}>${yes}</button>
     </div>`
     : html`<button class="final" data-asks=${id} @click=${() => turn(id)}>${text}</button>`;

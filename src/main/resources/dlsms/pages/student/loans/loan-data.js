@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { page } from '../page.js';
 import { reader } from '../reads.js';
-import { attentionCount, entry } from './loan-hints.js';
+import { attentionCount, hintCard } from './loan-hints.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -15,53 +15,53 @@ import { attentionCount, entry } from './loan-hints.js';
 const hintMillis = 300_000;
 
 /** The page's state at the time of the latest request, used to decide when to reload. */
-let asked = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
+let lastRequest = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
 
 /** @type {import('../../view-state.js').Read<Overview> | undefined} */
-let latest;
+let latestRead;
 
 const readLoans = reader(async () => {
   const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
   const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
-  const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await getsNoMail());
+  const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await lacksEmailAddress());
   return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
 });
 
 /** Whether the library sends email but has no working address for the user. */
-async function getsNoMail() {
+async function lacksEmailAddress() {
   const settings = await ask('/v1/users/me/messageSettings');
   return settings.sends_mail && (!settings.email || Boolean(settings.email_bounce_time));
 }
 
 /** Whether the loans need reloading. The page refreshes every minute and when the tab reappears. */
-function isOld() {
-  const isRenewed = asked.refreshes !== page.refreshes;
+function isStale() {
+  const isRenewed = lastRequest.refreshes !== page.refreshes;
   return (
-    asked.user !== page.user?.id
-    || asked.notice !== (page.told[0]?.id ?? '')
+    lastRequest.user !== page.user?.id
+    || lastRequest.notice !== (page.told[0]?.id ?? '')
     || (knownLoans() && !['mine', 'loans'].includes(page.tab)
-      ? isRenewed && Date.now() - asked.at > hintMillis
-      : isRenewed || asked.visit !== page.visit)
+      ? isRenewed && Date.now() - lastRequest.at > hintMillis
+      : isRenewed || lastRequest.visit !== page.visit)
   );
 }
 
-/** Returns the read of the user's loans, and repeats it in the background if its data may be stale. */
+/** Returns the request for the user's loans, and repeats it in the background if its data may be stale. */
 export function loansRead() {
-  if (isOld() && (asked.user !== page.user?.id || (!page.asOf && !page.isBusy))) {
+  if (isStale() && (lastRequest.user !== page.user?.id || (!page.asOf && !page.isBusy))) {
     const { user, told, refreshes, visit } = page;
-    asked = { user: user?.id ?? 0, notice: told[0]?.id ?? '', refreshes, at: Date.now(), visit };
+    lastRequest = { user: user?.id ?? 0, notice: told[0]?.id ?? '', refreshes, at: Date.now(), visit };
   }
-  latest = readLoans({ version: asked });
-  return latest;
+  latestRead = readLoans({ version: lastRequest });
+  return latestRead;
 }
 
-export const refreshLoans = () => latest?.start();
+export const refreshLoans = () => latestRead?.start();
 
 /** Returns the user's loans if a page has loaded them. */
-export const knownLoans = () => (asked.user === page.user?.id ? latest?.value : undefined);
+export const knownLoans = () => (lastRequest.user === page.user?.id ? latestRead?.value : undefined);
 
 /** Counts the offers and overdue keys. */
-export function loanCount() {
+export function loanAttentionCount() {
   const all = page.overview?.loans_need_attention && !page.asOf && loansRead().value;
   return all ? attentionCount(all) : 0;
 }
@@ -69,5 +69,5 @@ export function loanCount() {
 /** Renders the card under "My seats" that links to the loans page. */
 export function loanEntry() {
   const all = loansRead().value;
-  return all && !page.asOf && (all.allocations.length || all.loans.length) ? entry(all) : undefined;
+  return all && !page.asOf && (all.allocations.length || all.loans.length) ? hintCard(all) : undefined;
 }

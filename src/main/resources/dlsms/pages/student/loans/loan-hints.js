@@ -2,8 +2,8 @@
 
 import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
-import { plain, say } from '../../words.js';
-import { deadlineName, placeName, tell } from './loan-words.js';
+import { toSearchText, say } from '../../words.js';
+import { deadlineName, placeName, loanText } from './loan-words.js';
 import { go, page } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
@@ -23,35 +23,35 @@ export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
  * @param {{groups: string[]}} terms
  */
 export const isForMyGroup = ({ groups }) =>
-  !groups.length || groups.some((group) => plain(group) === plain(page.user?.group ?? ''));
+  !groups.length || groups.some((group) => toSearchText(group) === toSearchText(page.user?.group ?? ''));
 
 /**
  * Returns the hints, most urgent first.
  * @param {Overview} overview
  * @returns {Line[]}
  */
-function lines({ allocations, applications, loans }) {
+function hints({ allocations, applications, loans }) {
   const offers = applications
     .filter((each) => each.status === 'OFFERED')
     .map((each) => {
       const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
-      return tell('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
+      return loanText('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
     });
   const overdue = loans
     .filter((each) => each.overdue && hasKey(each))
-    .map((each) => tell('hint-overdue', { place: placeName(each.place) }));
+    .map((each) => loanText('hint-overdue', { place: placeName(each.place) }));
   const open = allocations.filter(
     ({ id, stage, terms }) =>
       stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id),
   );
   const held = loans
     .filter((each) => each.state !== 'OVER')
-    .map((each) => tell('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
+    .map((each) => loanText('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),
     ...overdue.map((text) => ({ text, kind: 'overdue' })),
     ...open.map(({ terms, time_zone: zone }) => ({
-      text: tell('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
+      text: loanText('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
       kind: 'open',
     })),
     ...held.map((text) => ({ text, kind: 'held' })),
@@ -66,15 +66,15 @@ function open(event) {
 
 /** @param {Overview} overview */
 export const attentionCount = (overview) =>
-  lines(overview).filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
+  hints(overview).filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
 
 /** Renders the card under "My seats". @param {Overview} overview */
-export function entry(overview) {
-  const all = lines(overview);
+export function hintCard(overview) {
+  const all = hints(overview);
   return html`
     <section class="card loan-entry" aria-label=${say('nav.loans')}>
       <h2>${say('nav.loans')}</h2>
       ${all.map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
-      <a href="/#loans" @click=${open}>${tell(all[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
+      <a href="/#loans" @click=${open}>${loanText(all[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
     </section>`;
 }

@@ -5,15 +5,15 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { byName, plain } from '../../words.js';
+import { byName, toSearchText } from '../../words.js';
 import { send, showAndFocus, showTop } from './loan-actions.js';
-import { placeName, tell } from './loan-words.js';
+import { placeName, loanText } from './loan-words.js';
 import { attempt, page, show } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
 /** @typedef {import('./loan-data.js').Place} Place */
 
-const wishesMax = 20;
+const preferencesMax = 20;
 
 /** The maximum number of places shown at a time. */
 const shownMax = 50;
@@ -35,7 +35,7 @@ const draft = {
 };
 
 /** @param {Allocation} allocation @param {import('./loan-data.js').Application} [own] */
-export const chooseWishes = ({ id }, own) =>
+export const choosePreferences = ({ id }, own) =>
   attempt(async () => {
     const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
     if (draft.user !== page.user?.id || draft.allocation !== id) {
@@ -70,7 +70,7 @@ function close() {
  * Renders the application form, or returns undefined if the form is not open.
  * @param {import('./loan-data.js').Overview} all
  */
-export function wishesPage({ allocations, applications }) {
+export function preferencesPage({ allocations, applications }) {
   const allocation = allocations.find(({ id }) => id === draft.allocation && id === history.state?.wishesFor);
   if (!allocation || draft.user !== page.user?.id) {
     return undefined;
@@ -80,26 +80,26 @@ export function wishesPage({ allocations, applications }) {
   return html`
     <main class="reads loans wishes">
       <div>
-        <h1 tabindex="-1">${tell(draft.isOrdering ? 'order-title' : 'choose')}</h1>
+        <h1 tabindex="-1">${loanText(draft.isOrdering ? 'order-title' : 'choose')}</h1>
         <small>${allocation.terms.title}</small>
       </div>
       ${
         !isOpen
-          ? html`<p class="alert" role="alert">${tell('too-late')}</p>`
+          ? html`<p class="alert" role="alert">${loanText('too-late')}</p>`
           : draft.isOrdering
-            ? ordering(
+            ? orderingStep(
                 out,
                 applications.some((each) => each.allocation_id === allocation.id),
               )
-            : choosing(out)
+            : selectionStep(out)
       }
-      <button class="quiet discard" @click=${close}>${tell('discard')}</button>
+      <button class="quiet discard" @click=${close}>${loanText('discard')}</button>
       ${isOpen && !draft.isOrdering ? nextStep() : nothing}
     </main>`;
 }
 
 /** @param {boolean} isOrdering */
-function step(isOrdering) {
+function showStep(isOrdering) {
   draft.isOrdering = isOrdering;
   page.notice = '';
   showTop();
@@ -111,35 +111,35 @@ function step(isOrdering) {
  * @param {Place} place
  * @returns {number} the place's rank among the wishes, or 0 if it is not chosen
  */
-const numberOf = (place) => draft.wishes.findIndex(({ id }) => id === place.id) + 1;
+const rankOf = (place) => draft.wishes.findIndex(({ id }) => id === place.id) + 1;
 
 /** @param {Place} place */
 function toggle(place) {
   const values = { place: placeName(place), number: draft.wishes.length + 1 };
-  if (numberOf(place)) {
-    draft.wishes.splice(numberOf(place) - 1, 1);
-    page.said = tell('said-removed', values);
-  } else if (draft.wishes.length < wishesMax) {
+  if (rankOf(place)) {
+    draft.wishes.splice(rankOf(place) - 1, 1);
+    page.said = loanText('said-removed', values);
+  } else if (draft.wishes.length < preferencesMax) {
     draft.wishes.push(place);
-    page.said = tell('said-wish', values);
+    page.said = loanText('said-wish', values);
   } else {
-    page.said = tell('full', { max: wishesMax, count: wishesMax });
+    page.said = loanText('full', { max: preferencesMax, count: preferencesMax });
   }
   show();
 }
 
 /** Returns the places whose name or area contains every word of the search. */
-function found() {
-  const words = plain(draft.search).split(/\s+/).filter(Boolean);
+function matchingPlaces() {
+  const words = toSearchText(draft.search).split(/\s+/).filter(Boolean);
   return draft.places.filter(
     (place) =>
       (!draft.area || place.area === draft.area)
-      && words.every((word) => plain(`${placeName(place)} ${place.area}`).includes(word)),
+      && words.every((word) => toSearchText(`${placeName(place)} ${place.area}`).includes(word)),
   );
 }
 
 /** @param {'search' | 'area'} field */
-const narrow = (field) => (/** @type {Event} */ event) => {
+const filterHandler = (field) => (/** @type {Event} */ event) => {
   Object.assign(draft, { [field]: /** @type {HTMLInputElement} */ (event.target).value, from: 0 });
   show();
 };
@@ -148,29 +148,31 @@ const narrow = (field) => (/** @type {Event} */ event) => {
 const areasOf = (places) => [...new Set(places.map((each) => each.area))];
 
 /** @param {Set<number>} out the places that staff have withdrawn */
-function choosing(out) {
-  const [areas, places] = [areasOf(draft.places), found()];
+function selectionStep(out) {
+  const [areas, places] = [areasOf(draft.places), matchingPlaces()];
   const shown = places.slice(draft.from, draft.from + shownMax);
   return html`
-    <p>${tell('choose-how', { max: wishesMax, count: wishesMax })}</p>
+    <p>${loanText('choose-how', { max: preferencesMax, count: preferencesMax })}</p>
     <div class="narrow">
-      <label>${tell('search')}
-        <input type="search" name="place" autocomplete="off" .value=${draft.search} @input=${narrow('search')}></label>
+      <label>${loanText('search')}
+        <input type="search" name="place" autocomplete="off" .value=${draft.search} @input=${filterHandler(
+          'search',
+        )}></label>
       ${
         areas.length > 1
           ? html`
-        <label>${tell('area')}
-          <select name="area" @change=${narrow('area')}>${['', ...areas].map(
+        <label>${loanText('area')}
+          <select name="area" @change=${filterHandler('area')}>${['', ...areas].map(
             (area) => html`
-            <option value=${area} .selected=${area === draft.area}>${area || tell('all-areas')}</option>`,
+            <option value=${area} .selected=${area === draft.area}>${area || loanText('all-areas')}</option>`,
           )}
           </select></label>`
           : nothing
       }
     </div>
     <p class="small found" role="status">
-      ${places.length ? tell('found', { count: places.length }) : tell('not-found')}</p>
-    ${places.length > shownMax ? pages(places) : nothing}
+      ${places.length ? loanText('found', { count: places.length }) : loanText('not-found')}</p>
+    ${places.length > shownMax ? pager(places) : nothing}
     ${areasOf(shown).map(
       (area) => html`
       <h2>${area}</h2>
@@ -179,7 +181,7 @@ function choosing(out) {
 }
 
 /** @param {Place[]} places */
-function pages(places) {
+function pager(places) {
   const starts = Array.from({ length: Math.ceil(places.length / shownMax) }, (_, at) => at * shownMax);
   const hasAreas = areasOf(places).length > 1;
   const name = (/** @type {number} */ from) => {
@@ -194,13 +196,13 @@ function pages(places) {
   };
   return html`
     <div class="row pages">
-      <button aria-label=${tell('page-before')} aria-disabled=${draft.from === 0}
+      <button aria-label=${loanText('page-before')} aria-disabled=${draft.from === 0}
         @click=${() => turn(draft.from - shownMax)}>‹</button>
-      <select class="grow" name="range" aria-label=${tell('range')}
+      <select class="grow" name="range" aria-label=${loanText('range')}
           @change=${(/** @type {Event} */ e) => turn(Number(/** @type {HTMLSelectElement} */ (e.target).value))}>
         ${starts.map((from) => html`<option value=${from} .selected=${from === draft.from}>${name(from)}</option>`)}
       </select>
-      <button class="page-after" aria-label=${tell('page-after')}
+      <button class="page-after" aria-label=${loanText('page-after')}
         aria-disabled=${draft.from + shownMax >= places.length} @click=${() => turn(draft.from + shownMax)}>›</button>
     </div>`;
 }
@@ -211,8 +213,8 @@ function pages(places) {
  * @param {Set<number>} out
  */
 function placeButton(place, out) {
-  const number = numberOf(place);
-  const name = [placeName(place), number && tell('wish', { number }), out.has(place.id) && tell('out')];
+  const number = rankOf(place);
+  const name = [placeName(place), number && loanText('wish', { number }), out.has(place.id) && loanText('out')];
   return html`
     <li><button data-place=${place.label} aria-label=${name.filter(Boolean).join(', ')} aria-pressed=${number > 0}
       data-number=${number || nothing} ?disabled=${out.has(place.id) && !number} @click=${() => toggle(place)}>
@@ -222,11 +224,11 @@ function placeButton(place, out) {
 const nextStep = () => html`
   <div class="next-step">
     <p>${
-      draft.wishes.length < wishesMax
-        ? tell('chosen', { count: draft.wishes.length, max: wishesMax })
-        : tell('full', { max: wishesMax, count: wishesMax })
+      draft.wishes.length < preferencesMax
+        ? loanText('chosen', { count: draft.wishes.length, max: preferencesMax })
+        : loanText('full', { max: preferencesMax, count: preferencesMax })
     }</p>
-    <button class="main" @click=${() => step(true)}>${tell('next')}</button>
+    <button class="main" @click=${() => showStep(true)}>${loanText('next')}</button>
   </div>`;
 
 // The second step: ranking the places ---------------------------------------------------------------------------------
@@ -241,7 +243,7 @@ function move(at, way) {
   const place = draft.wishes[at];
   if (draft.wishes[to]) {
     [draft.wishes[at], draft.wishes[to]] = [draft.wishes[to], place];
-    page.said = tell('said-wish', { place: placeName(place), number: to + 1 });
+    page.said = loanText('said-wish', { place: placeName(place), number: to + 1 });
     showAndFocus(`.order li:nth-child(${to + 1}) .${way}`);
   }
 }
@@ -253,17 +255,17 @@ function remove(at) {
 }
 
 /** @param {Place} place @param {number} at @param {boolean} isOut */
-function wishRow(place, at, isOut) {
+function preferenceRow(place, at, isOut) {
   const name = { place: placeName(place) };
   return html`
     <li><b class="number">${at + 1}</b>
-      <span class="grow">${name.place}<small>${place.area}${isOut ? ` · ${tell('out')}` : ''}</small></span>
+      <span class="grow">${name.place}<small>${place.area}${isOut ? ` · ${loanText('out')}` : ''}</small></span>
       <span class="moves">
-        <button class="up" aria-label=${tell('up', name)} aria-disabled=${at === 0}
+        <button class="up" aria-label=${loanText('up', name)} aria-disabled=${at === 0}
           @click=${() => move(at, 'up')}>↑</button>
-        <button class="down" aria-label=${tell('down', name)} aria-disabled=${at === draft.wishes.length - 1}
+        <button class="down" aria-label=${loanText('down', name)} aria-disabled=${at === draft.wishes.length - 1}
           @click=${() => move(at, 'down')}>↓</button>
-        <button class="remove" aria-label=${tell('remove', name)} @click=${() => remove(at)}>✕</button>
+        <button class="remove" aria-label=${loanText('remove', name)} @click=${() => remove(at)}>✕</button>
       </span></li>`;
 }
 
@@ -278,25 +280,25 @@ function apply(hasApplied) {
   const body = { wishes: draft.wishes.map(({ id }) => id), any_other: draft.anyOther };
   return send(`/v1/allocations/${draft.allocation}:apply`, body, ({ ticket }) => {
     close();
-    return tell(hasApplied ? 'said-changed' : 'said-applied', { ticket });
+    return loanText(hasApplied ? 'said-changed' : 'said-applied', { ticket });
   });
 }
 
 /** @param {Set<number>} out @param {boolean} hasApplied */
-function ordering(out, hasApplied) {
+function orderingStep(out, hasApplied) {
   const { wishes, anyOther } = draft;
   return html`
-    <p>${tell(wishes.length ? 'order-how' : 'order-none')}</p>
+    <p>${loanText(wishes.length ? 'order-how' : 'order-none')}</p>
     ${
       wishes.length
         ? html`
-      <ol class="order">${wishes.map((each, at) => wishRow(each, at, out.has(each.id)))}</ol>`
+      <ol class="order">${wishes.map((each, at) => preferenceRow(each, at, out.has(each.id)))}</ol>`
         : nothing
     }
-    <button class="add" @click=${() => step(false)}>${tell('add')}</button>
-    <ul class="switches"><li><label>${tell(wishes.length ? 'take-any-other' : 'take-any')}
+    <button class="add" @click=${() => showStep(false)}>${loanText('add')}</button>
+    <ul class="switches"><li><label>${loanText(wishes.length ? 'take-any-other' : 'take-any')}
       <input type="checkbox" role="switch" name="any_other" .checked=${anyOther} @change=${setAnyOther}></label>
     </li></ul>
     <button class="main wide send" ?disabled=${!wishes.length && !anyOther} @click=${() => apply(hasApplied)}>
-      ${tell(hasApplied ? 'save' : 'apply')}</button>`;
+      ${loanText(hasApplied ? 'save' : 'apply')}</button>`;
 }

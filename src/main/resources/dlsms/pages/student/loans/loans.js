@@ -4,13 +4,13 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { failed, loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { allocationCard, drawLink } from './allocation-card.js';
-import { asOf } from '../reservations/card.js';
-import { outcome } from './loan-actions.js';
+import { offlineNotice } from '../reservations/card.js';
+import { confirmationText } from './loan-actions.js';
 import { loanCard, pastLoan } from './loan-card.js';
 import { loansRead } from './loan-data.js';
 import { hasKey } from './loan-hints.js';
-import { wishesPage } from './loan-wishes.js';
-import { daysOf, tell } from './loan-words.js';
+import { preferencesPage } from './loan-wishes.js';
+import { daysOf, loanText } from './loan-words.js';
 import { page } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
@@ -20,14 +20,14 @@ export function loansPage() {
   const all = read.value;
   const isEmpty = !all?.allocations.length && !all?.loans.length;
   return (
-    (all && wishesPage(all))
+    (all && preferencesPage(all))
     ?? html`
     <main class="reads loans">
       <h1 tabindex="-1">${say('nav.loans')}</h1>
-      ${asOf()}
-      ${outcome() ? html`<p class="done">${outcome()}</p>` : nothing}
-      ${all && read.problem && !page.asOf ? failed(read, tell('old')) : nothing}
-      ${loaded(read, sections, isEmpty ? tell('none') : '')}
+      ${offlineNotice()}
+      ${confirmationText() ? html`<p class="done">${confirmationText()}</p>` : nothing}
+      ${all && read.problem && !page.asOf ? failed(read, loanText('old')) : nothing}
+      ${loaded(read, sections, isEmpty ? loanText('none') : '')}
     </main>`
   );
 }
@@ -61,7 +61,7 @@ function sections({ allocations, applications, loans, lacksMail }) {
     ${
       lacksMail && mayGetOffer
         ? html`
-      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>`
+      <p class="offline no-mail">${loanText('no-mail')} <a href="#me">${loanText('add-mail')}</a></p>`
         : nothing
     }
     ${section('earlier', [...part('earlier').map(card), ...list(past.map(pastLoan))])}
@@ -77,7 +77,7 @@ function partOf({ stage }, application) {
 }
 
 /** @param {import('./loan-words.js').Text} title @param {unknown[]} parts */
-const section = (title, parts) => (parts.length ? html`<h2>${tell(title)}</h2>${parts}` : nothing);
+const section = (title, parts) => (parts.length ? html`<h2>${loanText(title)}</h2>${parts}` : nothing);
 
 /** @param {unknown[]} items */
 const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] : []);
@@ -85,4 +85,4 @@ const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] 
 /** @param {Allocation} allocation an allocation for which the user has not applied */
 const other = (allocation) => html`
   <li><a href=${drawLink(allocation)}>${allocation.terms.title}</a>
-    <small>${daysOf(allocation.terms)} · ${tell(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;
+    <small>${daysOf(allocation.terms)} · ${loanText(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;

@@ -20,7 +20,7 @@ const topics = /** @type {const} */ ({
   ACCOUNT: 'messages.account',
 });
 
-const mails = {
+const emailState = {
   /** The email address to which a confirmation code was sent. */
   unconfirmed: '',
   /** Whether the user is changing the email address. */
@@ -40,7 +40,7 @@ async function change(body) {
  * Sets the language of the user's emails.
  * @param {string} next
  */
-export const writeIn = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
+export const setEmailLanguage = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
 
 /** Makes messages use the page's language. Below level 4 it can be stored only as the user's choice. */
 export const keepLanguage = () =>
@@ -60,7 +60,7 @@ function sendCode(event) {
   const { email } = fieldsOf(event);
   attempt(async () => {
     await ask('/v1/users/me:sendEmailCode', { verb: 'POST', body: { email } });
-    mails.unconfirmed = String(email);
+    emailState.unconfirmed = String(email);
   });
 }
 
@@ -72,8 +72,8 @@ const confirm = (email, proof) =>
         throw error.reason === 'CREDENTIALS_WRONG' ? Object.assign(error, { message: say('me.old-wrong') }) : error;
       },
     );
-    mails.unconfirmed = '';
-    mails.isChanging = false;
+    emailState.unconfirmed = '';
+    emailState.isChanging = false;
     if (email) {
       await keepLanguage();
     }
@@ -81,12 +81,12 @@ const confirm = (email, proof) =>
 
 export function messages() {
   const settings = settingsRead().value;
-  const { unconfirmed, isChanging } = mails;
+  const { unconfirmed, isChanging } = emailState;
   return settings?.sends_mail
     ? html`
     <section class="card messages">
       <h2>${say('messages.title')}</h2>
-      ${unconfirmed ? codeForm() : settings.email && !isChanging ? known(settings) : addressForm(settings)}
+      ${unconfirmed ? codeForm() : settings.email && !isChanging ? currentAddress(settings) : addressForm(settings)}
     </section>`
     : nothing;
 }
@@ -104,15 +104,15 @@ const addressForm = ({ email = '' }) => html`
       ? html`
     <button class="quiet" @click=${() => confirm('')}>${say('messages.remove')}</button>
     <button class="quiet" @click=${() => {
-      mails.isChanging = false;
+      emailState.isChanging = false;
       show();
     }}>${say('messages.keep')}</button>`
       : nothing
   }`;
 
 const codeForm = () => html`
-  <p>${say('messages.sent', { email: mails.unconfirmed })}</p>
-  <form @submit=${(/** @type {SubmitEvent} */ event) => confirm(mails.unconfirmed, fieldsOf(event))}>
+  <p>${say('messages.sent', { email: emailState.unconfirmed })}</p>
+  <form @submit=${(/** @type {SubmitEvent} */ event) => confirm(emailState.unconfirmed, fieldsOf(event))}>
     <label>${say('messages.code')}
       <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
     ${
@@ -125,22 +125,22 @@ const codeForm = () => html`
     <button class="main">${say('messages.confirm')}</button>
   </form>
   <button class="quiet" @click=${() => {
-    mails.unconfirmed = '';
+    emailState.unconfirmed = '';
     show();
   }}>${say('messages.other')}</button>`;
 
 /** @param {MessageSettings} settings */
-const known = ({ email = '', email_bounce_time: bounced }) =>
+const currentAddress = ({ email = '', email_bounce_time: bounced }) =>
   bounced
-    ? stopped(email)
+    ? bounceNotice(email)
     : html`
   <div class="row"><p class="grow">${say('messages.to', { email })}</p>
     <button class="quiet" @click=${changeAddress}>${say('messages.change')}</button></div>
-  ${switches('mail')}
+  ${topicSwitches('mail')}
   <p class="small">${say('messages.page')}</p>`;
 
 function changeAddress() {
-  mails.isChanging = true;
+  emailState.isChanging = true;
   show();
 }
 
@@ -150,7 +150,7 @@ const resume = () =>
   });
 
 /** @param {string} email */
-const stopped = (email) => html`
+const bounceNotice = (email) => html`
   <p class="alert">${say('messages.bounced', { email })}</p>
   <button class="main" @click=${changeAddress}>${say('messages.correct')}</button>
   <button class="quiet" @click=${resume}>${say('messages.resume')}</button>`;
@@ -161,7 +161,7 @@ const stopped = (email) => html`
  * Renders the topic switches for a channel.
  * @param {Channel} channel
  */
-export const switches = (channel) =>
+export const topicSwitches = (channel) =>
   settingsRead().value
   && html`
   <ul class="switches">${Object.entries(topics)

@@ -3,16 +3,16 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { keepLanguage, switches } from './messages.js';
+import { keepLanguage, topicSwitches } from './messages.js';
 import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
-const owner = 'dlsms.notified';
+const subscriberKey = 'dlsms.notified';
 
-const browsersPath = '/v1/users/me/pushSubscriptions';
+const subscriptionsPath = '/v1/users/me/pushSubscriptions';
 
-const phone = {
+const pushState = {
   /**
    * The user to whom the other fields refer.
    * @type {number | undefined}
@@ -26,7 +26,7 @@ const phone = {
   isRefused: false,
 };
 
-const canShow = () => 'PushManager' in window && 'serviceWorker' in navigator;
+const supportsPush = () => 'PushManager' in window && 'serviceWorker' in navigator;
 
 /** Whether the page must be installed to get notifications. True only in iOS Safari, detected by `standalone`. */
 const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
@@ -34,22 +34,22 @@ const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
 /** Checks and renews the push subscription once per user, because the browser or the server may have dropped it. */
 async function checkSubscription() {
   const user = page.user?.id;
-  Object.assign(phone, { user, key: '', isOn: false, isRefused: false });
+  Object.assign(pushState, { user, key: '', isOn: false, isRefused: false });
   const key = page.overview?.push_key ?? '';
-  if (key && canShow()) {
-    if (localStorage.getItem(owner) !== String(user)) {
-      await forget();
+  if (key && supportsPush()) {
+    if (localStorage.getItem(subscriberKey) !== String(user)) {
+      await dropSubscription();
     } else if (Notification.permission === 'granted') {
       await subscribe(key, page.overview?.push_subscription_keys);
     }
   }
-  phone.key = key;
+  pushState.key = key;
   show();
 }
 
 /** Updates this browser's push subscription if the signed-in user has changed. */
 export function lookAfterPhone() {
-  if (page.user && page.overview && phone.user !== page.user.id) {
+  if (page.user && page.overview && pushState.user !== page.user.id) {
     checkSubscription().catch(() => {}); // the browser may refuse; the next visit retries
   }
 }
@@ -69,16 +69,16 @@ async function subscribe(key, registered = []) {
   });
   const { endpoint, keys } = subscription.toJSON();
   if (!registered.includes(keys?.p256dh ?? '')) {
-    await ask(browsersPath, { verb: 'POST', body: { endpoint, ...keys } });
+    await ask(subscriptionsPath, { verb: 'POST', body: { endpoint, ...keys } });
   }
-  localStorage.setItem(owner, String(page.user?.id));
-  phone.isOn = true;
+  localStorage.setItem(subscriberKey, String(page.user?.id));
+  pushState.isOn = true;
 }
 
 /** @returns {Promise<string | undefined>} the endpoint of the removed subscription */
-async function forget() {
-  localStorage.removeItem(owner);
-  phone.isOn = false;
+async function dropSubscription() {
+  localStorage.removeItem(subscriberKey);
+  pushState.isOn = false;
   const registration = await navigator.serviceWorker?.getRegistration();
   const subscription = await registration?.pushManager?.getSubscription();
   await subscription?.unsubscribe();
@@ -88,11 +88,11 @@ async function forget() {
 const turnOn = () =>
   attempt(async () => {
     if ((await Notification.requestPermission()) !== 'granted') {
-      phone.isRefused = Notification.permission === 'denied';
+      pushState.isRefused = Notification.permission === 'denied';
       return;
     }
     try {
-      await subscribe(phone.key);
+      await subscribe(pushState.key);
     } catch (error) {
       if (error instanceof DOMException) {
         // the browser's push service is missing or unreachable
@@ -106,10 +106,10 @@ const turnOn = () =>
   });
 
 /** Turns off push notifications in this browser. */
-export async function leavePhone() {
-  const endpoint = await forget();
+export async function turnOffPush() {
+  const endpoint = await dropSubscription();
   if (endpoint) {
-    await ask(`${browsersPath}:remove`, { verb: 'POST', body: { endpoint } });
+    await ask(`${subscriptionsPath}:remove`, { verb: 'POST', body: { endpoint } });
   }
 }
 
@@ -120,23 +120,23 @@ const test = () =>
   });
 
 /** Renders the button that enables push notifications on a waitlist card, where they are most useful. */
-export function tellMe() {
+export function enablePushButton() {
   lookAfterPhone();
-  if (!phone.key || phone.isOn) {
+  if (!pushState.key || pushState.isOn) {
     return nothing;
   }
-  if (phone.isRefused || mustInstall()) {
-    return html`<p class="small">${say(phone.isRefused ? 'phone.refused' : 'phone.install')}</p>`;
+  if (pushState.isRefused || mustInstall()) {
+    return html`<p class="small">${say(pushState.isRefused ? 'phone.refused' : 'phone.install')}</p>`;
   }
-  return canShow() && Notification.permission !== 'denied'
+  return supportsPush() && Notification.permission !== 'denied'
     ? html`<button class="main tell-me" @click=${turnOn}>${say('phone.tell-me')}</button>`
     : nothing;
 }
 
 /** Renders the push notification settings on the account page. */
-export function phoneCard() {
+export function pushSettingsCard() {
   lookAfterPhone();
-  return phone.key && (canShow() || mustInstall())
+  return pushState.key && (supportsPush() || mustInstall())
     ? html`
     <section class="card phone"><h2>${say('phone.title')}</h2>${choice()}</section>`
     : nothing;
@@ -146,12 +146,12 @@ function choice() {
   if (mustInstall() || Notification.permission === 'denied') {
     return html`<p>${say(mustInstall() ? 'phone.install' : 'phone.denied')}</p>`;
   }
-  return phone.isOn
+  return pushState.isOn
     ? html`
     <p>${say('phone.is-on')}</p>
-    ${switches('phone')}
+    ${topicSwitches('phone')}
     <button @click=${test}>${say('phone.test')}</button>
-    <button class="quiet" @click=${() => attempt(leavePhone)}>${say('phone.off')}</button>`
+    <button class="quiet" @click=${() => attempt(turnOffPush)}>${say('phone.off')}</button>`
     : html`
     <p>${say('phone.why')}</p>
     <button class="main" @click=${turnOn}>${say('phone.on')}</button>`;

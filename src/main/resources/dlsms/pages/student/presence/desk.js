@@ -2,27 +2,27 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { widthOf, words } from '../../room.js';
-import { isReported, isRoom, nameOf, overlaps, standing } from '../../standing.js';
-import { ending, libraryNow } from '../../times.js';
+import { widthOf, seatStateText } from '../../room.js';
+import { isReported, isRoom, nameOf, overlaps, availability } from '../../standing.js';
+import { formatEnd, libraryNow } from '../../times.js';
 import { loaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { reserve, sitDown } from '../act.js';
 import { reasonCannotReserve } from '../account/barred.js';
-import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
+import { offlineNotice, card, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
-import { rulesAt, watch } from '../data.js';
+import { rulesAt, watchBranch } from '../data.js';
 import { reportButton } from './empty.js';
-import { areaName, called, go, learnSeat, page, whereIs } from '../page.js';
-import { ticket } from './proof.js';
+import { areaName, seatTextValues, go, rememberSeatName, page, locationText } from '../page.js';
+import { validScanProof } from './proof.js';
 import { reader } from '../reads.js';
 import { refusalSlot } from '../refusal.js';
-import { reportNote, waitFor } from '../reservations/sheet.js';
-import { isSittingOnly } from '../reservations/slots.js';
+import { reportNote, waitlistButton } from '../reservations/sheet.js';
+import { isWalkInOnly } from '../reservations/slots.js';
 import { lengthChips } from '../reservations/when.js';
-import { canHave, endAt, latest, wanted } from '../reservations/wish.js';
+import { canReserve, endAt, latestPossibleEnd, requestedPeriod } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -40,9 +40,9 @@ const readDesk = reader(async () => {
     return undefined;
   }
   const [seat, { actions }] = found;
-  learnSeat({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
+  rememberSeatName({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
   if (page.branch !== seat.branch) {
-    watch(seat.branch, seat.area);
+    watchBranch(seat.branch, seat.area);
   }
   page.area = seat.area;
   return { seat, actions };
@@ -57,22 +57,26 @@ export function deskPage() {
       ${loaded(read, () => nothing)}
       <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button></main>`;
   }
-  const wish = wanted();
+  const wish = requestedPeriod();
   const soon = new Date(libraryNow().getTime() + 3.6e6);
   const isHere = (/** @type {import('../page.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), soon);
   const own = page.mine.find(isHere);
   return html`
     <main class="reads desk">
-      <small>${whereIs(seat)}</small>
+      <small>${locationText(seat)}</small>
       <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
-      ${asOf()}
+      ${offlineNotice()}
       ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
       ${
         own
           ? card(own)
           : html`
-        <fieldset ?disabled=${!!page.asOf}>${offer(seat, wish, read.value?.actions ?? [])}${waitsNote()}</fieldset>`
+        <fieldset ?disabled=${!!page.asOf}>${offer(
+          seat,
+          wish,
+          read.value?.actions ?? [],
+        )}${disabledOfflineNote()}</fieldset>`
       }
       ${refusalSlot('main')}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
@@ -81,36 +85,38 @@ export function deskPage() {
 
 /** @param {Seat} seat @param {Wish} wish @param {SeatAction[]} actions */
 function offer(seat, wish, actions) {
-  const now = standing(seat, wish, page.mine);
-  const isFree = canHave({ now }, wish);
+  const now = availability(seat, wish, page.mine);
+  const isFree = canReserve({ now }, wish);
   const { until: end, old: other } = resolveOverlap(seat, wish.from, isFree ? endAt(wish, now) : wish.until);
   const barred = other ? undefined : reasonCannotReserve(rulesAt(seat));
   if (barred) {
-    return html`<p class="state">${words(now)}</p><p class="barred">${barred}</p>`;
+    return html`<p class="state">${seatStateText(now)}</p><p class="barred">${barred}</p>`;
   }
   if (!isFree) {
-    return taken(seat, now, wish, other);
+    return takenNotice(seat, now, wish, other);
   }
   const sitting = actions.find((each) => each.kind === 'SIT_DOWN');
   if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
-    return reserveFirst(seat, now, whyNot(sitting));
+    return reserveFirstButton(seat, now, refusalMessage(sitting));
   }
   // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
-  const why = whyNot(
+  const why = refusalMessage(
     actions.find(
       (each) =>
-        each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN') && !(each.reason === 'CODE_NEEDED' && ticket()),
+        each.kind === 'SIT_DOWN'
+        && !each.reason?.endsWith('TAKEN')
+        && !(each.reason === 'CODE_NEEDED' && validScanProof()),
     ),
   );
   return html`
-    <p class="state free">${words(now)}</p>
+    <p class="state free">${seatStateText(now)}</p>
     ${reportNote(seat, wish.from)}
     ${
       other
         ? moveOffer(other, seat)
         : html`
-      ${lengthChips(wish, { ...now, until: resolveOverlap(seat, wish.from, latest(wish, now)).until })}
-      <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: ending(end) })}</button>
+      ${lengthChips(wish, { ...now, until: resolveOverlap(seat, wish.from, latestPossibleEnd(wish, now)).until })}
+      <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: formatEnd(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`
     }`;
 }
@@ -121,13 +127,13 @@ function offer(seat, wish, actions) {
  * @param {import('../../standing.js').Standing} now
  * @param {string | undefined} why
  */
-function reserveFirst(seat, now, why) {
+function reserveFirstButton(seat, now, why) {
   const choose = () => {
     page.chosen = seat.id;
     go('seats');
   };
   return html`
-    <p class="state free">${words(now)}</p>
+    <p class="state free">${seatStateText(now)}</p>
     <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
     <p class="small">${why}</p>`;
 }
@@ -139,30 +145,30 @@ function reserveFirst(seat, now, why) {
  * @param {Wish} wish
  * @param {import('../page.js').Reservation} [old] the user's reservation that would have to move
  */
-function taken(seat, now, wish, old) {
+function takenNotice(seat, now, wish, old) {
   const free = [...(page.live?.seats.values() ?? [])]
-    .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
+    .map((each) => ({ seat: each, now: availability(each, wish, page.mine), fits: true }))
     .filter(
       (each) => each.now.kind === 'free' && !isReported(each.seat, wish.from) && (!old || canMove(old, each.seat)),
     );
   const next = nearestTo(seat, free);
   const area = areaName(next?.seat.area);
   return html`
-    <p class="state">${words(now)}</p>
+    <p class="state">${seatStateText(now)}</p>
     ${
       next
         ? html`
       <p>${
         next.seat.area === seat.area
-          ? say('desk.next', called(next.seat.id))
-          : say('desk.next-area', { ...called(next.seat.id), area })
+          ? say('desk.next', seatTextValues(next.seat.id))
+          : say('desk.next-area', { ...seatTextValues(next.seat.id), area })
       }</p>
-      ${takeNext(next.seat, wish.from, endAt(wish, next.now))}`
+      ${takeSeatButton(next.seat, wish.from, endAt(wish, next.now))}`
         : page.live?.isKnown
           ? html`<p>${say('desk.none')}</p>`
           : nothing
     }
-    ${now.kind === 'taken' && !isSittingOnly(rulesAt(seat)) ? waitFor(seat, wish) : nothing}
+    ${now.kind === 'taken' && !isWalkInOnly(rulesAt(seat)) ? waitlistButton(seat, wish) : nothing}
     ${reportButton()}`;
 }
 
@@ -170,14 +176,14 @@ function taken(seat, now, wish, old) {
  * Renders the button that reserves a seat, or moves the user to it.
  * @param {Seat} seat @param {Date} from @param {Date} wanted the end
  */
-function takeNext(seat, from, wanted) {
+function takeSeatButton(seat, from, wanted) {
   const { until, old } = resolveOverlap(seat, from, wanted);
   if (old) {
-    return moveOffer(old, seat, say('out.move', called(seat.id)));
+    return moveOffer(old, seat, say('out.move', seatTextValues(seat.id)));
   }
-  return isSittingOnly(rulesAt(seat))
+  return isWalkInOnly(rulesAt(seat))
     ? html`<p class="small">${say('rule.only-sitting-down')}</p>`
     : html`
     <button class="main wide" @click=${() => reserve(seat, from, until)}>
-      ${say('desk.reserve-next', { ...called(seat.id), time: ending(until) })}</button>`;
+      ${say('desk.reserve-next', { ...seatTextValues(seat.id), time: formatEnd(until) })}</button>`;
 }

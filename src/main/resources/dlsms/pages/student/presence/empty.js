@@ -5,9 +5,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { clock, time } from '../../times.js';
 import { loaded } from '../../view-state.js';
 import { say } from '../../words.js';
-import { proven } from '../act.js';
-import { whyNot } from '../reservations/card.js';
-import { called, page } from '../page.js';
+import { actWithProof } from '../act.js';
+import { refusalMessage } from '../reservations/card.js';
+import { seatTextValues, page } from '../page.js';
 import { reader } from '../reads.js';
 
 /**
@@ -24,9 +24,9 @@ const readReport = reader(async () => {
 
 /** @param {number} seat @param {Report} report */
 const send = (seat, report) =>
-  proven(async (code) => {
+  actWithProof(async (code) => {
     const answer = await ask(`/v1/seats/${seat}:reportEmpty`, { verb: 'POST', body: { code } });
-    report.said = say('empty.said', { ...called(seat), time: clock(time(answer.release_time)) });
+    report.said = say('empty.said', { ...seatTextValues(seat), time: clock(time(answer.release_time)) });
     return report.said;
   });
 
@@ -42,5 +42,5 @@ export const reportButton = () =>
     }
     return action.allowed || action.reason === 'CODE_NEEDED'
       ? html`<button class="wide empty" @click=${() => send(page.desk ?? 0, report)}>${say('empty.report')}</button>`
-      : html`<p><b>${say('empty.report')}</b><br><small>${whyNot(action)}</small></p>`;
+      : html`<p><b>${say('empty.report')}</b><br><small>${refusalMessage(action)}</small></p>`;
   });

@@ -6,9 +6,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { cardsOf } from '../reservations/card.js';
 import { invitations } from '../reservations/invitations.js';
-import { refreshMine, watch, watchArea } from '../data.js';
+import { refreshMine, watchBranch, watchArea } from '../data.js';
 import { attempt, go, page, show } from '../page.js';
-import { endArrival, exchange, proof } from './proof.js';
+import { endArrival, exchangeCode, proof } from './proof.js';
 
 /** @typedef {import('./proof.js').Scan} Scan */
 
@@ -16,7 +16,7 @@ import { endArrival, exchange, proof } from './proof.js';
  * Checks in the reservations that were due at the time of the scan.
  * @param {Scan} scan
  */
-const arrive = (scan) =>
+const checkInDue = (scan) =>
   attempt(async () => {
     try {
       const answer = await ask('/v1/presence:arrive', { verb: 'POST', body: { ticket: scan.ticket?.ticket } });
@@ -41,7 +41,7 @@ const arrive = (scan) =>
 function tryAgain(scan) {
   scan.problem = undefined;
   if (!scan.ticket) {
-    exchange(scan.code ?? '');
+    exchangeCode(scan.code ?? '');
   }
   show();
 }
@@ -52,7 +52,7 @@ function tryAgain(scan) {
  */
 function findSeat({ ticket }) {
   if (ticket?.branch && ticket.branch !== page.branch) {
-    watch(ticket.branch, ticket.area);
+    watchBranch(ticket.branch, ticket.area);
   } else if (ticket?.area) {
     watchArea(ticket.area);
   }
@@ -64,7 +64,7 @@ export function herePage() {
   const scan = proof.scan ?? {};
   if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) {
     // if busy, the next render does it
-    arrive(scan);
+    checkInDue(scan);
   }
   return html`<main class="reads here">${result(scan)}</main>`;
 }
@@ -80,7 +80,7 @@ function result(scan) {
     const cards = [...cardsOf(page.mine.filter(hasArrived)), ...(isGuest ? invitations(hasArrived) : [])];
     return cards.length
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
-      : html`<h1>${say('nav.here')}</h1>${toMine()}`;
+      : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;
   }
   if (arrived || problem?.reason === 'NOTHING_DUE') {
     return html`
@@ -100,12 +100,12 @@ function result(scan) {
         <button class="main wide" @click=${() => tryAgain(scan)}>${say('here.again')}</button>`
           : nothing
       }
-      <p>${say('here.staff')}</p>${toMine()}`
+      <p>${say('here.staff')}</p>${mySeatsButton()}`
         : html`<p role="status">${say('here.wait')}</p>`
     }`;
 }
 
-const toMine = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
+const mySeatsButton = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
 
 export function digitsPage() {
   if (!document.querySelector('.digits')) {

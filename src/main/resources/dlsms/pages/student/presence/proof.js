@@ -18,10 +18,10 @@ import { page, show } from '../page.js';
  */
 
 /** Storage key for the scan ticket during check-in. The ticket must survive a redirect to an external sign-in site. */
-const pending = 'dlsms.arriving';
+const pendingScanKey = 'dlsms.arriving';
 
 /** Storage key for the latest ticket. It is shared by all tabs, because a camera app opens desk codes in a new tab. */
-const latest = 'dlsms.ticket';
+const latestScanKey = 'dlsms.ticket';
 
 export const proof = {
   /** @type {Scan | undefined} */
@@ -36,10 +36,10 @@ export const proof = {
 /** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
 export function takeScan() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
-  const kept = sessionStorage.getItem(pending);
+  const kept = sessionStorage.getItem(pendingScanKey);
   if (code) {
     history.replaceState(null, '', '/#here');
-    exchange(code);
+    exchangeCode(code);
   } else if (!proof.scan && kept && location.pathname === '/' && ['', '#here'].includes(location.hash)) {
     history.replaceState(null, '', '/#here');
     proof.scan = { ticket: JSON.parse(kept) };
@@ -49,25 +49,25 @@ export function takeScan() {
 }
 
 /** @param {string} code */
-export async function exchange(code) {
+export async function exchangeCode(code) {
   /** @type {Scan} */
   const scan = { code };
   proof.scan = scan;
   try {
     scan.ticket = await ask('/v1/presence:scan', { verb: 'POST', body: { code }, token: '' });
-    sessionStorage.setItem(pending, JSON.stringify(scan.ticket));
-    localStorage.setItem(latest, JSON.stringify(scan.ticket));
+    sessionStorage.setItem(pendingScanKey, JSON.stringify(scan.ticket));
+    localStorage.setItem(latestScanKey, JSON.stringify(scan.ticket));
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;
     }
     scan.problem = error;
-    error.afterOutage(() => proof.scan === scan && exchange(code));
+    error.afterOutage(() => proof.scan === scan && exchangeCode(code));
   }
   show();
 }
 
-export const endArrival = () => sessionStorage.removeItem(pending);
+export const endArrival = () => sessionStorage.removeItem(pendingScanKey);
 
 /** Renders the scan result for a user who has not signed in yet. */
 export function scanNote() {
@@ -83,13 +83,13 @@ export function scanNote() {
  * Returns the latest scan ticket if it is still valid.
  * @returns {string | undefined}
  */
-export function ticket() {
-  const kept = JSON.parse(localStorage.getItem(latest) ?? '{}');
+export function validScanProof() {
+  const kept = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
   return time(kept.expire_time) > libraryNow() ? kept.ticket : undefined;
 }
 
 /** Whether the form for the screen's digits is shown. Navigating to another page closes it. */
-export const asksDigits = () => proof.asked?.visit === page.visit;
+export const isDigitsFormShown = () => proof.asked?.visit === page.visit;
 
 /**
  * Runs an action that may need a presence code. It tries without a code, then with the saved ticket, and finally asks
@@ -101,7 +101,7 @@ export const asksDigits = () => proof.asked?.visit === page.visit;
  */
 export async function withProof(work, digits, send) {
   const { visit } = page;
-  const scanned = ticket();
+  const scanned = validScanProof();
   for (const code of digits ? [digits] : scanned ? [undefined, scanned] : [undefined]) {
     try {
       const said = await work(code);

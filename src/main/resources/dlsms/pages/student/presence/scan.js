@@ -5,8 +5,8 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { labelCharsMax, nameOf } from '../../standing.js';
-import { plain, say } from '../../words.js';
-import { arrive, attempt, page, show } from '../page.js';
+import { toSearchText, say } from '../../words.js';
+import { openFromUrl, attempt, page, show } from '../page.js';
 import { takeScan } from './proof.js';
 
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
@@ -14,27 +14,27 @@ import { takeScan } from './proof.js';
 /** @type {{BarcodeDetector?: new (how: {formats: string[]}) => Detector}} */
 const browser = /** @type {any} */ (window);
 
-const lookMillis = 200;
+const scanIntervalMillis = 200;
 
 /** @type {MediaStream | undefined} */
 let camera;
 let isRefused = false;
 
 /** @param {string} path the URL path from the code of a desk or screen */
-function found(path) {
-  stop();
+function openScanned(path) {
+  stopCamera();
   history.pushState(null, '', path);
   takeScan();
-  arrive();
+  openFromUrl();
 }
 
 /** Turns the camera off. */
-function stop() {
+function stopCamera() {
   camera?.getTracks().forEach((each) => each.stop());
   camera = undefined;
 }
 
-async function start() {
+async function startCamera() {
   const { BarcodeDetector } = browser;
   if (!BarcodeDetector) {
     return;
@@ -51,16 +51,16 @@ async function start() {
   const detectCode = async () => {
     const video = document.querySelector('video');
     if (!camera || page.tab !== 'scan' || !video) {
-      stop();
+      stopCamera();
       return;
     }
     video.srcObject ??= camera;
     const codes = await detector.detect(video).catch(() => []);
     const path = codes.map((each) => each.rawValue.match(/\/(s\/\d{1,10}|#here\/[\w.-]+)$/)).find((each) => each);
     if (path) {
-      found(path[0]);
+      openScanned(path[0]);
     } else {
-      setTimeout(detectCode, lookMillis);
+      setTimeout(detectCode, scanIntervalMillis);
     }
   };
   requestAnimationFrame(detectCode);
@@ -70,15 +70,15 @@ async function start() {
  * Finds a seat by its label, or by its id if it has no label.
  * @param {SubmitEvent} event
  */
-function typed(event) {
+function openTypedSeat(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
-    const isIt = (/** @type {import('../page.js').Seat} */ each) => plain(nameOf(each)) === plain(name);
+    const isIt = (/** @type {import('../page.js').Seat} */ each) => toSearchText(nameOf(each)) === toSearchText(name);
     const seat =
       [...(page.live?.seats.values() ?? [])].find(isIt) ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
     if (seat) {
-      found(`/s/${seat.id}`);
+      openScanned(`/s/${seat.id}`);
     } else {
       page.notice = say('scan.unknown', { seat: name });
     }
@@ -95,10 +95,10 @@ export function scanTab() {
         camera
           ? html`<video autoplay muted playsinline aria-label=${say('scan.camera')}></video>`
           : canScan
-            ? html`<button class="main wide" @click=${start}>${say('scan.start')}</button>`
+            ? html`<button class="main wide" @click=${startCamera}>${say('scan.start')}</button>`
             : nothing
       }
-      <form @submit=${typed}>
+      <form @submit=${openTypedSeat}>
         <label>${say('scan.seat')} <input name="seat" required autocomplete="off" autocapitalize="characters"
           maxlength=${labelCharsMax}></label>
         <button class=${canScan ? 'wide' : 'main wide'}>${say('scan.show')}</button>

@@ -7,22 +7,22 @@ import {
   clock,
   daysUntil,
   deadline,
-  ending,
-  left,
+  formatEnd,
+  formatTimeLeft,
   libraryNow,
   period,
   shortDay,
-  span,
+  formatMinutes,
   time,
-  when,
+  formatTimeOrDate,
 } from '../../times.js';
 import { count, say } from '../../words.js';
-import { change, changeEnd, giveBack, reportProblem } from '../act.js';
+import { change, changeEnd, cancelOrCheckOut, reportProblem } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
-import { allCalled, called, go, isPending, page, show, whereIs } from '../page.js';
+import { groupTextValues, seatTextValues, go, isPending, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
-import { partyOf, waitsFor } from './party.js';
-import { minutesMore } from './slots.js';
+import { partySection, pendingText } from './party.js';
+import { extensionMinutesFor } from './slots.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */
@@ -38,11 +38,11 @@ import { minutesMore } from './slots.js';
 const minute = 60_000;
 
 /** If less than this time remains, extending the reservation becomes the main action, unless the seat is taken. */
-const endsSoon = 20 * minute;
-const longer = 30;
+const endsSoonMillis = 20 * minute;
+const extensionMinutes = 30;
 
 /** The id of the reservation whose options are expanded, and its available actions. */
-const open = {
+const expanded = {
   id: 0,
   /**
    * The actions currently available at the seat. Empty until loaded.
@@ -55,7 +55,7 @@ const open = {
  * Returns the refusal message of an action, or undefined if the action is allowed or not loaded.
  * @param {SeatAction | undefined} action
  */
-export function whyNot(action) {
+export function refusalMessage(action) {
   if (!action || action.allowed) {
     return undefined;
   }
@@ -64,17 +64,17 @@ export function whyNot(action) {
 }
 
 export function closeOptions() {
-  open.id = 0;
+  expanded.id = 0;
 }
 
 /** @param {Reservation} reservation */
 async function toggle(reservation) {
-  open.id = open.id === reservation.id ? 0 : (reservation.id ?? 0);
-  open.actions = [];
+  expanded.id = expanded.id === reservation.id ? 0 : (reservation.id ?? 0);
+  expanded.actions = [];
   show();
-  if (open.id) {
+  if (expanded.id) {
     const answer = await ask(`/v1/seats/${reservation.seat_id}/actions`).catch(() => ({}));
-    open.actions = answer.reservation_id === reservation.id ? answer.actions : [];
+    expanded.actions = answer.reservation_id === reservation.id ? answer.actions : [];
     show();
   }
 }
@@ -91,7 +91,7 @@ function timesOf(reservation) {
  * Returns the user's reservations from the same batch as the given reservation.
  * @param {Reservation} reservation
  */
-const madeWith = (reservation) =>
+const sameBatch = (reservation) =>
   page.mine.filter(
     (each) => (each.series_id || each.create_time) === (reservation.series_id || reservation.create_time),
   );
@@ -101,7 +101,7 @@ const madeWith = (reservation) =>
  * @param {Reservation} reservation
  */
 const groupOf = (reservation) =>
-  madeWith(reservation).filter((each) =>
+  sameBatch(reservation).filter((each) =>
     /** @type {const} */ (['start_time', 'end_time', 'status', 'away', 'reported_empty']).every(
       (field) => each[field] === reservation[field],
     ),
@@ -126,40 +126,43 @@ function beginChange(reservation) {
  * @param {Reservation[]} group
  * @returns {Choice[]}
  */
-function choices(group) {
+function availableActions(group) {
   const [reservation] = group;
   const { end, canCheckIn, hasBegun } = timesOf(reservation);
   const rules = rulesAt(reservation);
-  const why = (/** @type {string} */ kind) => whyNot(open.actions.find((each) => each.kind === kind));
+  const why = (/** @type {string} */ kind) => refusalMessage(expanded.actions.find((each) => each.kind === kind));
   const away = rules.away_minutes ?? rules.meal_away_minutes;
   const checkIn = { text: say('mine.check-in'), act: () => change(group, 'checkIn') };
   const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
-    text: say('mine.away', { span: span(away ?? 0) }),
+    text: say('mine.away', { span: formatMinutes(away ?? 0) }),
     why: why('STEP_AWAY'),
     act: () => change(group, 'stepAway'),
     isPlain: true,
   };
-  const more = minutesMore(rules, end, longer);
+  const more = extensionMinutesFor(rules, end, extensionMinutes);
   const later = new Date(end.getTime() + more * minute);
   const extend = {
-    text: say('mine.extend', { span: span(more) }),
+    text: say('mine.extend', { span: formatMinutes(more) }),
     why: why('EXTEND'),
     act: () => changeEnd(group, later),
   };
-  const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => giveBack(group) };
+  const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => cancelOrCheckOut(group) };
   const single =
     group.length === 1
       ? []
-      : group.map((each) => ({ text: say('several.give-back', called(each.seat_id)), act: () => giveBack([each]) }));
+      : group.map((each) => ({
+          text: say('several.give-back', seatTextValues(each.seat_id)),
+          act: () => cancelOrCheckOut([each]),
+        }));
   const isAutomatic = reservation.no_check_in && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
-    const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
+    const series = sameBatch(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit =
       group.length > 1
         ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
         : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
-    const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
+    const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => cancelOrCheckOut(series) };
     const isMissed =
       hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !reservation.interrupted;
     return [
@@ -175,7 +178,7 @@ function choices(group) {
     return [back, finish];
   }
   const stay =
-    end.getTime() - libraryNow().getTime() < endsSoon
+    end.getTime() - libraryNow().getTime() < endsSoonMillis
     && !group.some((each) => page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, later)));
   return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
 }
@@ -185,19 +188,19 @@ function choices(group) {
  * @param {Reservation[]} group
  * @returns {Choice[]}
  */
-function problems(group) {
+function reportActions(group) {
   const [reservation] = group;
   if (!timesOf(reservation).canCheckIn || isPending(reservation)) {
     return [];
   }
   return group.length > 1
     ? group.map((each) => ({
-        text: say('problem.occupied-one', called(each.seat_id)),
+        text: say('problem.occupied-one', seatTextValues(each.seat_id)),
         act: () => reportProblem(each, 'OCCUPIED'),
       }))
     : [
-        { text: say('problem.occupied', allCalled(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
-        { text: say('problem.broken', allCalled(group)), act: () => reportProblem(reservation, 'BROKEN') },
+        { text: say('problem.occupied', groupTextValues(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
+        { text: say('problem.broken', groupTextValues(group)), act: () => reportProblem(reservation, 'BROKEN') },
       ];
 }
 
@@ -215,18 +218,18 @@ function status(reservation) {
     return say('mine.no-check-in');
   }
   const by = time(reservation.check_in_deadline);
-  const due = { ...called(reservation.seat_id), time: clock(deadline(by)), left: left(by) };
+  const due = { ...seatTextValues(reservation.seat_id), time: clock(deadline(by)), left: formatTimeLeft(by) };
   if (reservation.away) {
     return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', due);
   }
   if (reservation.status === 'CHECKED_IN') {
-    return say('mine.there', { time: clock(time(reservation.check_in_time)), left: left(end) });
+    return say('mine.there', { time: clock(time(reservation.check_in_time)), left: formatTimeLeft(end) });
   }
   const days = daysUntil(start);
   const begins =
     days === 1
       ? say('mine.begins-tomorrow', due)
-      : say('mine.begins', { ...due, left: days ? count('span.days', days) : left(start) });
+      : say('mine.begins', { ...due, left: days ? count('span.days', days) : formatTimeLeft(start) });
   if (canCheckIn) {
     return say('mine.check-in-by', due);
   }
@@ -234,7 +237,7 @@ function status(reservation) {
 }
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
-export function asOf() {
+export function offlineNotice() {
   const since = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
   return since
     ? html`<p class="offline" role="status">
@@ -243,20 +246,21 @@ export function asOf() {
 }
 
 /** Renders a note that a card's buttons are disabled because the page is offline. */
-export const waitsNote = () => (page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing);
+export const disabledOfflineNote = () =>
+  page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
 
 /**
  * Whether a reservation is listed on the card of an earlier date of its series.
  * @param {Reservation} reservation
  */
 const isLaterDate = (reservation) =>
-  !timesOf(reservation).canCheckIn && madeWith(reservation)[0].start_time !== reservation.start_time;
+  !timesOf(reservation).canCheckIn && sameBatch(reservation)[0].start_time !== reservation.start_time;
 
 /** Renders one card for each stay or series. @param {Reservation[]} reservations */
 export const cardsOf = (reservations) =>
   reservations
     .filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
-    .map((each) => card(each, madeWith(each)[0] === each ? madeWith(each).filter(isLaterDate) : []));
+    .map((each) => card(each, sameBatch(each)[0] === each ? sameBatch(each).filter(isLaterDate) : []));
 
 /**
  * Renders the further dates of a series. Each links to its own card.
@@ -277,7 +281,9 @@ export const laterDates = (dates, about) =>
 /** @param {Reservation} date */
 function aboutDate(date) {
   const group = groupOf(date);
-  return [say(group.length > 1 ? 'several.title' : 'seats.seat', allCalled(group)), ...waitsFor(date)].join(' · ');
+  return [say(group.length > 1 ? 'several.title' : 'seats.seat', groupTextValues(group)), ...pendingText(date)].join(
+    ' · ',
+  );
 }
 
 /**
@@ -288,12 +294,12 @@ function aboutDate(date) {
 export function card(reservation, later = []) {
   const group = groupOf(reservation);
   const { start, end, hasBegun } = timesOf(reservation);
-  const { seat, context } = allCalled(group);
+  const { seat, context } = groupTextValues(group);
   const kind = group.length > 1 ? 'several' : context ? 'room' : 'mine';
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
-  const [next, ...others] = [...choices(group), ...problems(group)];
+  const [next, ...others] = [...availableActions(group), ...reportActions(group)];
   const checkOut = others.find((each) => each.isCheckOut);
-  const isOpen = open.id === reservation.id && !page.asOf;
+  const isOpen = expanded.id === reservation.id && !page.asOf;
   // A group that has not begun has this button among its options.
   const isLocated = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const passed = libraryNow().getTime() - start.getTime();
@@ -301,21 +307,21 @@ export function card(reservation, later = []) {
   return html`
     <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}
         ${checkOut ? 'with-check-out' : ''}"
-        aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
+        aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${formatTimeOrDate(start)}` })}>
       <div class="grow">
         <h2>${
           hasBegun
-            ? say(`${kind}.until`, { seat, time: ending(end) })
+            ? say(`${kind}.until`, { seat, time: formatEnd(end) })
             : say(`${kind}.when`, { seat, when: period(start, end) })
         }</h2>
-        <p class="where ${isInView ? 'detail' : ''}">${whereIs(reservation)}</p>
+        <p class="where ${isInView ? 'detail' : ''}">${locationText(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="reported" role="alert">${say('empty.asks')}</p>` : nothing}
-        ${waitsFor(reservation).map((each) => html`<small>${each}</small>`)}
+        ${pendingText(reservation).map((each) => html`<small>${each}</small>`)}
         <small class=${isPending(reservation) ? 'detail' : ''}>${status(reservation)}</small>
         ${isDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing}
         ${page.asOf ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
-      ${partyOf(reservation)}
+      ${partySection(reservation)}
       <button class=${next.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
         ${next.text}</button>
       ${
@@ -332,9 +338,13 @@ export function card(reservation, later = []) {
           : html`
         <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`
       }
-      ${waitsNote()}
+      ${disabledOfflineNote()}
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
-      ${isOpen ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(choice)}</ul>` : nothing}
+      ${
+        isOpen
+          ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(actionButton)}</ul>`
+          : nothing
+      }
       ${refusalSlot(`reservation-${reservation.id}`)}
       ${laterDates(
         later.filter((each) => groupOf(each)[0] === each),
@@ -347,7 +357,7 @@ export function card(reservation, later = []) {
  * Renders an action as a button, or as text with the reason if it is not allowed.
  * @param {Choice} choice
  */
-const choice = ({ text, why, act }) => html`
+const actionButton = ({ text, why, act }) => html`
   <li>${
     why ? html`<p><b>${text}</b><br><small>${why}</small></p>` : html`<button @click=${act}>${text}</button>`
   }</li>`;

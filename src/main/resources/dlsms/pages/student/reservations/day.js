@@ -1,7 +1,7 @@
 /** Renders a day as a timeline with a seat's taken times. In the time picker, dragging on it sets the period. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { closes, takenOf } from '../../standing.js';
+import { nextClosing, takenPeriods } from '../../standing.js';
 import { clock, date, hourOf, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
@@ -23,10 +23,10 @@ const tapPixels = 6;
 const fullHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
 
 /** Returns the period that the bar covers: from opening to closing or, if that is too long, from now or the morning. */
-function dayOf(/** @type {Date} */ from) {
+function barPeriod(/** @type {Date} */ from) {
   const period = (page.open ?? []).find((each) => time(each.start_time) <= from && time(each.end_time) > from);
   const opens = period ? time(period.start_time).getTime() : 0;
-  const end = period ? closes(page.open, from).getTime() : Infinity;
+  const end = period ? nextClosing(page.open, from).getTime() : Infinity;
   if (end - opens <= hoursMax * hour) {
     return { start: opens, end };
   }
@@ -42,16 +42,16 @@ function dayOf(/** @type {Date} */ from) {
  * The drag in progress. It freezes the bar's time range, so that the scale doesn't shift under the finger.
  * @type {{day: Day, x: number, starts: Date[], hasMoved: boolean} | undefined}
  */
-let held;
+let currentDrag;
 
 /** @param {PointerEvent} event @param {Day} day */
-function grab(event, day) {
+function startDrag(event, day) {
   const later = [...possibleStarts().values()].flat();
   const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...later].filter(
     (each) => each.getTime() >= day.start && each.getTime() < day.end,
   );
   if (event.button === 0 && starts.length) {
-    held = { day, x: event.clientX, starts, hasMoved: false };
+    currentDrag = { day, x: event.clientX, starts, hasMoved: false };
     /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
   }
 }
@@ -59,8 +59,8 @@ function grab(event, day) {
 // Listen on the document, because the bar may be removed before the drag ends.
 for (const type of ['pointerup', 'pointercancel']) {
   document.addEventListener(type, () => {
-    if (held) {
-      held = undefined;
+    if (currentDrag) {
+      currentDrag = undefined;
       show();
     }
   });
@@ -71,20 +71,20 @@ for (const type of ['pointerup', 'pointercancel']) {
  * @param {PointerEvent} event
  */
 function drag(event) {
-  if (!held) {
+  if (!currentDrag) {
     return;
   }
-  const { day, x, starts } = held;
+  const { day, x, starts } = currentDrag;
   const box = /** @type {Element} */ (event.currentTarget).getBoundingClientRect();
   const [first, last] = [x, event.clientX]
     .sort((one, other) => one - other)
     .map((at) => day.start + Math.min(Math.max((at - box.left) / box.width, 0), 1) * (day.end - day.start));
-  held.hasMoved ||= Math.abs(event.clientX - x) > tapPixels;
-  if (held.hasMoved || event.type === 'pointerup') {
+  currentDrag.hasMoved ||= Math.abs(event.clientX - x) > tapPixels;
+  if (currentDrag.hasMoved || event.type === 'pointerup') {
     const off = (/** @type {Date} */ each) => Math.abs(each.getTime() - first);
     const start = starts.reduce((one, other) => (off(other) < off(one) ? other : one));
     page.start = start > libraryNow() ? start : undefined;
-    page.minutes = held.hasMoved ? Math.max(Math.round((last - start.getTime()) / minute), 1) : page.minutes;
+    page.minutes = currentDrag.hasMoved ? Math.max(Math.round((last - start.getTime()) / minute), 1) : page.minutes;
     show();
   }
 }
@@ -103,7 +103,7 @@ const positionOf = ({ start, end }, at) => Math.min(Math.max((100 * (at - start)
 
 /** Renders the hours that label one or more timelines. @param {Date} from */
 export function dayAxis(from) {
-  const day = held?.day ?? dayOf(from);
+  const day = currentDrag?.day ?? barPeriod(from);
   return html`<svg class="axis" aria-hidden="true">${ticks(day).map(
     (at) => svg`<text x=${`${positionOf(day, at)}%`} y="75%">${hourOf(new Date(at))}</text>`,
   )}</svg>`;
@@ -111,7 +111,7 @@ export function dayAxis(from) {
 
 /** @param {import('../page.js').Seat | undefined} seat @param {Date} from @param {Date} until */
 export const daySlider = (seat, from, until) => html`
-  <div class="slider" @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, dayOf(from))}
+  <div class="slider" @pointerdown=${(/** @type {PointerEvent} */ event) => startDrag(event, barPeriod(from))}
     @pointermove=${drag} @pointerup=${drag}>${dayBar(seat, from, until)}${dayAxis(from)}</div>`;
 
 /**
@@ -120,12 +120,12 @@ export const daySlider = (seat, from, until) => html`
  * @param {Date} until the end of the highlighted period
  */
 export function dayBar(seat, from, until) {
-  const day = held?.day ?? dayOf(from);
+  const day = currentDrag?.day ?? barPeriod(from);
   const { start, end } = day;
   const x = (/** @type {number} */ at) => positionOf(day, at);
   const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
-  const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
+  const taken = (seat ? takenPeriods(seat) : []).filter((each) => each.start < end && each.end > start);
   const times = taken
     .map((each) => `${clock(new Date(Math.max(each.start, start)))} – ` + clock(new Date(Math.min(each.end, end))))
     .join(', ');

@@ -22,10 +22,10 @@ import { endsToChoose, laterStart } from './wish.js';
 const minute = 60_000;
 
 /** The refusals that an earlier end may overcome. */
-const dependsOnEnd = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
+const endDependentRefusals = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
 
 /** The refusals by a quota, which name the start of its next period. */
-const usedUp = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
+const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
 
 /** @param {Problem} refusal */
 export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'OFFERED'].includes(reason);
@@ -35,10 +35,10 @@ export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'OFFERED'].includes(reason
  * @param {Request} request
  * @returns {(refusal: Problem) => never}
  */
-export function offeringInstead(request) {
+export function alternativeOfferHandler(request) {
   const selection = currentSelection();
   return (refusal) => {
-    afterAction(() => offer(refusal, request, selection).catch(() => {})); // the refusal is enough
+    afterAction(() => offerAlternative(refusal, request, selection).catch(() => {})); // the refusal is enough
     throw refusal;
   };
 }
@@ -47,9 +47,9 @@ export function offeringInstead(request) {
  * Offers the latest end that would be accepted, or else the first start after a quota has been renewed.
  * @param {Problem} refusal @param {Request} request @param {string} selection the user's selection when asking
  */
-async function offer(refusal, request, selection) {
+async function offerAlternative(refusal, request, selection) {
   const end =
-    dependsOnEnd.test(refusal.reason) || (request.old && isTaken(refusal))
+    endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal))
       ? await latestEnd(refusal, request)
       : undefined;
   if (page.notice !== refusal.message || selection !== currentSelection()) {
@@ -59,7 +59,7 @@ async function offer(refusal, request, selection) {
     const details = { ...refusal.details };
     delete details.possible_from_time; // the offer is sooner
     page.wayOut = request.until(end);
-    page.notice = usedUp.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
+    page.notice = quotaRefusals.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
   } else {
     page.wayOut ??= (request.otherwise ?? afterRenewal)(refusal);
   }
@@ -70,7 +70,9 @@ async function offer(refusal, request, selection) {
 
 /** @param {Problem} refusal */
 const afterRenewal = ({ reason, details }) =>
-  usedUp.test(reason) && page.tab === 'seats' && !page.desk ? laterStart(time(details.possible_from_time)) : undefined;
+  quotaRefusals.test(reason) && page.tab === 'seats' && !page.desk
+    ? laterStart(time(details.possible_from_time))
+    : undefined;
 
 /**
  * Finds the end by bisection, because only the server knows how much of a quota is left.
@@ -101,7 +103,7 @@ async function latestEnd(refusal, { wanted, old, ends: given }) {
  */
 function mayChange(old, wanted, { reason, details }) {
   const [start, end] = [+wanted.start_time, +wanted.end_time];
-  if (!usedUp.test(reason)) {
+  if (!quotaRefusals.test(reason)) {
     return (
       end
       <= (details.start_time

@@ -2,12 +2,12 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { dueAt, libraryNow, period, time } from '../../times.js';
+import { formatDeadline, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { act, change } from '../act.js';
-import { getAreas } from '../data.js';
+import { loadAreaNames } from '../data.js';
 import { isUnanswered } from '../news.js';
-import { isPending, page, whereIs } from '../page.js';
+import { isPending, page, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { laterDates } from './card.js';
 
@@ -30,7 +30,7 @@ const answer = (invitation, accept, wholeSeries = false) =>
  */
 export function invitations(isWanted = () => true) {
   const all = page.asOf ? [] : page.invitations.filter(isWanted);
-  getAreas(all);
+  loadAreaNames(all);
   return all.flatMap((each) => {
     const series = all.filter((other) => (other.series_id || other.id) === (each.series_id || each.id));
     return series[0] === each ? [card(series)] : [];
@@ -52,7 +52,7 @@ function status({ party }) {
     : given === 'DECLINED'
       ? say('invitation.declined')
       : party?.confirm_deadline
-        ? say('invitation.answer-by', { time: dueAt(party.confirm_deadline) })
+        ? say('invitation.answer-by', { time: formatDeadline(party.confirm_deadline) })
         : nothing;
 }
 
@@ -73,7 +73,7 @@ function card(/** @type {Reservation[]} */ series) {
     <section class="card invitation" aria-label=${`${from}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
         <p>${from}</p>
-        <small>${whereIs(invitation)}</small>
+        <small>${locationText(invitation)}</small>
         <p class=${given === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
         ${
           isThere

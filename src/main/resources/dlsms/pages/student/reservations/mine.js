@@ -5,20 +5,20 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../notices.js';
 import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
 import { say } from '../../words.js';
-import { asOf, card, cardsOf } from './card.js';
-import { closedAt } from '../closures.js';
+import { offlineNotice, card, cardsOf } from './card.js';
+import { noticeIdsWhileClosed } from '../closures.js';
 import { awaitResults, entryCards } from '../daily-draw/entries.js';
-import { getAreas, noticesMax } from '../data.js';
+import { loadAreaNames, noticesMax } from '../data.js';
 import { invitations } from './invitations.js';
 import { loanEntry, loansRead } from '../loans/loan-data.js';
-import { markRead, news, readUntil, unread } from '../news.js';
-import { called, go, learnSeat, linkedStay, page, seatAndArea, whereIs } from '../page.js';
+import { markRead, currentNotices, lastReadTime, unread } from '../news.js';
+import { seatTextValues, go, rememberSeatName, linkedStayId, page, seatAndArea, locationText } from '../page.js';
 import { reader, stateOf } from '../reads.js';
-import { waits } from './waits.js';
+import { waitlistCards } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 
-const become = /** @type {const} */ ({
+const statusTextKeys = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed',
   CANCELLED: 'mine.was-cancelled',
   NO_SHOW: 'mine.was-no-show',
@@ -26,10 +26,10 @@ const become = /** @type {const} */ ({
 
 /**
  * The notices that explain why a reservation ended without the user's doing. Only recent notices are known, so the
- * texts in `become` must not say who ended it.
+ * texts in `statusTextKeys` must not say who ended it.
  * @type {Record<string, import('../../words.js').Text>}
  */
-const causes = {
+const causeTextKeys = {
   CANCELLED: 'mine.was-cancelled-by-library',
   APPROVAL_REFUSED: 'mine.was-not-approved',
   NOT_APPROVED: 'mine.was-not-approved',
@@ -38,14 +38,14 @@ const causes = {
 };
 
 /** What the user had read on opening the page. Later notices stay at the top until they leave it. */
-let read = { visit: '', until: 0 };
+let readOnOpening = { visit: '', until: 0 };
 
 const readPast = reader(async () => {
   const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   /** @type {{reservations: Reservation[]}} */
   const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
-  reservations.forEach(learnSeat);
-  getAreas(reservations);
+  reservations.forEach(rememberSeatName);
+  loadAreaNames(reservations);
   return reservations;
 });
 
@@ -53,50 +53,50 @@ const readPast = reader(async () => {
 const pastRead = () => readPast({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
-function linked() {
-  const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStay();
+function linkedStayView() {
+  const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
   const past = (pastRead().value ?? []).filter(isLinked);
   return cards.length || past.length
     ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
-      ${asOf()}
-      ${cards.length ? cards : html`<ul class="plain">${past.map(over)}</ul>`}
+      ${offlineNotice()}
+      ${cards.length ? cards : html`<ul class="plain">${past.map(pastReservation)}</ul>`}
       <button class="wide" @click=${() => go('mine')}>${say('mine.all')}</button>
     </main>`
     : undefined;
 }
 
-export const mineTab = () => linked() ?? everything();
+export const mineTab = () => linkedStayView() ?? allStaysView();
 
-function everything() {
+function allStaysView() {
   awaitResults();
   const entered = entryCards();
   const invited = invitations();
   const visit = [page.user?.id, page.visit].join();
-  read = read.visit === visit ? read : { visit, until: readUntil() };
+  readOnOpening = readOnOpening.visit === visit ? readOnOpening : { visit, until: lastReadTime() };
   markRead();
-  const fresh = unread(read.until);
-  const current = news();
+  const fresh = unread(readOnOpening.until);
+  const current = currentNotices();
   const older = current.filter((each) => !fresh.includes(each));
-  const closed = closedAt(current.slice(0, noticesMax));
+  const closed = noticeIdsWhileClosed(current.slice(0, noticesMax));
   const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
-      ${asOf()}
+      ${offlineNotice()}
       ${
         fresh.length
           ? html`
         <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>`
           : nothing
       }
-      ${waits(page.waiting.filter((each) => each.held))}
+      ${waitlistCards(page.waiting.filter((each) => each.held))}
       ${cardsOf(page.mine.filter(isToday))}
       ${invited}
       ${cardsOf(page.mine.filter((each) => !isToday(each)))}
-      ${waits(page.waiting.filter((each) => !each.held))}
+      ${waitlistCards(page.waiting.filter((each) => !each.held))}
       ${entered}
       ${
         page.mine.length || page.waiting.length || invited.length || entered.length
@@ -107,7 +107,11 @@ function everything() {
       }
       ${loanEntry()}
       ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older, closed)}` : nothing}
-      ${past.length ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(over)}</ul>` : nothing}
+      ${
+        past.length
+          ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(pastReservation)}</ul>`
+          : nothing
+      }
       ${stateOf(pastRead(), loansRead())}
     </main>`;
 }
@@ -115,7 +119,7 @@ function everything() {
 /** @param {Reservation} reservation */
 const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 
-/** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link closedAt} */
+/** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link noticeIdsWhileClosed} */
 const noticeList = (notices, closed) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(
     (each) => html`
@@ -125,12 +129,12 @@ const noticeList = (notices, closed) => html`
   )}</ul>`;
 
 /** @param {Reservation} reservation */
-function over({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
-  const cause = page.told.find((each) => each.reservation_id === id && each.kind in causes);
-  const what = say(cause ? causes[cause.kind] : become[/** @type {'COMPLETED'} */ (status)]);
+function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
+  const cause = page.told.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
+  const what = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
   return html`
     <li><small>${datedPeriod(start, end)}</small>
-      ${say('mine.was', { ...called(seat), what })}
+      ${say('mine.was', { ...seatTextValues(seat), what })}
       ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
-      <small>${whereIs(place)}</small></li>`;
+      <small>${locationText(place)}</small></li>`;
 }

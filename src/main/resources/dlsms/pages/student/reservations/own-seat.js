@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sentence } from '../../refusals.js';
-import { isRoom, overlaps, standing } from '../../standing.js';
-import { ending, libraryNow, period, time } from '../../times.js';
+import { isRoom, overlaps, availability } from '../../standing.js';
+import { formatEnd, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo } from '../act.js';
-import { called, page } from '../page.js';
+import { seatTextValues, page } from '../page.js';
 import { isDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
-import { endsToChoose, fromNow, rulesThen } from './wish.js';
+import { endsToChoose, fromNow, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
@@ -18,15 +18,15 @@ import { endsToChoose, fromNow, rulesThen } from './wish.js';
 export const hasSpace = (seat, own) => (own.party?.people ?? 1) <= (seat.people ?? 1);
 
 /** @param {Seat} seat */
-export const tooSmall = (seat) =>
+export const tooSmallNote = (seat) =>
   html`<p>${sentence({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
 
 /**
  * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
  * @param {Reservation} own @param {Seat} seat
  */
-const suits = (own, seat) =>
-  own.party ? hasSpace(seat, own) : peopleMin(rulesThen()) === 1 && (own.group_room || !isRoom(seat));
+const canMoveToKind = (own, seat) =>
+  own.party ? hasSpace(seat, own) : peopleMin(rulesAtRequestedStart()) === 1 && (own.group_room || !isRoom(seat));
 
 /**
  * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
@@ -36,11 +36,13 @@ const suits = (own, seat) =>
  */
 export function resolveOverlap(seat, from, until) {
   const own = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
-  const current = own.find((each) => suits(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)));
+  const current = own.find(
+    (each) => canMoveToKind(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)),
+  );
   if (current && !page.start) {
     return { until, old: current };
   }
-  const most = (page.user?.role === 'STUDENT' && rulesThen().seats_at_a_time_max) || Infinity;
+  const most = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
   const old = own.find(({ start_time: start }) => {
     const at = Math.max(+time(start), +from);
     return own.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= most;
@@ -54,8 +56,8 @@ export function resolveOverlap(seat, from, until) {
 export function canMove(old, seat) {
   const until = time(old.end_time);
   return (
-    suits(old, seat)
-    && standing(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free'
+    canMoveToKind(old, seat)
+    && availability(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free'
   );
 }
 
@@ -63,13 +65,13 @@ export function canMove(old, seat) {
  * Names the user's reservation, and offers to move it to the seat if that is possible. It keeps its times.
  * @param {Reservation} old @param {Seat} seat @param {string} text
  */
-export function moveOffer(old, seat, text = say('seats.move', called(seat.id))) {
+export function moveOffer(old, seat, text = say('seats.move', seatTextValues(seat.id))) {
   const [start, end] = [time(old.start_time), time(old.end_time)];
   return html`
     <p class="has-other">${
       start > libraryNow()
-        ? say('seats.said-reserved', { ...called(old.seat_id), when: period(start, end) })
-        : say('desk.has-other', { ...called(old.seat_id), time: ending(end) })
+        ? say('seats.said-reserved', { ...seatTextValues(old.seat_id), when: period(start, end) })
+        : say('desk.has-other', { ...seatTextValues(old.seat_id), time: formatEnd(end) })
     }</p>
     ${
       canMove(old, seat)
@@ -77,6 +79,6 @@ export function moveOffer(old, seat, text = say('seats.move', called(seat.id))) 
       <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>`
         : hasSpace(seat, old)
           ? nothing
-          : tooSmall(seat)
+          : tooSmallNote(seat)
     }`;
 }

@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { dueAt } from '../../times.js';
+import { formatDeadline } from '../../times.js';
 import { count, say } from '../../words.js';
 import { act } from '../act.js';
 import { rulesAt } from '../data.js';
@@ -46,7 +46,7 @@ export const approvalWarning = ({ party }) =>
   party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing;
 
 /** @param {HTMLFormElement} form @returns {People} */
-function typedIn(form) {
+function partyFromForm(form) {
   const data = new FormData(form);
   const guests = [
     ...new Set(
@@ -65,7 +65,7 @@ function typedIn(form) {
  */
 function countGuests(event) {
   const form = /** @type {HTMLFormElement} */ (/** @type {HTMLTextAreaElement} */ (event.target).form);
-  form.people.value = Math.min(typedIn(form).people, Number(form.people.max));
+  form.people.value = Math.min(partyFromForm(form).people, Number(form.people.max));
 }
 
 /**
@@ -77,7 +77,7 @@ function countGuests(event) {
 export function peopleForm({ seat, rules, known }, button, send) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
-    send(typedIn(/** @type {HTMLFormElement} */ (event.target)));
+    send(partyFromForm(/** @type {HTMLFormElement} */ (event.target)));
   };
   const least = peopleMin(rules);
   const needed = rules.confirmations_min ?? 0;
@@ -104,11 +104,11 @@ export function peopleForm({ seat, rules, known }, button, send) {
 }
 
 /** @type {number | undefined} the reservation whose guests are being changed */
-let changing;
+let editedReservationId;
 
 /** @param {Reservation} reservation */
 function toggle({ id }) {
-  changing = changing === id ? undefined : id;
+  editedReservationId = editedReservationId === id ? undefined : id;
   show();
 }
 
@@ -116,7 +116,7 @@ function toggle({ id }) {
 const save = (reservation, people) =>
   act(async () => {
     await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
-    changing = undefined;
+    editedReservationId = undefined;
     return say('party.said-saved');
   });
 
@@ -124,12 +124,12 @@ const save = (reservation, people) =>
  * Describes the confirmations and approval that a reservation is still waiting for.
  * @param {Reservation} reservation
  */
-export function waitsFor({ party }) {
+export function pendingText({ party }) {
   const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
   const missing = (party?.confirmations_needed ?? 0) - confirmed;
   return [
-    party?.confirm_deadline && count('party.waits', missing, { time: dueAt(party.confirm_deadline) }),
-    party?.approval_deadline && say('party.waits-approval', { time: dueAt(party.approval_deadline) }),
+    party?.confirm_deadline && count('party.waits', missing, { time: formatDeadline(party.confirm_deadline) }),
+    party?.approval_deadline && say('party.waits-approval', { time: formatDeadline(party.approval_deadline) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);
 }
@@ -142,14 +142,14 @@ const guestLine = ({ name, invited_as: invited = '', answer }) =>
  * Renders the guest section of a reservation's card.
  * @param {Reservation} reservation
  */
-export function partyOf(reservation) {
+export function partySection(reservation) {
   const seat = page.live?.seats.get(reservation.seat_id ?? 0);
   const { people = 1, guests = [] } = reservation.party ?? {};
   const isShared = isRoom(seat) || reservation.group_room || people > 1;
   if (!isShared && !reservation.party && !reservation.room_answer) {
     return nothing;
   }
-  const isOpen = changing === reservation.id && !page.asOf;
+  const isOpen = editedReservationId === reservation.id && !page.asOf;
   const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">

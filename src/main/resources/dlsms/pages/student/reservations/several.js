@@ -6,7 +6,7 @@ import { date, libraryNow, moment, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 import { daysAfter } from './slots.js';
-import { drawThen, rulesThen } from './wish.js';
+import { requestedDayDrawTime, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 
@@ -20,8 +20,9 @@ const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
  * @param {Seat[]} seats of the area
  */
 function seatsMax(seats) {
-  const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } = rulesThen();
-  return page.changing || drawThen()
+  const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } =
+    rulesAtRequestedStart();
+  return page.changing || requestedDayDrawTime()
     ? 1
     : Math.min(togetherMax, atOnce, open, seats.filter((each) => !isRoom(each)).length);
 }
@@ -30,13 +31,13 @@ function seatsMax(seats) {
 export const seatsWanted = (seats) => Math.max(Math.min(page.together, seatsMax(seats)), 1);
 
 /** @param {Event} event */
-const number = (event) => Number(/** @type {HTMLSelectElement} */ (event.target).value);
+const selectedNumber = (event) => Number(/** @type {HTMLSelectElement} */ (event.target).value);
 
 /** @param {Seat[]} seats of the area */
 export function togetherFilter(seats) {
   const [most, wanted] = [seatsMax(seats), seatsWanted(seats)];
   const choose = (/** @type {Event} */ event) => {
-    page.together = number(event);
+    page.together = selectedNumber(event);
     page.chosen = undefined;
     show();
   };
@@ -54,7 +55,11 @@ export function togetherFilter(seats) {
 
 /** Returns the week counts that the rules allow for the chosen start. */
 function possibleWeeks() {
-  const { ahead_days_max: days = 366, ahead_hours_max: hours = Infinity, open_reservations_max: open } = rulesThen();
+  const {
+    ahead_days_max: days = 366,
+    ahead_hours_max: hours = Infinity,
+    open_reservations_max: open,
+  } = rulesAtRequestedStart();
   const { start } = page;
   return weekChoices.filter(
     (weeks) =>
@@ -74,7 +79,7 @@ export function weeksChoice() {
     ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
         @change=${(/** @type {Event} */ event) => {
-          page.weeks = number(event);
+          page.weeks = selectedNumber(event);
           show();
         }}>
       ${[1, ...all].map(
@@ -92,7 +97,7 @@ export function weeksChoice() {
  * @param {Date} until
  * @returns {import('../act.js').Wanted[]}
  */
-export function weekly(seats, from, until) {
+export function weeklyReservations(seats, from, until) {
   const later = (/** @type {Date} */ at, /** @type {number} */ week) =>
     week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at;
   return Array.from({ length: weeksWanted() }, (_, week) =>

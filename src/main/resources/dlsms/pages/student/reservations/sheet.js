@@ -1,24 +1,24 @@
 /** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { words } from '../../room.js';
+import { seatStateText } from '../../room.js';
 import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
-import { clock, deadline, ending, period, time } from '../../times.js';
+import { clock, deadline, formatEnd, period, time } from '../../times.js';
 import { say } from '../../words.js';
-import { moveTo, reserveAll, reserveAny, sitDown, wait } from '../act.js';
+import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
 import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
-import { called, page, show } from '../page.js';
+import { seatTextValues, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
-import { hasSpace, moveOffer, resolveOverlap, tooSmall } from './own-seat.js';
+import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { aboutRoom } from '../seats/pictures.js';
 import { featuresOf, titleOf } from '../seats/rooms.js';
-import { weekly, weeksWanted } from './several.js';
-import { isSittingOnly } from './slots.js';
-import { waits } from './waits.js';
-import { neighbour } from './ways-out.js';
-import { canHave, endAt, rulesThen } from './wish.js';
+import { weeklyReservations, weeksWanted } from './several.js';
+import { isWalkInOnly } from './slots.js';
+import { waitlistCards } from './waits.js';
+import { nearestSeatSuggestion } from './ways-out.js';
+import { canReserve, endAt, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -44,9 +44,9 @@ export function sheet(group, wish, area, restriction) {
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
   const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
-  const about = [...shared.map(featureName), words(now)].join(' · ');
-  const isFree = canHave({ now }, wish);
-  if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesThen()) === 1) {
+  const about = [...shared.map(featureName), seatStateText(now)].join(' · ');
+  const isFree = canReserve({ now }, wish);
+  if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesAtRequestedStart()) === 1) {
     return roomBar(seat, wish.from, endAt(wish, now));
   }
   const until = isFree ? endAt(wish, now) : wish.until;
@@ -60,7 +60,7 @@ export function sheet(group, wish, area, restriction) {
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
         ${
           isOpen
-            ? html`${star(seat.id ?? 0)}
+            ? html`${favouriteButton(seat.id ?? 0)}
           <button class="quiet close" aria-label=${say('seats.close')}
             @click=${() => {
               page.chosen = undefined;
@@ -77,15 +77,15 @@ export function sheet(group, wish, area, restriction) {
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>`
           : nothing
       }
-      ${isLost && !isBarred ? neighbour(shown, wish, area) : nothing}
+      ${isLost && !isBarred ? nearestSeatSuggestion(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${
         isBarred
           ? html`<p class="barred">${restriction}</p>`
           : isFree
             ? reserveButton(seats, wish.from, fitted, isOpen)
-            : ['taken', 'short'].includes(now.kind) && !isSittingOnly(rulesThen())
-              ? waitFor(seat, wish)
+            : ['taken', 'short'].includes(now.kind) && !isWalkInOnly(rulesAtRequestedStart())
+              ? waitlistButton(seat, wish)
               : nothing
       }
     </section>`;
@@ -95,15 +95,18 @@ export function sheet(group, wish, area, restriction) {
  * Renders the button that joins a seat's waitlist, or the user's place on it.
  * @param {Seat} seat @param {Wish} wish
  */
-export function waitFor({ id }, { from, until }) {
+export function waitlistButton({ id }, { from, until }) {
   const entry = page.waiting.find(
     (each) =>
       each.seat_id === id && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until),
   );
   return entry
-    ? waits([entry])
+    ? waitlistCards([entry])
     : html`
-    <button class="wide wait" @click=${() => wait(from, until, id)}>${say('seats.wait-this', called(id))}</button>`;
+    <button class="wide wait" @click=${() => joinWaitlist(from, until, id)}>${say(
+      'seats.wait-this',
+      seatTextValues(id),
+    )}</button>`;
 }
 
 /** Renders a warning if the seat has an open report. @param {Seat} seat @param {Date} from */
@@ -111,7 +114,7 @@ export const reportNote = (seat, from) =>
   isReported(seat, from)
     ? html`<p class="alert seat-report" role="status">
   ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`, {
-    ...called(seat.id),
+    ...seatTextValues(seat.id),
     time: clock(time(seat.report?.create_time)),
   })}</p>`
     : nothing;
@@ -132,9 +135,10 @@ const weeksNote = () =>
  */
 const roomBar = (seat, from, until) => html`
   <section class="sheet suggested" aria-label=${titleOf(seat)}>
-    ${approvalHint(rulesThen())}${weeksNote()}
+    ${approvalHint(rulesAtRequestedStart())}${weeksNote()}
     <button class="main wide"
-      @click=${() => (rulesThen().room_question ? openSheet(seat) : reserveAll(weekly([seat], from, until)))}>
+      @click=${() =>
+        rulesAtRequestedStart().room_question ? openSheet(seat) : reserveAll(weeklyReservations([seat], from, until))}>
       ${say('room.reserve', { seat: nameOf(seat), when: period(from, until) })}</button>
     <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
   </section>`;
@@ -145,14 +149,14 @@ const roomBar = (seat, from, until) => html`
  * @param {Wish} wish
  * @param {Shown[]} free the free seats of the area that match the filters
  */
-export function anySheet(group, wish, free) {
+export function anySeatSheet(group, wish, free) {
   const { from } = wish;
   const until = new Date(Math.min(...group.map(({ now }) => +endAt(wish, now))));
   const count = group.length;
   const send = () =>
     reserveAny(
       { start_time: from, end_time: until, preferences: preferences(free, count), together: count },
-      weekly(
+      weeklyReservations(
         group.map((each) => each.seat),
         from,
         until,
@@ -161,18 +165,18 @@ export function anySheet(group, wish, free) {
   const kind = count > 1 ? 'together' : 'seat';
   return html`
     <section class="sheet any" aria-label=${say('any.title')}>
-      ${approvalHint(rulesThen())}
+      ${approvalHint(rulesAtRequestedStart())}
       <button class="main wide" @click=${send}>${
         page.start
           ? say(`any.${kind}`, { count, when: period(from, until) })
-          : say(`any.${kind}-now`, { count, time: ending(until) })
+          : say(`any.${kind}-now`, { count, time: formatEnd(until) })
       }</button>
       <p class="small">${say(!free.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan')}</p>
     </section>`;
 }
 
 /** Renders the explanation that replaces the main button where nobody can reserve. */
-export const sittingSheet = () => html`
+export const walkInOnlySheet = () => html`
   <section class="sheet sitting">
     <p>${say('rule.only-sitting-down')}</p><p class="small">${say('desk.select-own')}</p>
   </section>`;
@@ -181,14 +185,14 @@ export const sittingSheet = () => html`
 export const barredSheet = (why) => html`<section class="sheet barred"><p>${why}</p></section>`;
 
 /** Renders a disabled sheet while offline, because seats that were free may have been taken since. */
-export const waitingSheet = () => html`
+export const offlineSheet = () => html`
   <div class="sheet">
     <button class="main wide" disabled aria-describedby="reserving-waits">${say('offline.reserve')}</button>
     <p class="small" id="reserving-waits">${say('offline.waits')}</p>
   </div>`;
 
 /** @param {number} seat */
-function star(seat) {
+function favouriteButton(seat) {
   const isLiked = isFavourite(seat);
   return html`<button class="quiet star" aria-pressed=${isLiked} @click=${() => {
     toggleFavourite(seat);
@@ -200,7 +204,7 @@ function star(seat) {
 /** @param {import('../page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
 function changeButton(old, seat, from, until) {
   if (!hasSpace(seat, old)) {
-    return tooSmall(seat);
+    return tooSmallNote(seat);
   }
   const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
   return isSame
@@ -223,15 +227,15 @@ function reserveButton(seats, from, { until, old }, isOpen) {
   if (page.changing) {
     return changeButton(page.changing, seat, from, until);
   }
-  const rules = rulesThen();
+  const rules = rulesAtRequestedStart();
   const isShared = asksForPeople(seat, rules);
   if (old) {
     return moveOffer(old, seat);
   }
-  if (isSittingOnly(rules)) {
+  if (isWalkInOnly(rules)) {
     return html`
       <button class="main wide" @click=${() => sitDown(seat, until)}>${say('desk.sit', {
-        time: ending(until),
+        time: formatEnd(until),
       })}</button>
       <p class="small">${say('desk.at-once')}</p>`;
   }
@@ -242,9 +246,9 @@ function reserveButton(seats, from, { until, old }, isOpen) {
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = page.start
     ? say('seats.reserve', { when: period(from, until) })
-    : say('seats.reserve-now', { time: ending(until) });
+    : say('seats.reserve-now', { time: formatEnd(until) });
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>
-    reserveAll(weekly(seats, from, until), people);
+    reserveAll(weeklyReservations(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
     ${weeksNote()}
@@ -253,5 +257,5 @@ function reserveButton(seats, from, { until, old }, isOpen) {
         ? peopleForm({ seat, rules }, text, send)
         : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
     }
-    <p class="small">${say('seats.check-in-by', { ...called(seat.id), time: clock(deadline(by)) })}</p>`;
+    <p class="small">${say('seats.check-in-by', { ...seatTextValues(seat.id), time: clock(deadline(by)) })}</p>`;
 }

@@ -11,7 +11,7 @@ const dayMinutes = 1440;
  * Splits a comma-separated rule value into its items.
  * @param {string} [list]
  */
-export const items = (list) => (list ? list.split(', ') : []);
+export const splitList = (list) => (list ? list.split(', ') : []);
 
 /**
  * Adds a number of days to a date.
@@ -33,14 +33,14 @@ export const firstOn = (day, weekdays) =>
  * Whether every start is either too late or too early to reserve, so that users can only sit down.
  * @param {BookingRules} rules
  */
-export const isSittingOnly = (rules) => Boolean(rules.only_for_now && rules.reserve_before_minutes);
+export const isWalkInOnly = (rules) => Boolean(rules.only_for_now && rules.reserve_before_minutes);
 
 /**
  * Returns the slots that begin on a day, in order. An end at or before its start time falls on the next day.
  * @param {BookingRules} rules @param {string} day
  */
 export const slotsOn = (rules, day) =>
-  items(rules.slots).map((each) => {
+  splitList(rules.slots).map((each) => {
     const [from, until] = each.split('-');
     return { start: moment(day, from), end: moment(until > from ? day : daysAfter(day, 1), until) };
   });
@@ -83,7 +83,7 @@ export function possibleEnds(rules, from) {
  * @param {Date} end
  * @param {number} usual the default if neither slots nor steps are set
  */
-export function minutesMore(rules, end, usual) {
+export function extensionMinutesFor(rules, end, usual) {
   const ends = possibleEnds(rules, end)?.map((each) => (each - end.getTime()) / minute);
   return ends?.find((each) => rules.slots || each >= usual) ?? usual;
 }

@@ -9,16 +9,16 @@ const minute = 60_000;
 const dayMinutes = 1440;
 
 /** The minimum interval between offered start times, which keeps the list short. */
-const leastMinutes = 15;
+const stepMinutesMin = 15;
 
 /** Starts are offered up to this many days ahead. */
 export const daysMax = 13;
 
 /** A start time is offered only if it is more than one interval, or more than this many minutes, before closing. */
-const enoughMinutes = 60;
+const beforeClosingMinutesMin = 60;
 
-/** Returns the smallest multiple of a rule's interval that is at least `leastMinutes`. */
-export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * step;
+/** Returns the smallest multiple of a rule's interval that is at least `stepMinutesMin`. */
+export const stepOf = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step) * step;
 
 /**
  * Returns the times of a day at intervals of `step` minutes from midnight.
@@ -26,7 +26,7 @@ export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * 
  * @param {number} step
  * @returns {Date[]}
  */
-export function ofDay(day, step) {
+export function timesOfDay(day, step) {
   const midnight = moment(day, '00:00').getTime();
   const isUsual = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
   const all = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
@@ -69,9 +69,9 @@ const isReservable = (opened, day, rules, now) =>
  * @param {Date} now
  * @param {Date[]} openings the times at which the place opens; a slot that has begun by then starts at that time
  */
-function allowed(day, rules, now, openings) {
+function allowedStartsOn(day, rules, now, openings) {
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const all = rules.slots ? slotStarts(day, rules, openings) : ofDay(day, stepOf(rules.start_step_minutes));
+  const all = rules.slots ? slotStarts(day, rules, openings) : timesOfDay(day, stepOf(rules.start_step_minutes));
   return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
 }
 
@@ -83,7 +83,7 @@ function allowed(day, rules, now, openings) {
  * @param {Date} now
  * @returns {Map<string, Date[]>}
  */
-export function starts(open, rules, now) {
+export function startsByDate(open, rules, now) {
   /** @type {Map<string, Date[]>} */
   const days = new Map();
   for (const period of open) {
@@ -92,8 +92,10 @@ export function starts(open, rules, now) {
     const then = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
     const dates = new Set([date(opens), date(new Date(closes.getTime() - 1))]);
     for (const day of [...dates].filter((each) => isReservable(date(opens), each, then, now))) {
-      const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), enoughMinutes) * minute;
-      const fits = allowed(day, then, now, openings).filter((start) => start >= opens && start.getTime() < last);
+      const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), beforeClosingMinutesMin) * minute;
+      const fits = allowedStartsOn(day, then, now, openings).filter(
+        (start) => start >= opens && start.getTime() < last,
+      );
       if (fits.length) {
         days.set(day, [...(days.get(day) ?? []), ...fits]);
       }

@@ -1,25 +1,26 @@
 /** Cards for the user's waitlist entries. */
 
 import { html } from '../../lib/lit-html.js';
-import { dueAt, ending, left, libraryNow, period, time } from '../../times.js';
+import { formatDeadline, formatEnd, formatTimeLeft, libraryNow, period, time } from '../../times.js';
 import { say } from '../../words.js';
-import { reserve, waitNoLonger } from '../act.js';
-import { waitsNote } from './card.js';
+import { reserve, leaveWaitlist } from '../act.js';
+import { disabledOfflineNote } from './card.js';
 import { rulesAt } from '../data.js';
-import { tellMe } from '../messages/phone.js';
-import { called, page, whereIs } from '../page.js';
+import { enablePushButton } from '../messages/phone.js';
+import { seatTextValues, page, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
-import { fromNow, wanted } from './wish.js';
+import { fromNow, requestedPeriod } from './wish.js';
 
 /** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
 
-export const waits = (entries = page.waiting) => entries.map((each) => (each.held ? offer(each) : inLine(each)));
+export const waitlistCards = (entries = page.waiting) =>
+  entries.map((each) => (each.held ? offerCard(each) : waitingCard(each)));
 
 /** @param {WaitlistEntry} entry */
-function inLine(entry) {
+function waitingCard(entry) {
   const { seat_id: id, desired_time: from, desired_end_time: until } = entry;
-  const title = id ? say('waiting.for-seat', called(id)) : say('waiting.for-any');
+  const title = id ? say('waiting.for-seat', seatTextValues(id)) : say('waiting.for-any');
   const times = from && until ? period(time(from), time(until)) : '';
   return html`
     <section class="card waits" aria-label="${title} ${times}">
@@ -27,10 +28,10 @@ function inLine(entry) {
         ${placeOf(entry)}
         <small>${times}</small>
         <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
-        <small class="detail">${say('waiting.then', called(id))}</small></div>
-      ${tellMe()}
-      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
-      ${waitsNote()}
+        <small class="detail">${say('waiting.then', seatTextValues(id))}</small></div>
+      ${enablePushButton()}
+      <button ?disabled=${!!page.asOf} @click=${() => leaveWaitlist(entry)}>${say('waiting.stop')}</button>
+      ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
 }
@@ -39,10 +40,10 @@ function inLine(entry) {
  * Renders a waitlist offer, with buttons to accept or decline the held seat.
  * @param {WaitlistEntry} entry
  */
-function offer(entry) {
+function offerCard(entry) {
   const id = entry.offered_seat_id ?? 0;
   const { from, until } = offeredTime(entry);
-  const seat = called(id);
+  const seat = seatTextValues(id);
   const room = page.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
   const answerBy = time(entry.offer_end_time);
@@ -51,10 +52,13 @@ function offer(entry) {
       <div class="grow"><h2>${
         from > libraryNow()
           ? say('waiting.offer-later', { ...seat, when: period(from, until) })
-          : say('waiting.offer', { ...seat, time: ending(until) })
+          : say('waiting.offer', { ...seat, time: formatEnd(until) })
       }</h2>
         ${placeOf(entry)}
-        <small>${say('waiting.answer-by', { time: dueAt(entry.offer_end_time), left: left(answerBy) })}</small></div>
+        <small>${say('waiting.answer-by', {
+          time: formatDeadline(entry.offer_end_time),
+          left: formatTimeLeft(answerBy),
+        })}</small></div>
       ${
         seat.context || asksForPeople(room, rules)
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
@@ -63,8 +67,8 @@ function offer(entry) {
           : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
         ${say('waiting.take', seat)}</button>`
       }
-      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
-      ${waitsNote()}
+      <button ?disabled=${!!page.asOf} @click=${() => leaveWaitlist(entry)}>${say('waiting.refuse')}</button>
+      ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
 }
@@ -74,7 +78,7 @@ function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
   const seat = page.live?.seats.get(offered || wanted);
   const place = { branch: branch || seat?.branch, area: area || seat?.area };
   const isInView = place.branch === page.branch && place.area === page.area;
-  return html`<p class="where ${isInView ? 'detail' : ''}">${whereIs(place)}</p>`;
+  return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(place)}</p>`;
 }
 
 /**
@@ -86,7 +90,7 @@ function offeredTime(entry) {
   if (entry.desired_end_time) {
     return { from, until: time(entry.desired_end_time) };
   }
-  const wish = wanted();
+  const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   const held = page.live?.seats
     .get(entry.offered_seat_id ?? 0)

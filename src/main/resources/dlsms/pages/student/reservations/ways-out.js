@@ -1,17 +1,17 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { contextOf, isReported, isRoom, standing } from '../../standing.js';
-import { clock, ending } from '../../times.js';
+import { contextOf, isReported, isRoom, availability } from '../../standing.js';
+import { clock, formatEnd } from '../../times.js';
 import { count, say } from '../../words.js';
-import { reserve, wait } from '../act.js';
-import { nearestTo, neighbours } from '../seats/choice.js';
+import { reserve, joinWaitlist } from '../act.js';
+import { nearestTo, adjacencyTest } from '../seats/choice.js';
 import { watchArea } from '../data.js';
-import { areaName, called, page, show } from '../page.js';
+import { areaName, seatTextValues, page, show } from '../page.js';
 import { resolveOverlap, canMove, moveOffer } from './own-seat.js';
 import { asksForPeople } from './party.js';
-import { isSittingOnly } from './slots.js';
-import { canHave, endAt, laterStart, rulesThen } from './wish.js';
+import { isWalkInOnly } from './slots.js';
+import { canReserve, endAt, laterStart, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -31,7 +31,7 @@ function choose({ seat }) {
  * @param {Wish} wish
  * @param {Shown[]} area
  */
-export function neighbour({ seat }, wish, area) {
+export function nearestSeatSuggestion({ seat }, wish, area) {
   const { old } = resolveOverlap(seat, wish.from, wish.until);
   const next = nearestTo(
     seat,
@@ -49,16 +49,16 @@ export function neighbour({ seat }, wish, area) {
     return nothing;
   }
   if (old) {
-    return moveOffer(old, next.seat, say('out.move', called(next.seat.id)));
+    return moveOffer(old, next.seat, say('out.move', seatTextValues(next.seat.id)));
   }
-  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', called(next.seat.id));
+  const text = say(adjacencyTest(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', seatTextValues(next.seat.id));
   const { until } = resolveOverlap(next.seat, wish.from, endAt(wish, next.now));
   const take = () =>
-    asksForPeople(next.seat, rulesThen())
+    asksForPeople(next.seat, rulesAtRequestedStart())
     || page.changing
     || page.together > 1
     || page.weeks > 1
-    || isSittingOnly(rulesThen())
+    || isWalkInOnly(rulesAtRequestedStart())
       ? choose(next)
       : reserve(next.seat, wish.from, until);
   return html`<button class="main wide beside" @click=${take}>${text}</button>`;
@@ -68,7 +68,7 @@ export function neighbour({ seat }, wish, area) {
  * Renders a button that selects the first allowed start time at or after `from`.
  * @param {Date} from
  */
-function later(from) {
+function laterStartButton(from) {
   const start = laterStart(from);
   return start ? html`<button class="main then" @click=${start.act}>${start.text}</button>` : nothing;
 }
@@ -78,34 +78,38 @@ function later(from) {
  * @param {Wish} wish
  * @param {Shown[]} fitting
  */
-function inThisArea(wish, fitting) {
+function sameAreaSuggestion(wish, fitting) {
   const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
   const [longest] = fitting
     .filter((each) => each.now.kind === 'short' && !isReported(each.seat, wish.from))
     .sort((one, other) => end(other) - end(one));
-  if (longest && canHave(longest, wish)) {
+  if (longest && canReserve(longest, wish)) {
     return html`<button class="main" @click=${() => choose(longest)}>
       ${say('out.shorter', {
-        ...called(longest.seat.id),
-        time: ending(endAt(wish, longest.now), wish.from),
+        ...seatTextValues(longest.seat.id),
+        time: formatEnd(endAt(wish, longest.now), wish.from),
       })}</button>`;
   }
   const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
   return first < wish.closing.getTime()
     ? html`<p>${say('out.first-free', { ...kindOf(fitting), time: clock(new Date(first)) })}</p>
-      ${later(new Date(first))}`
-    : later(wish.closing);
+      ${laterStartButton(new Date(first))}`
+    : laterStartButton(wish.closing);
 }
 
 /**
  * Suggests the area with the most free seats.
  * @param {Wish} wish
  */
-function inAnotherArea(wish) {
+function otherAreaSuggestion(wish) {
   /** @type {Map<string, number>} */
   const free = new Map();
   for (const seat of page.live?.seats.values() ?? []) {
-    if (seat.area !== page.area && !isReported(seat, wish.from) && standing(seat, wish, page.mine).kind === 'free') {
+    if (
+      seat.area !== page.area
+      && !isReported(seat, wish.from)
+      && availability(seat, wish, page.mine).kind === 'free'
+    ) {
       free.set(seat.area, (free.get(seat.area) ?? 0) + 1);
     }
   }
@@ -125,18 +129,18 @@ function inAnotherArea(wish) {
 export const noneFree = (wish, seats, offersAreas) => html`
   <div class="none">${
     wish.closing < wish.until
-      ? later(wish.closing)
+      ? laterStartButton(wish.closing)
       : html`
-    ${inThisArea(
+    ${sameAreaSuggestion(
       wish,
       seats.filter((each) => each.fits),
     )}
-    ${offersAreas ? inAnotherArea(wish) : nothing}
+    ${offersAreas ? otherAreaSuggestion(wish) : nothing}
     ${
       page.waiting.length
         ? nothing
         : html`
-      <button class="wait" @click=${() => wait(wish.from, wish.until)}>
+      <button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>
         ${say('seats.wait', kindOf(seats))}</button>`
     }`
   }
@@ -153,5 +157,5 @@ export const noneTogether = (wish, wanted) => html`
       show();
     }}>
       ${wanted > 2 ? say('several.together', { count: wanted - 1 }) : say('several.alone')}</button>
-    ${inAnotherArea(wish)}
+    ${otherAreaSuggestion(wish)}
   </div>`;

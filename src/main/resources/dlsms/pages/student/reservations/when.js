@@ -1,22 +1,22 @@
 /** The time picker, a sheet with quick buttons, a draggable day bar and drop-down lists. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, date, libraryNow, moment, shortDay, span, timeOfDay } from '../../times.js';
+import { clock, date, libraryNow, moment, shortDay, formatMinutes, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { daySlider } from './day.js';
 import { page, show, value } from '../page.js';
 import { weeksChoice } from './several.js';
 import { daysAfter } from './slots.js';
 import {
-  canHave,
+  canReserve,
   canStartNow,
   endAt,
   endsToChoose,
   lengthName,
-  lengths,
+  possibleDurations,
   possibleStarts,
-  rulesThen,
-  someLengths,
+  rulesAtRequestedStart,
+  suggestedDurations,
   startAt,
 } from './wish.js';
 
@@ -24,12 +24,15 @@ import {
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */
 
 /** The default start time when the user switches to another day. */
-const morning = '08:00';
+const defaultStartTime = '08:00';
 
 /** @param {string} day @param {Days} days */
 function startOn(day, days) {
   const isToday = day === date(libraryNow());
-  const wish = moment(day, page.start && date(page.start) !== date(libraryNow()) ? timeOfDay(page.start) : morning);
+  const wish = moment(
+    day,
+    page.start && date(page.start) !== date(libraryNow()) ? timeOfDay(page.start) : defaultStartTime,
+  );
   const all = days.get(day) ?? [];
   startAt((isToday ? undefined : all.find((each) => each >= wish)) ?? all[0]);
 }
@@ -40,10 +43,10 @@ export function timeChoice(wish, close, chosen) {
     // focus the sheet after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
   }
-  const now = chosen && canHave(chosen, wish) ? chosen.now : undefined;
+  const now = chosen && canReserve(chosen, wish) ? chosen.now : undefined;
   const until = now ? endAt(wish, now) : wish.until;
   const days = possibleStarts();
-  const quota = rulesThen().day_minutes_max;
+  const quota = rulesAtRequestedStart().day_minutes_max;
   const today = date(libraryNow());
   const quick = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
@@ -57,10 +60,10 @@ export function timeChoice(wish, close, chosen) {
           @click=${() => startAt(undefined)}>${say('when.now')}</button>
         ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
       </div>
-      ${lists({ ...wish, until }, days)}
+      ${timeSelects({ ...wish, until }, days)}
       ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}
       ${lengthChips(wish, now)}
-      ${quota ? html`<p class="small">${say('rule.day-minutes', { span: span(quota) })}</p>` : nothing}
+      ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
       ${weeksChoice()}
     </div>`;
 }
@@ -87,7 +90,7 @@ export function lengthChips(wish, now) {
   const end = now ? endAt(wish, now) : wish.until;
   return html`
     <div class="lengths" role="group" aria-label=${say('when.length')}>
-      ${(now ? lengths(wish, now) : someLengths(wish, 4)).map(
+      ${(now ? possibleDurations(wish, now) : suggestedDurations(wish, 4)).map(
         (each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
           @click=${() => {
@@ -107,7 +110,7 @@ const option = (at, chosen) =>
  * @param {Wish} wish
  * @param {Days} days
  */
-function lists(wish, days) {
+function timeSelects(wish, days) {
   const [today, chosen] = [date(libraryNow()), date(wish.from)];
   const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
   const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);

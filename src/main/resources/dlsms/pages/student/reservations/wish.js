@@ -1,11 +1,11 @@
 /** Computes the user's requested period and the available durations. */
 
-import { closes } from '../../standing.js';
-import { clock, date, ending, libraryNow, moment, shortDay, span, time } from '../../times.js';
+import { nextClosing } from '../../standing.js';
+import { clock, date, formatEnd, libraryNow, moment, shortDay, formatMinutes, time } from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
-import { daysAfter, isSittingOnly, possibleEnds } from './slots.js';
-import { daysMax, ofDay, starts, stepOf } from './starts.js';
+import { daysAfter, isWalkInOnly, possibleEnds } from './slots.js';
+import { daysMax, timesOfDay, startsByDate, stepOf } from './starts.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {import('../../standing.js').Standing} Standing */
@@ -14,10 +14,10 @@ const minute = 60_000;
 const dayMinutes = 1440;
 
 /** The minimum duration offered. A shorter stay is not worth the walk to the seat. */
-const leastMinutes = 15;
+const durationMinutesMin = 15;
 
 /** If a seat is free for longer than this, "as long as possible" is not offered as a duration. */
-const longDay = 16 * 60 * minute;
+const longStayMillis = 16 * 60 * minute;
 
 /**
  * Returns the area's booking rules for a date. They are known for two weeks, and those for weekdays repeat after that.
@@ -41,7 +41,7 @@ export function rulesOn(day) {
 export const rulesFrom = (start) => rulesOn(openingDay(start));
 
 /** Returns the booking rules for the requested start. */
-export const rulesThen = () => (page.start ? rulesFrom(page.start) : page.rules);
+export const rulesAtRequestedStart = () => (page.start ? rulesFrom(page.start) : page.rules);
 
 /** How long before a draw users can enter. */
 const drawOpenMillis = 7 * dayMinutes * minute;
@@ -50,19 +50,20 @@ const drawOpenMillis = 7 * dayMinutes * minute;
  * Returns the time at which a day's seats are drawn, if the user can enter now.
  * @param {string} day
  */
-function openDraw(day) {
+function openDrawTime(day) {
   const { daily_draw: isOn, ahead_days_max: days, ahead_from: from = '00:00' } = rulesOn(day);
   const at = isOn && days !== undefined && !page.changing ? moment(daysAfter(day, -days), from) : undefined;
   return at && at > libraryNow() && (drawEntryOn(day) || +at - +libraryNow() <= drawOpenMillis) ? at : undefined;
 }
 
 /** Returns the time of the requested day's draw, if the user can enter now. */
-export const drawThen = () => page.start && openDraw(openingDay(page.start));
+export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(page.start));
 
-const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
+const shortestMillis = (rules = rulesAtRequestedStart()) =>
+  Math.max(rules.minutes_min ?? 0, durationMinutesMin) * minute;
 
 /** Returns the longest duration. The daily limit counts each calendar day separately. */
-function most(/** @type {Date} */ from, rules = rulesThen()) {
+function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const daily = (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
   const today = daily < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
   return Math.min((rules.minutes_max ?? dayMinutes) * minute, today <= daily ? today + daily : daily);
@@ -72,9 +73,10 @@ function most(/** @type {Date} */ from, rules = rulesThen()) {
  * Returns the allowed end times in order, or undefined if any end time is allowed.
  * @param {Date} from
  */
-function ends(from, rules = rulesThen()) {
-  const [first, last] = [from.getTime() + least(rules), from.getTime() + most(from, rules)];
-  const closing = rules.slots && page.open ? closes(page.open, from).getTime() : Infinity; // closing cuts a slot short
+function allowedEnds(from, rules = rulesAtRequestedStart()) {
+  const [first, last] = [from.getTime() + shortestMillis(rules), from.getTime() + longestMillis(from, rules)];
+  // Closing cuts a slot short.
+  const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
   const all = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
   return all && [...new Set(all)].filter((end) => end >= first && end <= last);
 }
@@ -84,20 +86,21 @@ function ends(from, rules = rulesThen()) {
  * @param {Date} from
  */
 function offeredEnds(from) {
-  const { slots, length_step_minutes: step = 1 } = rulesThen();
+  const { slots, length_step_minutes: step = 1 } = rulesAtRequestedStart();
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
-  const [first, last] = [from.getTime() + least(), from.getTime() + most(from)];
+  const [first, last] = [from.getTime() + shortestMillis(), from.getTime() + longestMillis(from)];
   const round = days
-    .flatMap((day) => ofDay(day, stepOf(step)))
+    .flatMap((day) => timesOfDay(day, stepOf(step)))
     .map((end) => end.getTime())
     .filter((end) => end >= first && end <= last);
-  return round.length ? round : (ends(from) ?? []);
+  return round.length ? round : (allowedEnds(from) ?? []);
 }
 
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
-  const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most(from) && !ends(from);
+  const isEnd =
+    limit >= from.getTime() + shortestMillis() && limit <= from.getTime() + longestMillis(from) && !allowedEnds(from);
   return [...offeredEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
 }
 
@@ -132,8 +135,8 @@ export function startAt(start) {
 /** Returns the allowed start times after now, grouped by date. They include the days with an open draw. */
 export function possibleStarts() {
   const rules = (/** @type {string} */ day) =>
-    openDraw(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day);
-  return starts(page.open ?? [], rules, libraryNow());
+    openDrawTime(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day);
+  return startsByDate(page.open ?? [], rules, libraryNow());
 }
 
 /**
@@ -157,17 +160,17 @@ export function laterStart(from) {
 
 /** Whether the rules allow a stay that starts now. */
 export const canStartNow = () =>
-  (isSittingOnly(page.rules) || (!page.rules.reserve_before_minutes && !page.rules.reserve_before_days))
-  && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
+  (isWalkInOnly(page.rules) || (!page.rules.reserve_before_minutes && !page.rules.reserve_before_days))
+  && (!page.rules.slots || Boolean(allowedEnds(fromNow(undefined), page.rules)?.length));
 
 /**
  * The start time that was selected automatically because starting now is not allowed.
  * @type {Date | undefined}
  */
-let proposed;
+let proposedStart;
 
 /** Whether the user has chosen a later start. */
-export const isPlanningAhead = () => Boolean(page.start) && page.start !== proposed;
+export const isPlanningAhead = () => Boolean(page.start) && page.start !== proposedStart;
 
 /** Whether the reservation being changed still has its original start time, which is never rounded. */
 const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();
@@ -177,12 +180,12 @@ export function fitStart() {
   if (keepsStart()) {
     return;
   }
-  const chosen = page.start !== proposed && page.start && page.start > libraryNow() ? page.start : undefined;
+  const chosen = page.start !== proposedStart && page.start && page.start > libraryNow() ? page.start : undefined;
   page.start = chosen;
   if (page.open && (chosen || !canStartNow())) {
     const next = [...possibleStarts().values()].flat();
     page.start = next.find((each) => !chosen || each >= chosen) ?? (canStartNow() ? undefined : next[0]);
-    proposed = chosen ? undefined : page.start;
+    proposedStart = chosen ? undefined : page.start;
   }
 }
 
@@ -207,8 +210,8 @@ export function fromNow(start) {
  * @param {Date} from
  */
 function reservableUntil(from) {
-  const ahead = rulesThen().ahead_days_max;
-  const last = drawThen() ? openingDay(from) : daysAfter(date(libraryNow()), ahead ?? 0);
+  const ahead = rulesAtRequestedStart().ahead_days_max;
+  const last = requestedDayDrawTime() ? openingDay(from) : daysAfter(date(libraryNow()), ahead ?? 0);
   const midnight = moment(daysAfter(last, 1), '00:00').getTime();
   if (ahead === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;
@@ -223,16 +226,19 @@ function reservableUntil(from) {
  * Returns the requested period, shortened if necessary to end at closing time.
  * @returns {Wish}
  */
-export function wanted() {
+export function requestedPeriod() {
   const from = fromNow(page.start);
-  const closing = new Date(Math.min(closes(page.open, from).getTime(), reservableUntil(from)));
+  const closing = new Date(Math.min(nextClosing(page.open, from).getTime(), reservableUntil(from)));
   const ownEnd = time(page.changing?.end_time);
   if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };
   }
-  const length = Math.min(page.minutes ? page.minutes * minute : drawThen() ? most(from) : least(), most(from));
+  const length = Math.min(
+    page.minutes ? page.minutes * minute : requestedDayDrawTime() ? longestMillis(from) : shortestMillis(),
+    longestMillis(from),
+  );
   const rest = closing.getTime() - from.getTime();
-  const desired = from.getTime() + (rest >= least() ? Math.min(length, rest) : length);
+  const desired = from.getTime() + (rest >= shortestMillis() ? Math.min(length, rest) : length);
   return { from, closing, until: nearestEnd(from, desired, closing) };
 }
 
@@ -241,10 +247,10 @@ export function wanted() {
  * @param {Wish} wish
  * @param {Standing} now
  */
-export function latest({ from, closing }, now) {
+export function latestPossibleEnd({ from, closing }, now) {
   const free = now.until ?? closing;
   const limit = Math.min(free.getTime(), closing.getTime());
-  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + most(from));
+  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + longestMillis(from));
   return new Date(endsUpTo(from, limit).pop() ?? otherwise);
 }
 
@@ -254,7 +260,7 @@ export function latest({ from, closing }, now) {
  * @param {Standing} now
  */
 export function endAt(wish, now) {
-  const end = latest(wish, now);
+  const end = latestPossibleEnd(wish, now);
   return page.minutes && wish.until < end ? wish.until : end;
 }
 
@@ -266,12 +272,12 @@ export function endAt(wish, now) {
  * @param {number} count
  * @returns {Length[]}
  */
-export function someLengths({ from, closing }, count) {
+export function suggestedDurations({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
-  const all = rulesThen().slots
-    ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
+  const all = rulesAtRequestedStart().slots
+    ? (allowedEnds(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
-  const last = from.getTime() + most(from);
+  const last = from.getTime() + longestMillis(from);
   return [...new Set(all)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
 }
 
@@ -282,7 +288,7 @@ export function someLengths({ from, closing }, count) {
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
   const minutes = (end - from.getTime()) / minute;
   const hours = Math.round(minutes / 60) * 60;
-  const isRounded = !page.start && Math.abs(minutes - hours) <= leastMinutes / 2;
+  const isRounded = !page.start && Math.abs(minutes - hours) <= durationMinutesMin / 2;
   return { minutes: isRounded ? hours : minutes, end: new Date(end) };
 }
 
@@ -291,9 +297,9 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
  * @param {Length} length
  */
 export const lengthName = ({ minutes, end }) =>
-  minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
-    ? span(minutes)
-    : say('when.to', { time: ending(end, page.start ?? undefined) });
+  minutes && !rulesAtRequestedStart().slots && (page.start || minutes % 60 === 0)
+    ? formatMinutes(minutes)
+    : say('when.to', { time: formatEnd(end, page.start ?? undefined) });
 
 /**
  * Returns the possible durations.
@@ -302,12 +308,12 @@ export const lengthName = ({ minutes, end }) =>
  * @param {Standing} now
  * @returns {Length[]}
  */
-export function lengths(wish, now) {
-  const end = latest(wish, now);
-  const isEndless = end.getTime() - wish.from.getTime() > longDay;
-  const whole = someLengths(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
+export function possibleDurations(wish, now) {
+  const end = latestPossibleEnd(wish, now);
+  const isEndless = end.getTime() - wish.from.getTime() > longStayMillis;
+  const whole = suggestedDurations(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
   const { minutes } = lengthUntil(wish.from, end.getTime());
-  const isRest = minutes % 60 && !rulesThen().slots;
+  const isRest = minutes % 60 && !rulesAtRequestedStart().slots;
   return isEndless && whole.length ? whole : [...whole, { minutes: isRest ? 0 : minutes, end }];
 }
 
@@ -316,5 +322,6 @@ export function lengths(wish, now) {
  *
  * @param {{now: Standing}} shown @param {Wish} wish
  */
-export const canHave = ({ now }, wish) =>
-  (now.kind === 'free' || now.kind === 'short') && latest(wish, now).getTime() - wish.from.getTime() >= least();
+export const canReserve = ({ now }, wish) =>
+  (now.kind === 'free' || now.kind === 'short')
+  && latestPossibleEnd(wish, now).getTime() - wish.from.getTime() >= shortestMillis();

@@ -1,7 +1,7 @@
 /** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
-import { extentOf, stretched } from '../../plan-picture.js';
-import { place } from '../../room.js';
+import { extentOf, rescaled } from '../../plan-picture.js';
+import { seatPosition } from '../../room.js';
 import { isRoom } from '../../standing.js';
 import { areaOf, lastSeat, page } from '../page.js';
 
@@ -12,14 +12,14 @@ import { areaOf, lastSeat, page } from '../page.js';
  * Two seats are adjacent if their distance is at most this multiple of the area's typical seat spacing, which leaves no
  * room for a seat in between.
  */
-const reach = 1.95;
+const adjacencyFactor = 1.95;
 const samples = 15;
 
 /**
  * Returns a free favourite if there is one, otherwise the free seat closest to the user's last seat.
  * @param {Shown[]} free
  */
-export function best(free) {
+export function bestSeat(free) {
   const liked = favourites();
   const last = page.live?.seats.get(lastSeat());
   return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
@@ -49,7 +49,7 @@ export function preferences(free, count) {
  * Filters out accessible desks and group rooms unless nothing else is free, to keep them for users who need them.
  * @param {Shown[]} free
  */
-function ordinary(free) {
+function ordinarySeats(free) {
   const last = lastSeat();
   const desks = free.filter(({ seat }) => !isRoom(seat));
   const usual = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
@@ -59,7 +59,7 @@ function ordinary(free) {
 /** @param {Seat} one @param {Seat} other */
 function distance(one, other) {
   const extent = extentOf(areaOf(one.area)?.picture);
-  const [from, to] = [stretched(place(one), extent), stretched(place(other), extent)];
+  const [from, to] = [rescaled(seatPosition(one), extent), rescaled(seatPosition(other), extent)];
   return (
     (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y) + Math.abs(other.id - one.id) / 1e6
   );
@@ -67,7 +67,7 @@ function distance(one, other) {
 
 /** @param {Seat | undefined} seat @param {Shown[]} free @returns {Shown | undefined} */
 export function nearestTo(seat, free) {
-  const all = ordinary(free);
+  const all = ordinarySeats(free);
   return seat && all.length
     ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one))
     : all[0];
@@ -77,7 +77,7 @@ export function nearestTo(seat, free) {
  * Returns the median distance from a seat to its nearest neighbour, estimated from a sample.
  * @param {Seat[]} seats
  */
-function usualDistance(seats) {
+function medianDistance(seats) {
   const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
   const distances = some.map((one) =>
     seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity),
@@ -90,9 +90,9 @@ function usualDistance(seats) {
  * @param {Shown[]} area all seats of the area
  * @returns {(one: Seat, other: Seat) => boolean}
  */
-export function neighbours(area) {
+export function adjacencyTest(area) {
   if (area.every(({ seat }) => seat.position)) {
-    const most = reach * usualDistance(area.map(({ seat }) => seat));
+    const most = adjacencyFactor * medianDistance(area.map(({ seat }) => seat));
     return (one, other) => distance(one, other) <= most;
   }
   const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));
@@ -105,11 +105,11 @@ export function neighbours(area) {
  * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
  * @returns {Shown[] | undefined} undefined if there are not enough
  */
-export function together(count, { area, free, chosen }) {
-  const isBeside = neighbours(area);
+export function adjacentFreeSeats(count, { area, free, chosen }) {
+  const isBeside = adjacencyTest(area);
   const desks = free.filter(({ seat }) => !isRoom(seat));
-  for (const among of [ordinary(desks), desks]) {
-    const around = chosen ?? best(among);
+  for (const among of [ordinarySeats(desks), desks]) {
+    const around = chosen ?? bestSeat(among);
     const off = (/** @type {Shown} */ { seat }) => (around ? distance(around.seat, seat) : 0);
     for (const first of [...new Set([around ?? [], ...among].flat())].sort((one, other) => off(one) - off(other))) {
       const group = [first];

@@ -5,11 +5,11 @@ import { overlaps } from '../../standing.js';
 import { period, time } from '../../times.js';
 import { say } from '../../words.js';
 import { cardFor } from '../daily-draw/entries.js';
-import { called, drawEntryOn, go, openingDay, page, show } from '../page.js';
+import { seatTextValues, drawEntryOn, go, openingDay, page, show } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { card, closeOptions, isDue } from '../reservations/card.js';
 import { seatsWanted } from '../reservations/several.js';
-import { waits } from '../reservations/waits.js';
+import { waitlistCards } from '../reservations/waits.js';
 import { timeChoice } from '../reservations/when.js';
 import { isPlanningAhead } from '../reservations/wish.js';
 
@@ -43,7 +43,7 @@ export function dock(wish, area, reserving) {
     && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
   return html`
     <div class="dock ${chosen || page.isAsking ? 'raised' : ''}">
-      ${page.changing ? changing(page.changing) : nothing}
+      ${page.changing ? changeBanner(page.changing) : nothing}
       ${timePicker(wish, chosen)}
       ${page.outcome?.isTrue() && !chosen ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
       ${own ?? reserving}
@@ -68,7 +68,7 @@ function ownCard(wish, area) {
     return card(reported);
   }
   if (offer) {
-    return waits([offer]);
+    return waitlistCards([offer]);
   }
   if (seatsWanted(area.map(({ seat }) => seat)) > 1) {
     // the user is looking for further seats
@@ -80,7 +80,7 @@ function ownCard(wish, area) {
   if (page.start && drawEntryOn(openingDay(wish.from))) {
     return cardFor(wish.from);
   }
-  return entry && waits([entry]);
+  return entry && waitlistCards([entry]);
 }
 
 /**
@@ -96,8 +96,8 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
 }
 
 /** @param {import('../page.js').Reservation} old */
-const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
+const changeBanner = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="row changing" aria-label=${say('change.act')}>
-    <p class="grow">${say('change.title', { ...called(seat), when: period(time(start), time(end)) })}</p>
+    <p class="grow">${say('change.title', { ...seatTextValues(seat), when: period(time(start), time(end)) })}</p>
     <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
   </section>`;

@@ -2,9 +2,9 @@
 
 import { html } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { ending, when } from '../../times.js';
+import { formatEnd, formatTimeOrDate } from '../../times.js';
 import { byName, say } from '../../words.js';
-import { watch, watchArea } from '../data.js';
+import { watchBranch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
 import { page, show, value } from '../page.js';
 import { areaDescription } from './pictures.js';
@@ -58,7 +58,7 @@ export function header(wish, kind, showsSeats = true) {
         <div class="grow">
           <select class="branch" aria-label=${say('seats.branch')}
               @change=${(/** @type {Event} */ e) => {
-                watch(value(e));
+                watchBranch(value(e));
                 show();
               }}>
             ${page.branches.map(
@@ -84,8 +84,8 @@ export function header(wish, kind, showsSeats = true) {
       ${areaDescription()}
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
         <button class="chip when" aria-expanded=${page.isAsking} aria-haspopup="dialog" @click=${toggleTimePicker}>
-          ${page.start ? when(wish.from) : say('when.now')} –
-          ${ending(wish.until, wish.from)}</button>
+          ${page.start ? formatTimeOrDate(wish.from) : say('when.now')} –
+          ${formatEnd(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
         ${[...there, ...(hasLiked ? ['favourite'] : [])].map(
           (each) => html`

@@ -1,14 +1,14 @@
 /** Shows an area's seats as a list, as a text alternative to the plan. Each group room has a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { words } from '../../room.js';
+import { seatStateText } from '../../room.js';
 import { isRoom, nameOf } from '../../standing.js';
 import { byName, count, say } from '../../words.js';
 import { featureName } from './header.js';
-import { called, show } from '../page.js';
+import { seatTextValues, show } from '../page.js';
 import { dayAxis, dayBar } from '../reservations/day.js';
 import { openSheet } from '../reservations/sheet.js';
-import { canHave, endAt, rulesThen } from '../reservations/wish.js';
+import { canReserve, endAt, rulesAtRequestedStart } from '../reservations/wish.js';
 import { description, photo } from './pictures.js';
 import { featuresOf } from './rooms.js';
 
@@ -16,8 +16,8 @@ import { featuresOf } from './rooms.js';
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** The number of rows shown initially, and added each time the user asks for more. */
-const rowsMore = 60;
-let rows = rowsMore;
+const rowsPerStep = 60;
+let shownRowCount = rowsPerStep;
 
 const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, closed: 6 };
 
@@ -30,7 +30,9 @@ export function list(seats, chosen, wish) {
   return html`
     <div class="list">${hasAxis ? html`<div class="hours">${dayAxis(wish.from)}</div>` : nothing}
     <ul class="rows" aria-label=${say('seats.list')}>
-      ${fitting.slice(0, rows).map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
+      ${fitting
+        .slice(0, shownRowCount)
+        .map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
     </ul>
     ${
       hasAxis && chosen.length
@@ -39,10 +41,10 @@ export function list(seats, chosen, wish) {
         : nothing
     }
     ${
-      fitting.length > rows
+      fitting.length > shownRowCount
         ? html`
       <button class="further" @click=${() => {
-        rows += rowsMore;
+        shownRowCount += rowsPerStep;
         show();
       }}>
         ${say('seats.more-rows')}</button>`
@@ -54,7 +56,7 @@ export function list(seats, chosen, wish) {
 const row = ({ seat, now }, isChosen) => html`
   <li data-seat=${seat.id}><button aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
     <i class=${now.kind}></i><b>${nameOf(seat)}</b>
-    <span class="grow">${words(now)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
+    <span class="grow">${seatStateText(now)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
   </button></li>`;
 
 /** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
@@ -62,15 +64,15 @@ function roomRow({ seat, now }, isChosen, wish) {
   const about = [
     count('room.up-to', seat.people),
     ...featuresOf(seat).map(featureName),
-    ...(rulesThen().approval_hours ? [say('room.needs-approval')] : []),
+    ...(rulesAtRequestedStart().approval_hours ? [say('room.needs-approval')] : []),
   ];
-  const until = isChosen && canHave({ now }, wish) ? endAt(wish, now) : wish.from;
+  const until = isChosen && canReserve({ now }, wish) ? endAt(wish, now) : wish.from;
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
       ${photo(seat)}
-      <span class="grow"><b>${say('seats.seat', called(seat.id))}</b><small>${about.join(' · ')}</small>
+      <span class="grow"><b>${say('seats.seat', seatTextValues(seat.id))}</b><small>${about.join(' · ')}</small>
         ${description(seat.picture)}</span>
-      <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : words(now)}</small>
+      <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : seatStateText(now)}</small>
       ${now.kind === 'closed' && !now.until ? nothing : dayBar(seat, wish.from, until)}
     </button></li>`;
 }

@@ -2,20 +2,20 @@
 
 import { centreSeats } from '../../room.js';
 
-const zoomMost = 3;
-const step = 1.25;
-const sharpAfter = 200;
+const zoomMax = 3;
+const zoomStep = 1.25;
+const sharpenDelayMillis = 200;
 
 /** The minimum zoom at which a plan is fitted. Seats are then 30 pixels apart; WCAG 2.2 requires 24. */
-const smallest = 0.6;
+const fitZoomMin = 0.6;
 
 /** The initial zoom of a plan that is too wide to fit. Seats are then 44 pixels wide. */
-const comfortable = 0.96;
+const wideInitialZoom = 0.96;
 
 const paddingPixels = 4;
 
 /** The maximum initial zoom, which lets a plan with few seats fill its viewport. */
-const largest = 2.4;
+const initialZoomMax = 2.4;
 
 /** Pans and zooms one plan in its viewport. */
 export class Moves {
@@ -51,10 +51,12 @@ export class Moves {
     if (this.size && this.isFitted) {
       const width = this.hall.clientWidth - 2 * paddingPixels;
       // If a picture is too wide to fit, the part with the seats may still do.
-      const part = width / this.size.width < smallest ? (this.size.seats ?? this.size) : this.size;
+      const part = width / this.size.width < fitZoomMin ? (this.size.seats ?? this.size) : this.size;
       const wide = width / part.width;
       const high = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
-      this.apply(wide < smallest ? comfortable : Math.min(wide, high >= smallest ? high : step, largest));
+      this.apply(
+        wide < fitZoomMin ? wideInitialZoom : Math.min(wide, high >= fitZoomMin ? high : zoomStep, initialZoomMax),
+      );
       centreSeats(this.hall, this.size, this.zoom);
     } else if (!this.size) {
       this.floor.removeAttribute('style');
@@ -104,8 +106,8 @@ export class Moves {
       return;
     }
     const { clientWidth, clientHeight } = this.hall;
-    const least = Math.min(smallest, clientWidth / this.size.width, clientHeight / this.size.height);
-    const next = Math.min(Math.max(zoom, least), zoomMost);
+    const least = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
+    const next = Math.min(Math.max(zoom, least), zoomMax);
     const grows = next / this.zoom;
     const left = (this.hall.scrollLeft + x) * grows - x;
     const top = (this.hall.scrollTop + y) * grows - y;
@@ -121,15 +123,15 @@ export class Moves {
     clearTimeout(this.sharpen);
     this.sharpen = setTimeout(() => {
       this.seats.style.willChange = '';
-    }, sharpAfter);
+    }, sharpenDelayMillis);
   }
 
   closer() {
-    this.to(this.zoom * step);
+    this.to(this.zoom * zoomStep);
   }
 
   further() {
-    this.to(this.zoom / step);
+    this.to(this.zoom / zoomStep);
   }
 
   /**
@@ -186,7 +188,7 @@ export class Moves {
   key(event) {
     const ways = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
     if (event.key === '+' || event.key === '-') {
-      this.to(event.key === '+' ? this.zoom * step : this.zoom / step);
+      this.to(event.key === '+' ? this.zoom * zoomStep : this.zoom / zoomStep);
     } else if (event.key in ways) {
       const [x, y] = ways[/** @type {keyof typeof ways} */ (event.key)];
       const next = this.next(x, y);

@@ -16,20 +16,20 @@ const unfoldedCharsMax = 110;
  * The hashes of the photos that failed to load.
  * @type {Set<string | undefined>}
  */
-const failed = new Set();
+const failedPhotos = new Set();
 
-addEventListener('online', () => failed.clear());
+addEventListener('online', () => failedPhotos.clear());
 
 /** @param {Seat} seat */
 export function photo(seat) {
   const { picture } = seat;
   // `loading` comes first, because some browsers start to load as soon as they see `src`.
-  return !picture?.hash || failed.has(picture.hash)
+  return !picture?.hash || failedPhotos.has(picture.hash)
     ? nothing
     : html`
     <img class="photo" loading="lazy" src=${addressOf(picture)} width=${picture.width} height=${picture.height}
       alt=${say('room.photo', { seat: nameOf(seat) })} @error=${() => {
-        failed.add(picture.hash);
+        failedPhotos.add(picture.hash);
         show();
       }}>`;
 }

@@ -2,15 +2,15 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { arrange, room } from '../../room.js';
-import { isReported, isRoom, nameOf, opensNext, overlaps, standing } from '../../standing.js';
+import { isReported, isRoom, nameOf, nextOpening, overlaps, availability } from '../../standing.js';
 import { clock, day } from '../../times.js';
 import { loading } from '../../view-state.js';
 import { count, say } from '../../words.js';
 import { reasonCannotReserve } from '../account/barred.js';
-import { drawPage, isOver } from '../daily-draw/enter.js';
+import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
-import { asOf } from '../reservations/card.js';
-import { best, favourites, nearestTo, together } from './choice.js';
+import { offlineNotice } from '../reservations/card.js';
+import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
 import { dock } from './dock.js';
 import { header } from './header.js';
 import { list } from './list.js';
@@ -19,23 +19,23 @@ import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
 import { sizeWanted } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
 import { seatsWanted, weeksWanted } from '../reservations/several.js';
-import { anySheet, barredSheet, sheet, sittingSheet, waitingSheet } from '../reservations/sheet.js';
-import { isSittingOnly } from '../reservations/slots.js';
+import { anySeatSheet, barredSheet, sheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
+import { isWalkInOnly } from '../reservations/slots.js';
 import { noneFree, noneTogether } from '../reservations/ways-out.js';
-import { drawThen, fitStart, rulesThen, wanted } from '../reservations/wish.js';
+import { requestedDayDrawTime, fitStart, rulesAtRequestedStart, requestedPeriod } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** Returns the user's reservations, excluding the reservation being changed. */
-const kept = () => page.mine.filter((each) => each !== page.changing);
+const unchangedReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
  * Returns the seat with the reservation being changed removed, so that the reservation can't conflict with itself, even
  * if it lies beyond the seat's listed times.
  * @param {import('../page.js').Seat} seat
  */
-const vacated = (seat) =>
+const withoutChangedReservation = (seat) =>
   seat.id !== page.changing?.seat_id
     ? seat
     : {
@@ -54,13 +54,13 @@ function areaSeats(wish) {
   const liked = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = sizeWanted(seats);
-  const mine = kept();
+  const mine = unchangedReservations();
   return seats
-    .map(vacated)
+    .map(withoutChangedReservation)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
       seat,
-      now: standing(seat, wish, mine),
+      now: availability(seat, wish, mine),
       fits:
         (seat.people ?? 1) >= size
         && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
@@ -89,35 +89,38 @@ function propose(wish, area, free) {
   const chosen = area.find((each) => each.seat.id === page.chosen);
   const wanted = seatsWanted(area.map((each) => each.seat));
   if (wanted > 1 && (chosen ? free.includes(chosen) && !isRoom(chosen.seat) : free.length)) {
-    return together(wanted, { area, free, chosen });
+    return adjacentFreeSeats(wanted, { area, free, chosen });
   }
   const own = area.find((each) => each.seat.id === page.changing?.seat_id);
   const one =
     chosen
     ?? (own
       ? (free.find((each) => each === own) ?? nearestTo(own.seat, free))
-      : hasOne(wish) && !page.changing
+      : hasSeatOrClaim(wish) && !page.changing
         ? undefined
-        : best(free));
+        : bestSeat(free));
   return one ? [one] : [];
 }
 
 /** @param {Wish} wish */
-const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.until));
+const hasOverlappingReservation = (wish) =>
+  unchangedReservations().some((each) => overlaps(each, wish.from, wish.until));
 
 /** @param {Wish} wish */
-const hasOne = (wish) =>
-  isTaking(wish) || page.waiting.some((each) => each.held) || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
+const hasSeatOrClaim = (wish) =>
+  hasOverlappingReservation(wish)
+  || page.waiting.some((each) => each.held)
+  || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
 
 /**
- * Returns seats that reserving any seat could give. Empty if there are none, or if the user must pick a seat.
+ * Returns the candidates for reserving any seat. Empty if there are none, or if the user must pick a seat.
  * @param {Wish} wish
  * @param {Shown[]} area
  * @param {Shown[]} proposed
  * @returns {Shown[]}
  */
 function anySeats(wish, area, proposed) {
-  const rules = rulesThen();
+  const rules = rulesAtRequestedStart();
   if (
     page.chosen
     || page.changing
@@ -136,7 +139,7 @@ function anySeats(wish, area, proposed) {
       && !each.seat_id
       && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until),
   );
-  const mayLookElsewhere = !hasOne(wish) && !isWaiting && page.together === 1;
+  const mayLookElsewhere = !hasSeatOrClaim(wish) && !isWaiting && page.together === 1;
   const other =
     mayLookElsewhere
     && [...(page.live?.seats.values() ?? [])].find(
@@ -144,9 +147,9 @@ function anySeats(wish, area, proposed) {
         !isRoom(seat)
         && [...page.features].every((each) => seat.features.includes(each))
         && !isReported(seat, wish.from)
-        && standing(seat, wish, []).kind === 'free',
+        && availability(seat, wish, []).kind === 'free',
     );
-  return other ? [{ seat: other, now: standing(other, wish, []), fits: true }] : [];
+  return other ? [{ seat: other, now: availability(other, wish, []), fits: true }] : [];
 }
 
 /** @type {unknown} */
@@ -156,7 +159,7 @@ let lastSheet = nothing;
  * The seat that the plan scrolls into view.
  * @type {number | undefined}
  */
-let leading;
+let seatToReveal;
 
 export function seatsTab() {
   if (!page.branches.length && !page.live) {
@@ -168,11 +171,11 @@ export function seatsTab() {
   }
   page.changing = page.mine.find((each) => each.id === page.changing?.id);
   fitStart();
-  const wish = wanted();
+  const wish = requestedPeriod();
   const seats = areaSeats(wish);
-  const drawTime = drawThen();
+  const drawTime = requestedDayDrawTime();
   awaitResults();
-  const isDrawn = drawTime && !isOver(wish);
+  const isDrawn = drawTime && !isDrawClosed(wish);
   return html`
     ${header(wish, kindOf(seats), !isDrawn)}
     ${isDrawn ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
@@ -190,21 +193,21 @@ function seatsPage(wish, seats, isOld) {
   const free = allFree.filter(
     ({ seat }) => !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id),
   );
-  const isSitting = isSittingOnly(rulesThen()); // then users choose the seat by sitting down
+  const isSitting = isWalkInOnly(rulesAtRequestedStart()); // then users choose the seat by sitting down
   const found = isSitting ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
   const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
   const group = any.length ? [] : (found ?? []);
-  leading = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const restriction = page.changing ? undefined : reasonCannotReserve(rulesThen());
-  const barred = hasOne(wish) || page.chosen ? undefined : restriction;
+  seatToReveal = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
+  const restriction = page.changing ? undefined : reasonCannotReserve(rulesAtRequestedStart());
+  const barred = hasSeatOrClaim(wish) || page.chosen ? undefined : restriction;
   const alternatives =
     isOld || barred || group.length
       ? nothing
       : isSitting
-        ? sittingSheet()
+        ? walkInOnlySheet()
         : !found
           ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
-          : seats.length && !free.length && !isTaking(wish)
+          : seats.length && !free.length && !hasOverlappingReservation(wish)
             ? noneFree(wish, seats, !any.length)
             : nothing;
   const isList = page.isList[kindOf(seats)];
@@ -212,11 +215,11 @@ function seatsPage(wish, seats, isOld) {
   lastSheet = page.isBusy
     ? lastSheet
     : isOld
-      ? waitingSheet()
+      ? offlineSheet()
       : barred
         ? barredSheet(barred)
         : any.length
-          ? anySheet(any, wish, free)
+          ? anySeatSheet(any, wish, free)
           : group.length
             ? sheet(group, wish, seats, restriction)
             : nothing;
@@ -229,7 +232,9 @@ function seatsPage(wish, seats, isOld) {
         <div class="map"><div class="hall" @click=${choose}>${room(seats, group, areaOf())}</div></div>`
       }
       <div class="under">
-        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, allFree.length, isList ? [] : seats)}
+        ${
+          isOld ? html`<div class="legend">${offlineNotice()}</div>` : legend(wish, allFree.length, isList ? [] : seats)
+        }
         <div class="zoom">
           <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
           <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
@@ -240,7 +245,7 @@ function seatsPage(wish, seats, isOld) {
 }
 
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
-const announced = { choice: '', text: '' };
+const announcedCount = { choice: '', text: '' };
 
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
 function legend({ from, until, closing }, free, seats) {
@@ -249,10 +254,10 @@ function legend({ from, until, closing }, free, seats) {
   const isOpen = closing >= until;
   const text = isOpen ? count('seats.free-count', free) : closedUntil(from, closing);
   const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
-  const isNews = announced.choice && (choice !== announced.choice || text === announced.text);
-  Object.assign(announced, { choice, text: isNews ? text : '' });
+  const isNews = announcedCount.choice && (choice !== announcedCount.choice || text === announcedCount.text);
+  Object.assign(announcedCount, { choice, text: isNews ? text : '' });
   return html`
-    <p class="unseen" role="status">${announced.text}</p>
+    <p class="unseen" role="status">${announcedCount.text}</p>
     <div class="legend small">
       <span>${isOpen ? html`<i class="free"></i>` : nothing}${text}</span>
       ${
@@ -268,7 +273,7 @@ function legend({ from, until, closing }, free, seats) {
 
 /** @param {Date} from @param {Date} closing */
 function closedUntil(from, closing) {
-  const opens = opensNext(page.open ?? [], from);
+  const opens = nextOpening(page.open ?? [], from);
   return closing > from
     ? say('seats.closes-at', { time: clock(closing) })
     : opens
@@ -278,12 +283,12 @@ function closedUntil(from, closing) {
 
 /** @type {Moves | undefined} */
 let moves;
-let arranged = '';
+let lastLayout = '';
 
 let inSight = '';
 
 /** Updates the plan after each render. */
-export function settle() {
+export function updatePlan() {
   const hall = /** @type {HTMLElement | null} */ (document.querySelector('.hall'));
   if (!hall) {
     moves = undefined;
@@ -293,7 +298,7 @@ export function settle() {
   const choice = [page.chosen, page.together, page.visit, page.mine.length].join();
   if (isNew || choice !== inSight) {
     inSight = choice;
-    moves?.reveal(hall.querySelector(`[data-seat="${leading}"]`));
+    moves?.reveal(hall.querySelector(`[data-seat="${seatToReveal}"]`));
   }
 }
 
@@ -304,13 +309,13 @@ export function settle() {
 function layOutIfChanged(hall) {
   const area = areaOf();
   const place = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
-  if (moves?.hall === hall && arranged === place) {
+  if (moves?.hall === hall && lastLayout === place) {
     return false;
   }
   moves = moves?.hall === hall ? moves : new Moves(hall, () => Boolean(document.querySelector('.raised, .dock .open')));
-  arranged = place;
+  lastLayout = place;
   const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
-  const seats = areaSeats(wanted()).map((each) => each.seat);
+  const seats = areaSeats(requestedPeriod()).map((each) => each.seat);
   const size = arrange(floor, seats, area);
   hall.classList.toggle(
     'short-names',
