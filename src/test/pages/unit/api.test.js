@@ -97,7 +97,8 @@ test('places get their names in the language of the page', async () => {
 });
 
 test('a read that timed out gets more time when it is tried again', async (context) => {
-  context.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: Date.now() });
+  // A slow call of an earlier test gives all reads more time for a minute.
+  context.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: Date.now() + 61_000 });
   context.mock.method(
     globalThis,
     'fetch',
