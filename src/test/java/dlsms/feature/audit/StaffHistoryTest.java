@@ -110,7 +110,9 @@ class StaffHistoryTest {
                 .filter(kind ->
                         !List.of("Changed", "MessagesChanged", "TotalsAdded").contains(kind))
                 .map(kind -> kind.equals("ClusterInitialized") ? "Founded" : kind);
-        List<String> records = kinds(StateRecord.class).toList();
+        List<String> records = kinds(StateRecord.class)
+                .map(kind -> kind.equals("CustomTexts") ? "OwnTexts" : kind)
+                .toList();
         List<String> needed = Stream.of(
                         events,
                         Stream.of("Gap"),
