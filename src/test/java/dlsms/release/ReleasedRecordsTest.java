@@ -48,6 +48,12 @@ class ReleasedRecordsTest {
     }
 
     @Test
+    void closureKeepsTheTextThatImportsHash() {
+        assertThat(SeatDetails.Closure.NONE)
+                .hasToString("Closing[slot=" + SeatDetails.Closure.NONE.slot() + ", reason=]");
+    }
+
+    @Test
     void drawLossesCanBeSet() {
         assertThat(AccountHistory.NONE.withDrawLosses(3).drawLosses()).isEqualTo(3);
     }

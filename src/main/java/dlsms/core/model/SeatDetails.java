@@ -144,6 +144,12 @@ public record SeatDetails(
         public boolean isRemoval() {
             return !slot.start().isBefore(slot.end());
         }
+
+        /** Imports hash this text into their request ids, so it must stay as in released versions. */
+        @Override
+        public String toString() {
+            return "Closing[slot=" + slot + ", reason=" + reason + "]";
+        }
     }
 
     /** Hashes only non-default details, because older releases lack these fields and must compute the same hash. */

@@ -66,8 +66,7 @@ final class DataLocationProtos {
                 "The periods above apply. " + historyLimits
                         + (days == 0
                                 ? ", which can be years in a small library."
-                                : ", and drops what is older than " + DataCategoryProtos.pluralize(days, "day")
-                                        + "."));
+                                : ", and drops what is older than " + DataCategoryProtos.pluralize(days, "day") + "."));
     }
 
     private DataPlace postgres() {
@@ -82,8 +81,7 @@ final class DataLocationProtos {
                 "The copy follows the nodes. "
                         + (days == 0
                                 ? "The audit log stays until an administrator deletes it."
-                                : "The audit log keeps names for " + DataCategoryProtos.pluralize(days, "day")
-                                        + ".")
+                                : "The audit log keeps names for " + DataCategoryProtos.pluralize(days, "day") + ".")
                         + " An erasure takes the person's name and addresses out of it.");
     }
 
