@@ -160,7 +160,8 @@ class DeskShiftTest {
 
     @Test
     void takenSeatsAreMarkedForAMoveAndNotProposedToThoseWhoWait() {
-        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.HOURS);
+        // A later start could be after midnight, and so not on the timeline.
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.MINUTES);
         Instant end = start.plusSeconds(3_600);
         for (int id : List.of(6, 7)) {
             staff.ok(
