@@ -74,15 +74,16 @@ class DeskShiftTest {
         Instant now = node.testNode.clock.now().truncatedTo(ChronoUnit.MINUTES);
         LocalDate today = LocalDate.ofInstant(now, ZoneId.of("Europe/Berlin"));
         staff.ok("PATCH /v1/users/1", "{'card':'04A21B'}");
+        // Not seat 1, because another test assigns the first free seat to somebody on the waitlist.
         staff.ok(
                 "POST /v1/reservations",
-                "{'user':'1','seat_id':1,'start_time':'%s','end_time':'%s'}".formatted(now, now.plusSeconds(7_200)));
+                "{'user':'1','seat_id':3,'start_time':'%s','end_time':'%s'}".formatted(now, now.plusSeconds(7_200)));
         staff.ok("POST /v1/branches/Main Library/loanPlaces", "{'kind':'LOCKER','area':'Cellar','labels':'L1'}");
         staff.ok(
                 "POST /v1/loans",
                 "{'place_id':1,'user':'2','first_day':'%s','last_day':'%s'}".formatted(today, today.plusDays(9)));
         assertThat(signIn("DESK")).containsExactly("#today", "#waiting", "#loans");
-        browser.find("[data-seat='1'] .block");
+        browser.find("[data-seat='3'] .block");
 
         browser.press("#find");
         browser.keys("04:a2:1b", Keys.ENTER);
@@ -91,14 +92,14 @@ class DeskShiftTest {
         assertThat(browser.texts("dialog footer button")).hasSize(1);
         browser.picture(Librarian.PICTURES.resolve("desk-person.png"));
         browser.enter();
-        browser.find("[data-seat='1'] .block.in");
+        browser.find("[data-seat='3'] .block.in");
 
         browser.press(".top button.main");
         browser.fill("dialog input[name=who]", "S2021003");
         browser.press("dialog .people button");
-        browser.set("dialog select[name=seat]", "2");
+        browser.set("dialog select[name=seat]", "4");
         browser.press("dialog button.main");
-        browser.find("[data-seat='2'] .block");
+        browser.find("[data-seat='4'] .block");
 
         browser.press("nav a[href='#loans']");
         browser.press("[data-does=hand-over]");
