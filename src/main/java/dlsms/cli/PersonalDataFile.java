@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import picocli.CommandLine.Mixin;
 
 /** The {@code user data} command: exports all data stored about a person, to answer a data access request. */
@@ -39,7 +38,7 @@ final class PersonalDataFile {
 
     private static void write(Path file, String json) {
         try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(file, FilePermissions.OWNER_ONLY);
             Files.writeString(file, json);
         } catch (FileAlreadyExistsException e) {
             throw new FatalCondition(ExitCode.ALREADY_THERE, file + " is there already");

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -227,13 +226,14 @@ final class TableFiles {
     }
 
     private static void create(Path path, int rows, String content) {
-        boolean isLeftOver = Files.isRegularFile(path)
-                && Files.isWritable(path)
-                && path.toFile().length() == 0;
-        if (rows > 0 && !isLeftOver) {
+        if (rows == 0) {
+            return;
+        }
+        if (Files.isRegularFile(path) && Files.isWritable(path) && path.toFile().length() == 0) {
+            FilePermissions.tryRestrict(path);
+        } else {
             try {
-                Files.createFile(
-                        path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+                Files.createFile(path, FilePermissions.OWNER_ONLY);
             } catch (IOException e) {
                 throw new FatalCondition(ExitCode.USAGE, "can't make " + path + " for " + content + ": " + e);
             }

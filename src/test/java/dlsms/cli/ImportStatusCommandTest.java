@@ -45,6 +45,12 @@ class ImportStatusCommandTest {
                     .contains("done: 1 new");
             assertThat(report).contains(Files.readAllLines(codes).get(1).replace("N1,Ann,", ""));
             assertThat(Files.getPosixFilePermissions(codes)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+            Path empty = Files.createFile(folder.resolve("empty.csv"));
+            Files.setPosixFilePermissions(empty, PosixFilePermissions.fromString("rw-r--r--"));
+            node.type("import-status", "term", "--codes", empty.toString());
+            assertThat(empty).hasSameBinaryContentAs(codes);
+            assertThat(Files.getPosixFilePermissions(empty)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
             assertThat(node.type("import-status", "other").err()).contains("no reachable node knows");
         }
     }
