@@ -33,10 +33,17 @@ final class ClosureTitles {
             + "|l[iy]?)|aug(?:ust)?|sept?(?:ember)?|o[ck]t(?:ober)?|nov(?:ember)?|de[cz](?:ember)?)";
     private static final String DAYS = "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
 
-    /** A number by itself is not a date, because it may name a building. */
+    /** Excludes numbers such as "12.10", which may be a time of day. */
+    private static final String NUMERIC_DATE = "(?!(?:[01]?\\d|2[0-3])\\.(?:05|10)(?![./]))"
+            + "\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?";
+
+    /** Matches the first day of a range, as in "24. bis 26.12.", or the number of a holiday. */
+    private static final String ORDINAL = "\\d\\d?\\.(?= ?(?:[-–/&]|bis(?: zum)?|und) ?\\d| \\w*(?:feier|weihnachts)tag)";
+
+    /** A number by itself is not a date, because it may be an hour or name a building. */
     private static final String TIMES = DAYS + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAYS
             + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
-            + "|\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?|\\d\\d?\\."
+            + "|" + NUMERIC_DATE + "|" + ORDINAL
             + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
             + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
 

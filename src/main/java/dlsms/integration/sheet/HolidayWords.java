@@ -119,9 +119,13 @@ final class HolidayWords {
 
     static final String CHINESE_HOLIDAY_NAMES = "元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?";
 
-    /** Matches the titles of common public holidays. */
-    static final Pattern HOLIDAYS =
-            words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
+    private static final String HOLIDAY_NAME_PREFIX = "\\d+(?:st|nd)?|first|second|the|early|late|may|august|spring"
+            + "|summer|dr|martin luther|st|all|indigenous|international|day after|erster|zweiter|gesetzlicher|christi"
+            + "|(?:lundi|dimanche|jour|día) de";
+
+    /** Matches the titles of common public holidays, but not events named after one, such as "Staff Christmas". */
+    static final Pattern HOLIDAYS = words("(?:(?:^|[:,/&])\\W*+(?:(?:" + HOLIDAY_NAME_PREFIX + ")\\.? ?){0,3}(?:"
+            + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =

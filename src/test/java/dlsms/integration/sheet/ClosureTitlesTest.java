@@ -73,6 +73,9 @@ class ClosureTitlesTest {
                 "Wegen Wasserschaden geschlossen",
                 "Schließtag (Betriebsausflug)",
                 "Weihnachtsschließung vom 24.12. bis 1.1.2027",
+                "Bibliothek am 12.10. geschlossen",
+                "Geschlossen vom 24. bis 26.12.",
+                "Geschlossen 24.12 - 2.1",
                 "Bibliothek am 3. Oktober ganztägig geschlossen",
                 "Bibliothèque fermée pour travaux",
                 "Biblioteca de la Universidad cerrada",
@@ -135,7 +138,10 @@ class ClosureTitlesTest {
                 "Library closure postponed | Main",
                 "Library closed? | Main",
                 "Library closed 10-14 | Main",
+                "Library closed until 10. | Main",
+                "Library closed from 2. | Main",
                 "Geschlossen ab 14.30 | Recht",
+                "Bibliothek ab 12.10 geschlossen | Recht",
                 "Public Library closed | Main",
                 "Staff library closed | Main",
                 "University closed | Main",
@@ -158,6 +164,22 @@ class ClosureTitlesTest {
     void titleThatSaysAnythingElseClosesNothing(String title, String branch) {
         assertThat(closes("Holidays", title, branch)).isFalse();
         assertThat(closes("Holidays", title, "")).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Thanksgiving, true",
+        "Early May bank holiday, true",
+        "May Day, true",
+        "Christi Himmelfahrt, true",
+        "Lundi de Pâques, true",
+        "Law Library: Christmas Day, true",
+        "Library Thanksgiving, false",
+        "Staff Christmas, false",
+        "Basteln für Ostern, false"
+    })
+    void holidayClosesButAnEventNamedAfterItDoesNot(String title, boolean closes) {
+        assertThat(closes("Events", title, "Law Library")).isEqualTo(closes);
     }
 
     @ParameterizedTest
