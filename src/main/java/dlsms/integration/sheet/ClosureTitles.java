@@ -19,7 +19,9 @@ final class ClosureTitles {
     private static final String REASONS = "(?:due to|because of|wegen|aufgrund)"
             + "(?: (?:an?|the|de[rs]|eine[rs]|von))?"
             + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
-            + "|(?:early |late )?(?:may|august) bank holiday|fourth of july|mlk jr|dr|indigenous|substitute"
+            + "|(?:early |late )?(?:may|june|august|october) bank holiday|fourth of july|mlk jr|dr|indigenous"
+            + "|substitute|national(?= independence)|international(?= workers| labou?r)|st(?=\\.? stephen)"
+            + "|(?:lundi|jeudi|dimanche|jour|día) de(?: l)?"
             + "|day (?:after|before)|(?<=easter |day |thanksgiving |christmas )weekend"
             + "|university (?:holiday|closure day)|(?:staff )?in-service|(?:erster|zweiter)(?= weihnachts)"
             + "|zwischen den jahren|weihnachtspause|jour férié|vacaciones"
@@ -38,7 +40,8 @@ final class ClosureTitles {
             + "\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?";
 
     /** Matches the first day of a range, as in "24. bis 26.12.", or the number of a holiday. */
-    private static final String ORDINAL = "\\d\\d?\\.(?= ?(?:[-–/&]|bis(?: zum)?|und) ?\\d| \\w*(?:feier|weihnachts)tag)";
+    private static final String ORDINAL =
+            "\\d\\d?\\.(?= ?(?:[-–/&,]|bis(?: zum)?|und) ?\\d| \\w*(?:feier|weihnachts)tag)";
 
     /** A number by itself is not a date, because it may be an hour or name a building. */
     private static final String TIMES = DAYS + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAYS
@@ -67,6 +70,9 @@ final class ClosureTitles {
 
     private static final Pattern UNKNOWN = words("[\\w?]");
 
+    /** Matches titles such as "Library Thanksgiving", which may be a party. */
+    private static final Pattern LIBRARY_EVENT = words("(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
+
     private final Pattern branch;
 
     /** @param branch the name of the place's branch, or empty for the whole library */
@@ -78,6 +84,13 @@ final class ClosureTitles {
                         ? "(?!)"
                         : "(?<!" + letter + ")(?:(?:teil|zweig|fach|bereichs)bibliothek )?" + Pattern.quote(branch)
                                 + "(?: branch)?(?!" + letter + ")");
+    }
+
+    /** Returns whether the title is a public holiday, and not an event that is named after one. */
+    boolean isHoliday(String title) {
+        return HolidayWords.HOLIDAYS.matcher(title).find()
+                && !LIBRARY_EVENT.matcher(title).find()
+                && appliesHere(title);
     }
 
     boolean appliesHere(String title) {

@@ -226,8 +226,7 @@ public final class HolidayFile {
         String title = value(event.getSummary())
                 .map(text -> CellText.clean(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
-        HolidayGuess guess =
-                HolidayGuess.of(event, title, whole.count(), source).at(place, title, source);
+        HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), source, place);
         return begins(event, whole.first()).stream().flatMap(begin -> {
             LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
             LocalDate until = begin.plusDays(whole.count());

@@ -42,7 +42,7 @@ public enum HolidayGuess {
         MARKS_HOLIDAYS,
         /** Its name says that it lists holidays, and perhaps also closures. */
         LISTS_HOLIDAYS,
-        /** Its name says that it lists only closures, so a title may be just the place that is closed. */
+        /** It lists a library's own closures or holidays, so a title may be just the place that is closed. */
         LISTS_CLOSURES,
         UNKNOWN;
 
@@ -51,7 +51,7 @@ public enum HolidayGuess {
                 return MARKS_HOLIDAYS;
             }
             if (has(HolidayWords.HOLIDAY_CALENDAR, cut(name))) {
-                return LISTS_HOLIDAYS;
+                return has(HolidayWords.NAMES_LIBRARY, cut(name)) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
             }
             return has(HolidayWords.CLOSURE_CALENDAR, cut(name)) && !has(HolidayWords.FACILITY, cut(name))
                     ? LISTS_CLOSURES
@@ -89,7 +89,12 @@ public enum HolidayGuess {
      *
      * @param days the length of the event in days
      */
-    static HolidayGuess of(VEvent event, String fullTitle, long days, Source source) {
+    static HolidayGuess of(VEvent event, String title, long days, Source source, ClosureTitles place) {
+        return classify(event, title, days, source, place).at(place, title, source);
+    }
+
+    private static HolidayGuess classify(
+            VEvent event, String fullTitle, long days, Source source, ClosureTitles place) {
         String title = withoutLaterHours(fullTitle);
         String mark = mark(event).orElse("");
         String about = cut(Optional.ofNullable(event.getDescription())
@@ -125,12 +130,12 @@ public enum HolidayGuess {
         }
         HolidayGuess guess = has(HolidayWords.IS_HOLIDAY, about)
                 ? HOLIDAY
-                : ofTitle(title, days, source.listsClosedDays() || has(HolidayWords.IS_HOLIDAY, kinds));
+                : ofTitle(title, days, source.listsClosedDays() || has(HolidayWords.IS_HOLIDAY, kinds), place);
         return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
     }
 
     /** Returns the guess for one place. An event that says what is closed must clearly mean that place. */
-    HolidayGuess at(ClosureTitles place, String title, Source source) {
+    private HolidayGuess at(ClosureTitles place, String title, Source source) {
         boolean canHaveSubject = source == Source.LISTS_CLOSURES
                 || has(HolidayWords.IS_CLOSED, title)
                 || has(HolidayWords.NAMES_LIBRARY, title)
@@ -160,7 +165,7 @@ public enum HolidayGuess {
     }
 
     /** @param isListed whether the event is in a calendar or category of holidays */
-    private static HolidayGuess ofTitle(String title, long days, boolean isListed) {
+    private static HolidayGuess ofTitle(String title, long days, boolean isListed, ClosureTitles place) {
         if (has(HolidayWords.OBSERVANCES, title)) {
             return OBSERVANCE;
         }
@@ -177,7 +182,7 @@ public enum HolidayGuess {
             return UNCLEAR;
         }
         String name = HolidayWords.REMARK.matcher(title).replaceAll("");
-        return isListed || title.isEmpty() || has(HolidayWords.HOLIDAYS, name) ? HOLIDAY : UNCLEAR;
+        return isListed || title.isEmpty() || place.isHoliday(name) ? HOLIDAY : UNCLEAR;
     }
 
     /** Returns whether a remark that the pattern captures may be a region. There is no list of all regions. */

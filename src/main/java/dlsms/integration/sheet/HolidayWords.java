@@ -25,7 +25,8 @@ final class HolidayWords {
                     + "|\\w*öffnungszeit\\w*|(?:not|nicht) (?:closed|geschlossen)|no closure|keine schließung"
                     + "|(?:library|bibliothek) (?:is |remains |stays |ist |bleibt )?(?:open|geöffnet)(?! again)"
                     + "|(?:re-?)?opens? after (?:\\w+ ){0,2}(?:closure|shutdown)"
-                    + "|half[ -]day|halbtag\\w*|early clos\\w+|clos\\w+ early)\\b|半天|提前闭馆|延长开放|不闭馆|不放假");
+                    + "|(?:half|1/2)[ -]day|halbtag\\w*|early clos\\w+|clos\\w+ (?:early|am|pm))\\b"
+                    + "|半天|提前闭馆|延长开放|不闭馆|不放假");
 
     static final Pattern TIMES_OF_DAY =
             words("\\b(?:afternoon|morning|noon|(?:vor|nach)mittags?|\\d{1,2}(?::\\d\\d|\\s?(?:am|pm|uhr)))\\b|[上下]午");
@@ -119,13 +120,9 @@ final class HolidayWords {
 
     static final String CHINESE_HOLIDAY_NAMES = "元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?";
 
-    private static final String HOLIDAY_NAME_PREFIX = "\\d+(?:st|nd)?|first|second|the|early|late|may|august|spring"
-            + "|summer|dr|martin luther|st|all|indigenous|international|day after|erster|zweiter|gesetzlicher|christi"
-            + "|(?:lundi|dimanche|jour|día) de";
-
-    /** Matches the titles of common public holidays, but not events named after one, such as "Staff Christmas". */
-    static final Pattern HOLIDAYS = words("(?:(?:^|[:,/&])\\W*+(?:(?:" + HOLIDAY_NAME_PREFIX + ")\\.? ?){0,3}(?:"
-            + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
+    /** Matches the titles of common public holidays. */
+    static final Pattern HOLIDAYS =
+            words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
     /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
     static final Pattern IS_OBSERVANCE =

@@ -75,6 +75,7 @@ class ClosureTitlesTest {
                 "Weihnachtsschließung vom 24.12. bis 1.1.2027",
                 "Bibliothek am 12.10. geschlossen",
                 "Geschlossen vom 24. bis 26.12.",
+                "Geschlossen am 24., 25. und 26.12.",
                 "Geschlossen 24.12 - 2.1",
                 "Bibliothek am 3. Oktober ganztägig geschlossen",
                 "Bibliothèque fermée pour travaux",
@@ -135,6 +136,8 @@ class ClosureTitlesTest {
                 "Library closed to visitors | Main",
                 "Library closed next Monday | Main",
                 "Library closed AM | Main",
+                "Closed AM for staff training | Main",
+                "Closed 1/2 day | Main",
                 "Library closure postponed | Main",
                 "Library closed? | Main",
                 "Library closed 10-14 | Main",
@@ -171,11 +174,17 @@ class ClosureTitlesTest {
         "Thanksgiving, true",
         "Early May bank holiday, true",
         "May Day, true",
+        "Christmas and New Year, true",
+        "Juneteenth National Independence Day, true",
         "Christi Himmelfahrt, true",
         "Lundi de Pâques, true",
         "Law Library: Christmas Day, true",
         "Library Thanksgiving, false",
         "Staff Christmas, false",
+        "Film: Independence Day, false",
+        "Christmas/New Year book sale, false",
+        "The First Thanksgiving, false",
+        "喜迎国庆, false",
         "Basteln für Ostern, false"
     })
     void holidayClosesButAnEventNamedAfterItDoesNot(String title, boolean closes) {
@@ -189,7 +198,8 @@ class ClosureTitlesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Reopening", "Library reopening", "Summer hours", "Staff meeting", "Library hours"})
+    @ValueSource(strings = {"Reopening", "Library reopening", "Summer hours", "Staff meeting", "Library hours",
+"Staff Christmas party", "Christmas Eve 9-1", "Closing at 3"})
     void titleThatNamesNoClosureClosesNothingInAnyCalendar(String title) {
         assertThat(closes("Library closures", title, "")).isFalse();
         assertThat(closes("Library Holidays", title, "")).isFalse();
