@@ -16,12 +16,12 @@ final class FilePermissions {
 
     private FilePermissions() {}
 
-    /** Restricts an existing file to its owner, if this process is allowed to. */
-    static void tryRestrict(Path file) {
+    /** Restricts an existing file to its owner, or warns if that fails, as it does for another account's file. */
+    static void restrict(Output output, Path file) {
         try {
             Files.setPosixFilePermissions(file, OWNER_ONLY.value());
-        } catch (IOException notOwner) {
-            // Another account has provided the file, and decides who may read it.
+        } catch (IOException e) {
+            output.printNote("Check who can read " + file + ", because its permissions could not be changed: " + e);
         }
     }
 }

@@ -59,7 +59,7 @@ final class ImportStatusCommand implements Callable<Integer> {
     private void saveCodes(LibraryClient client, Path file) {
         List<NewAccount> accounts = client.callLong(ImportServiceGrpc.getListImportCodesMethod(), request(id))
                 .getNewAccountsList();
-        TableFiles.createCodes(file, accounts.size());
+        TableFiles.createCodes(output, file, accounts.size());
         TableFiles.writeCodes(file, accounts);
         output.printLine(
                 accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());

@@ -141,8 +141,8 @@ final class TableFiles {
         try (LibraryClient client = cluster.openForImport()) {
             ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
-                options.skipped.ifPresent(path -> create(path, report.getSkippedCount(), "the skipped rows"));
-                codes.ifPresent(path -> createCodes(path, report.getAdded()));
+                options.skipped.ifPresent(path -> create(output, path, report.getSkippedCount(), "the skipped rows"));
+                codes.ifPresent(path -> createCodes(output, path, report.getAdded()));
                 ImportReport done =
                         send(client, method, request.setValidateOnly(false).build());
                 codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
@@ -221,16 +221,16 @@ final class TableFiles {
      * Creates the file for the one-time codes. Called before the import, because the codes would be lost if the file
      * later proved unwritable. The empty file of an interrupted import is reused.
      */
-    static void createCodes(Path path, int accounts) {
-        create(path, accounts, "the codes");
+    static void createCodes(Output output, Path path, int accounts) {
+        create(output, path, accounts, "the codes");
     }
 
-    private static void create(Path path, int rows, String content) {
+    private static void create(Output output, Path path, int rows, String content) {
         if (rows == 0) {
             return;
         }
         if (Files.isRegularFile(path) && Files.isWritable(path) && path.toFile().length() == 0) {
-            FilePermissions.tryRestrict(path);
+            FilePermissions.restrict(output, path);
         } else {
             try {
                 Files.createFile(path, FilePermissions.OWNER_ONLY);
