@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @PageFixture(width = 1280, height = 1024, sampleData = false, librarian = true)
 class SkippedRowsPageTest {
 
+    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
     private static final int SEATS = 100;
     private static final int BOOKINGS_A_DAY = 5;
     private static final int ODD_EVERY = 50;
@@ -109,7 +110,7 @@ class SkippedRowsPageTest {
 
     /** An odd row lasts three days, names a deleted room, has a check-in after its end, or overlaps the row before. */
     private static List<String> row(int at, boolean isOdd) {
-        LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(5 + at / (SEATS * BOOKINGS_A_DAY));
+        LocalDate day = TODAY.minusDays(5 + at / (SEATS * BOOKINGS_A_DAY));
         int hour = 10 + 2 * (at % BOOKINGS_A_DAY);
         int fault = isOdd ? at / ODD_EVERY % 4 : -1;
         return List.of(

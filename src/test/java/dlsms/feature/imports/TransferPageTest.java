@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @PageFixture(width = 1280, height = 1024, sampleData = false, librarian = true)
 class TransferPageTest {
 
+    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
+
     @TempDir
     private Path folder;
 
@@ -89,7 +91,7 @@ class TransferPageTest {
 
     private void exportsReservationsFromToday() {
         browser.tell("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", folder.toString()));
-        String today = LocalDate.now(ZoneOffset.UTC).toString();
+        String today = TODAY.toString();
         browser.press("[data-kind=reservations] button + button");
         browser.set("[name=first_day]", today);
         browser.set("[name=last_day]", "2020-01-01");
@@ -115,8 +117,7 @@ class TransferPageTest {
         choose("[data-kind=users]", "student_id,name\nS1,Ada Lind\nS2,Ben Okafor\n");
         browser.press("dialog footer .main");
         browser.pressText("Done");
-        String table = "branch,area,label,last_day,student_id\nOak,Basement,L1,"
-                + LocalDate.now(ZoneOffset.UTC).plusDays(30);
+        String table = "branch,area,label,last_day,student_id\nOak,Basement,L1," + TODAY.plusDays(30);
         choose("[data-kind=loans]", table + ",S1\n");
         confirm("loans", "1 new");
 
@@ -135,8 +136,7 @@ class TransferPageTest {
     }
 
     private static String booking(String person, int day, String rest) {
-        return "%s@uni.example,A1,%s,%s\n"
-                .formatted(person, LocalDate.now(ZoneOffset.UTC).plusDays(day), rest);
+        return "%s@uni.example,A1,%s,%s\n".formatted(person, TODAY.plusDays(day), rest);
     }
 
     private void choose(String step, String table) throws IOException {

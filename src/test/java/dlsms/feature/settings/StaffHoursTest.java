@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @PageFixture(width = 768, height = 1024, librarian = true)
 class StaffHoursTest {
 
+    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
+
     private static WebNode node;
     private static Browser browser;
 
@@ -50,7 +52,7 @@ class StaffHoursTest {
     }
 
     private static LocalDate inDays(int days) {
-        return node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(days);
+        return TODAY.plusDays(days);
     }
 
     private static String day(LocalDate date) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Imports the valid rows of each kind of table, and then the corrected file of the others. */
 class SkippedRowsTest {
 
+    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
     private static final String SKIP = "'skip_invalid_rows':true,'skipped_rows_format':'CSV'";
     private static final String BOOKINGS = "student_id,label,start,end,checked_in,source_id\n";
 
@@ -380,7 +381,7 @@ class SkippedRowsTest {
     }
 
     private static LocalDate day(int days) {
-        return LocalDate.now(ZoneOffset.UTC).plusDays(days);
+        return TODAY.plusDays(days);
     }
 
     private JsonObject take(String kind, String table, String options) {
