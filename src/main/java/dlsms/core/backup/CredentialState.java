@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The records of a database that decide which keys are valid. */
+/** The database records that determine which keys are valid. */
 record CredentialState(
         ClusterRecord cluster, AppliedState applied, Map<Integer, User> users, List<WebhookRecord> webhooks) {
 
@@ -43,7 +43,7 @@ record CredentialState(
         return users;
     }
 
-    /** Returns whether this state has developed from the other, possibly through restores and recoveries. */
+    /** Returns whether this state is descended from the other, possibly through restores and recoveries. */
     boolean descendsFrom(CredentialState earlier) {
         long index = earlier.applied.position().index();
         String id = earlier.cluster.getClusterId();

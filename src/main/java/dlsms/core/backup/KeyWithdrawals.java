@@ -69,7 +69,7 @@ final class KeyWithdrawals {
             batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
         }
         staged.write(batch);
-        // A successor may itself have lost withdrawals.
+        // The state of a successor cluster may itself be missing some withdrawals.
         boolean isComplete = !newerStates.isEmpty()
                 && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.AccessChanges(
@@ -87,36 +87,38 @@ final class KeyWithdrawals {
         if (withdrawsAll) {
             return withoutKeys(user);
         }
-        AccountDetails standing = user.details();
+        AccountDetails restored = user.details();
         for (CredentialState state : newerStates) {
             User later = state.users().get(user.number());
             if (later == null || later.isErased()) {
                 return withoutKeys(user);
             }
             if (has(Behaviour.SESSION_REVOCATION)) {
-                // A restore changes the account back, and so ends the same sessions as a change by staff.
+                // A restore reverts the account, so it must revoke the same sessions as if staff had made that change.
                 later = later.with(
                         later.security().with(later.security().revokedSessions().afterChange(later, user, now)));
             }
             if (needsSignOut(user, later)) {
                 return withoutKeys(user);
             }
-            standing = limitedTo(standing, later.details());
+            restored = mergeRevocations(restored, later.details());
         }
-        return standing;
+        return restored;
     }
 
     private AccountDetails withoutKeys(User user) {
         return user.details().signedOutMonotonically(now).with(Optional.empty());
     }
 
-    /** Returns whether only signing out everywhere keeps the account from regaining access that it has lost. */
+    /**
+     * Returns whether the account must be signed out everywhere, so that the restore doesn't bring back revoked access.
+     */
     private boolean needsSignOut(User user, User later) {
-        // Somebody who got a session or a key after a demotion would get the earlier rights too.
+        // A session or key issued after a demotion would otherwise gain the restored rights.
         boolean hasLostRights = !later.rights().includes(user.rights());
         boolean isPromoted = user.rights().isNone() && !later.rights().isNone();
         boolean isBlocked = later.details().isBlocked() && !user.details().isBlocked();
-        // The number of an issuer whom the backup lacks will be given to somebody else.
+        // If a key's issuer is not in the backup, the issuer's user number may be assigned to somebody else.
         boolean hasLostIssuer = later.security().keys().stream()
                 .map(key -> key.issuer().value())
                 .anyMatch(issuer -> issuer
@@ -133,21 +135,21 @@ final class KeyWithdrawals {
     }
 
     // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
-    private AccountDetails limitedTo(AccountDetails standing, AccountDetails later) {
+    private AccountDetails mergeRevocations(AccountDetails restored, AccountDetails later) {
         AccountDetails signedOut = later.signedOutTime()
-                .filter(time -> standing.signedOutTime().stream().allMatch(time::isAfter))
-                .map(standing::signedOutAt)
-                .orElse(standing);
+                .filter(time -> restored.signedOutTime().stream().allMatch(time::isAfter))
+                .map(restored::signedOutAt)
+                .orElse(restored);
         return signedOut
-                .with(limitedTo(signedOut.access(), later.access()))
-                .with(later.signInCode().equals(standing.signInCode()) ? standing.signInCode() : Optional.empty())
-                .withSubscriptions(standing.subscriptions().stream()
+                .with(mergeRevocations(signedOut.access(), later.access()))
+                .with(later.signInCode().equals(restored.signInCode()) ? restored.signInCode() : Optional.empty())
+                .withSubscriptions(restored.subscriptions().stream()
                         .filter(each -> later.subscriptions().stream()
                                 .anyMatch(kept -> kept.keys().equals(each.keys())))
                         .toList());
     }
 
-    private AccountAccess limitedTo(AccountAccess access, AccountAccess later) {
+    private AccountAccess mergeRevocations(AccountAccess access, AccountAccess later) {
         if (!has(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(later)) {
             return access;
         }
@@ -157,12 +159,12 @@ final class KeyWithdrawals {
             limited = limited.withEndedSession(signIn, now);
         }
         return has(Behaviour.SESSION_REVOCATION)
-                ? limited.with(limitedTo(access.security(), later.security()))
+                ? limited.with(mergeRevocations(access.security(), later.security()))
                 : limited;
     }
 
     /** Merges in what was recorded after the backup: ended sessions, used codes, keys and their origins. */
-    private AccountSecurity limitedTo(AccountSecurity security, AccountSecurity later) {
+    private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity later) {
         return security.with(security.revokedSessions().merge(later.revokedSessions(), now))
                 .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())
                         .distinct()

@@ -107,7 +107,7 @@ public final class NewClusterDatabase {
         RocksBatch batch = staged.batch();
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
         if (state.level().has(Behaviour.CALENDAR_CHANGE_TIMES)) {
-            // Calendar apps may have seen lost changes, and accept only entries that are newer than those.
+            // Calendar apps may have seen changes that are now lost, and accept only entries with a later time stamp.
             Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
             CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
         }

@@ -65,10 +65,10 @@ public final class Restore {
     public record KeyOptions(boolean withdrawAll, List<Path> newerFolders) {}
 
     /**
-     * The access that changes in a restore. Accounts are given by their student IDs.
+     * The changes of access that a restore causes. Accounts are identified by their student IDs.
      *
      * @param isComplete whether a newer state of the same cluster was available; if not, the lists may lack entries
-     * @param withdrawn the accounts of which keys were withdrawn
+     * @param withdrawn the accounts whose keys were withdrawn
      * @param missing the accounts that were created after the backup
      * @param reverted the accounts whose password, second factor, rights or block changed after the backup
      * @param webhooks the names of the webhooks that were disabled
@@ -176,7 +176,7 @@ public final class Restore {
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
-        // A backup of level 0 has no keys, and can't record that later ones were withdrawn.
+        // A level 0 backup has no keys, and can't record the withdrawal of keys that were issued later.
         if (renew || !old.applied().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }
@@ -187,7 +187,7 @@ public final class Restore {
                         .setRestored(Micros.of(now))
                         .setIndex(old.applied().position().index()));
         if (cluster.getPredecessorsCount() > PREDECESSORS_MAX) {
-            cluster.removePredecessors(1); // push subscriptions depend on the first
+            cluster.removePredecessors(1); // keep the first secret, which push subscriptions depend on
         }
         return cluster.build();
     }

@@ -63,7 +63,7 @@ public final class Calendar {
     }
 
     /**
-     * Returns the business day that contains the moment. Hours after midnight belong to the day on which the place
+     * Returns the opening day that contains the moment. Hours after midnight belong to the day on which the place
      * opened.
      */
     public LocalDate openingDay(Instant moment) {
@@ -77,7 +77,7 @@ public final class Calendar {
         return day.date();
     }
 
-    /** Returns when a business day begins: at midnight, or later if the day before stays open past midnight. */
+    /** Returns when an opening day begins: at midnight, or later if the day before stays open past midnight. */
     public Instant startOfOpeningDay(LocalDate day) {
         Instant begin = startOfDay(day);
         return isAlwaysOpen() ? begin : latestEnd(dayOfEpoch(day.toEpochDay() - 1), begin, begin);

@@ -61,7 +61,9 @@ public final class SeededOrder {
         return best.stream().sorted().map(Ranked::item).toList();
     }
 
-    /** Applies the output function of SplitMix64 (Steele, Lea and Flood, 2014). It is a bijection, so no lots tie. */
+    /**
+     * Applies the output function of SplitMix64 (Steele, Lea and Flood, 2014). It is a bijection, so there are no ties.
+     */
     private static long mix(long value) {
         long once = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
         long twice = (once ^ once >>> 27) * 0x94D049BB133111EBL;

@@ -8,9 +8,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The access that an account gives beyond its {@code Role}.
+ * The access-control state of an account, other than its {@code Role}.
  *
- * @param rightsBlocked true if a block also withholds the account's rights. Blocks from below level 3 don't
+ * @param rightsBlocked true if a block also withholds the account's rights. False for blocks that were set below level
+ *     3
  * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
  * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
  * @param emailChanges how often an email address was replaced or removed since level 3
@@ -64,7 +65,10 @@ public record AccountAccess(
         return copyWith(copy -> copy.rightsBlocked = next);
     }
 
-    /** Uses the time instead of a count, so that a restored cluster doesn't repeat a value that it has lost. */
+    /**
+     * Renews the calendar address. The counter is based on the time, so that a cluster restored from a backup doesn't
+     * reuse a value that was issued after the backup.
+     */
     public AccountAccess withRenewedCalendar(Instant now) {
         int seconds = Math.clamp(now.getEpochSecond() - RENEWALS_EPOCH.getEpochSecond(), 0, Integer.MAX_VALUE);
         return withCalendarRenewals(Math.max(calendarRenewals + 1, seconds));

@@ -58,7 +58,10 @@ public record AccountHistory(
 
     private static final int MISSED_MEETINGS_MAX = 4;
 
-    /** A room that the user had confirmed as a guest. Past reservations can otherwise be found only by their host. */
+    /**
+     * A missed room reservation that the user had confirmed as a guest. Past reservations can otherwise be found only
+     * by their host.
+     */
     public record MissedMeeting(ReservationId id, Instant end) {}
 
     public AccountHistory {
@@ -125,10 +128,10 @@ public record AccountHistory(
         return copyWith(copy -> copy.uses = all);
     }
 
-    public AccountHistory withPauses(List<Slot> recent, List<Instant> causesOfLatest) {
+    public AccountHistory withPauses(List<Slot> recent, List<Instant> latestCauses) {
         return copyWith(copy -> {
             copy.pauses = recent;
-            copy.suspensionCauses = causesOfLatest;
+            copy.suspensionCauses = latestCauses;
         });
     }
 

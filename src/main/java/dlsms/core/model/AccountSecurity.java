@@ -10,7 +10,8 @@ import java.util.Optional;
  * What is known about an account's credentials, from level 4 on.
  *
  * @param knownToAdministrator whether an administrator may know the password or hold a key
- * @param renamedByAdministrator whether an administrator chose the ID, so that the university identity may be anybody's
+ * @param renamedByAdministrator whether an administrator chose the ID, so that the linked university identity may
+ *     belong to somebody else
  * @param keys the keys of a program or device that were issued since it was last signed out, oldest first
  */
 public record AccountSecurity(
@@ -47,7 +48,7 @@ public record AccountSecurity(
         return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, keys, next);
     }
 
-    /** Forgets the sessions and keys, which a sign-out on all devices ends together. */
+    /** Returns a copy without the session and key records, because signing out on all devices invalidates them all. */
     AccountSecurity signedOut() {
         return with(RevokedSessions.NONE).withKeys(List.of());
     }

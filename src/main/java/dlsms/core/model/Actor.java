@@ -30,7 +30,6 @@ public record Actor(UserId user, Role role, String name, String reason, Rights r
         return new Actor(user.id(), user.rights().role(), user.name());
     }
 
-    /** Returns a copy with a different reason. */
     public Actor withReason(String other) {
         return new Actor(user, role, name, other, rights);
     }
@@ -49,7 +48,7 @@ public record Actor(UserId user, Role role, String name, String reason, Rights r
         return isStaff() || role == Role.OPERATOR;
     }
 
-    /** Returns whether the actor may name the user in this call. {@link #maySee} decides about each record. */
+    /** Returns whether the actor may query this user's records. {@link #maySee} then filters the individual records. */
     public boolean mayQuery(UserId other) {
         return !rights.isNone() || user.equals(other);
     }

@@ -78,8 +78,8 @@ public record Allocation(
     }
 
     /**
-     * Returns whether the draw uses the substitute number at this time. Staff can never choose between the primary and
-     * the substitute number.
+     * Returns whether the draw uses the fallback number at this time. Staff can never choose between the primary and
+     * the fallback number.
      */
     public boolean usesFallbackNumber(Instant moment) {
         return terms.usesFallbackNumber(moment) || isFrozenAfter(terms.number());

@@ -83,11 +83,11 @@ public record AllocationTerms(
     }
 
     /** Returns a copy that uses the given spelling of the branch name. */
-    public AllocationTerms withBranch(String spelled) {
+    public AllocationTerms withBranch(String storedName) {
         return new AllocationTerms(
                 title,
                 note,
-                spelled,
+                storedName,
                 places,
                 days,
                 applyUntil,

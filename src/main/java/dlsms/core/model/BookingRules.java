@@ -25,7 +25,6 @@ public record BookingRules(
         SortedMap<BookingRule, Instant> since)
         implements PlaceRecord {
 
-    /** The empty set of rules. */
     public static final BookingRules NONE = new BookingRules(0, Scope.ALL, new TreeMap<>());
 
     public BookingRules {

@@ -8,12 +8,9 @@ public enum Cause {
     /** An account was created. */
     USER_REGISTERED,
     SEAT_ADDED,
-    /** A seat was reserved. */
     RESERVED,
     CHECKED_IN,
-    /** A reservation was cancelled. */
     CANCELLED,
-    /** A reservation was extended. */
     EXTENDED,
     /** The user did not check in, so the seat was released. */
     NO_SHOW,
@@ -47,7 +44,6 @@ public enum Cause {
     USER_CHANGED,
     /** A no-show was counted against the user, which may lead to a suspension. */
     NO_SHOW_COUNTED,
-    /** A reservation was shortened. */
     SHORTENED,
     /** The rest of a reservation was moved to another seat. */
     MOVED,
@@ -69,7 +65,9 @@ public enum Cause {
     SESSION_ENDED,
     /** Staff exported the user's personal data. The account is unchanged. */
     DATA_EXPORTED,
-    /** The account noted a use that later decisions need: towards a limit, a seat report or a missed meeting. */
+    /**
+     * Usage that later decisions depend on was recorded in the account: quota usage, a seat report or a missed meeting.
+     */
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,
@@ -113,9 +111,7 @@ public enum Cause {
     PRESENCE_RESUMED,
     /** The user has changed the guests or the number of people. */
     PARTY_CHANGED,
-    /** A guest has confirmed. */
     GUEST_CONFIRMED,
-    /** A guest has declined. */
     GUEST_DECLINED,
     /** Too few guests confirmed in time, so the reservation is cancelled. */
     NOT_CONFIRMED,
@@ -145,7 +141,7 @@ public enum Cause {
     LOAN_MADE,
     /** An import added or corrected the loan. */
     LOAN_IMPORTED,
-    /** The loan was deleted, because an imported file lacks it. */
+    /** The loan was deleted, because it is missing from a later import. */
     LOAN_WITHDRAWN,
     /** The loan moved to a place that its holder ranked higher in the application. */
     LOAN_MOVED,
@@ -154,7 +150,6 @@ public enum Cause {
     LOAN_ENDED,
     /** The loan's holder was notified that the seat is closed for a while. */
     LENT_SEAT_CLOSED,
-    /** The loan ends soon. */
     LOAN_ENDS_SOON,
     /** An old loan was anonymized or deleted. */
     LOAN_FORGOTTEN,
@@ -228,7 +223,7 @@ public enum Cause {
     DRAW_COUNTED,
     /** A reservation that is not over was imported from another system. */
     UPCOMING_IMPORTED,
-    /** An imported reservation was deleted, because a later import corrects or lacks it. */
+    /** An imported reservation was deleted, because a later import corrects or omits it. */
     IMPORT_WITHDRAWN,
     /** Staff published, corrected or removed the terms of use. */
     TERMS_SET,
@@ -240,19 +235,19 @@ public enum Cause {
     SEAT_REPORT_ENDED,
     /** A member of the party arrived or left, while the room stays in use. */
     PARTY_PRESENCE_CHANGED,
-    /** The reservation has other local times, because staff changed the time zone. */
+    /** The reservation's local times changed, because staff changed the time zone. */
     TIME_ZONE_CHANGED,
     /** A closure shortened the period of a waitlist entry, or the time zone changed. */
     WAIT_CHANGED,
-    /** The part of a draw entry's period that is open changed, or the time zone did. */
+    /** The reservable part of a draw entry's period changed, or the time zone changed. */
     DRAW_CHANGED,
-    /** A draw entry takes no part in a day's draw, because the place is closed or the rules don't allow it. */
+    /** A draw entry is excluded from a day's draw, because the place is closed or the rules don't allow it. */
     DRAW_SKIPPED,
     /** An entry got no room, because its party already has one for that time. */
     DRAW_PARTY_WON,
     /** The user signed out on one device. */
     OWN_SESSION_ENDED,
-    /** A program or a device got a key. */
+    /** A key was issued to a program or a device. */
     ACCESS_KEY_ISSUED,
     SECOND_FACTOR_ADDED,
     SECOND_FACTOR_USED,

@@ -21,8 +21,8 @@ public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predec
     }
 
     /**
-     * A cluster whose backup was restored. Its secret counts only for the accounts in that backup, because higher user
-     * ids may have been assigned to other people since.
+     * A cluster whose backup was restored. Its secret is valid only for the accounts in that backup, because higher
+     * user ids may have been assigned to other people since.
      */
     public record Predecessor(byte[] secret, int lastUser, Instant restored) {
 

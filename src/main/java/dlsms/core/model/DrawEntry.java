@@ -16,13 +16,13 @@ import java.util.Optional;
  * A user's entry in the daily draw.
  *
  * @param area the area whose release time is the time of the draw
- * @param day the business day of the requested period
+ * @param day the opening day of the requested period
  * @param weekdays the days on which the entry repeats, in order
  * @param lastDay the last day on which the entry repeats
  * @param stoppedBy the no-show that has stopped a repeating entry. The entry is kept until its draw, because the
  *     no-show may be withdrawn
- * @param requested the period that the user asked for, if a closure or a change of the clocks has given the wish
- *     another one; needs level 4
+ * @param requested the period that the user asked for, if a closure or a daylight saving change has altered the period
+ *     in the criteria; needs level 4
  */
 public record DrawEntry(
         int number,
@@ -39,7 +39,7 @@ public record DrawEntry(
         weekdays = List.copyOf(weekdays);
     }
 
-    /** Creates an entry whose wish has the period that the user asked for. */
+    /** Creates an entry whose criteria have exactly the requested period. */
     public DrawEntry(
             int number,
             SeatCriteria criteria,
@@ -68,8 +68,8 @@ public record DrawEntry(
     }
 
     /** Returns a copy for another draw. */
-    public DrawEntry forDraw(SeatCriteria nextWish, Scope nextArea, LocalDate nextDay) {
-        return new DrawEntry(number, nextWish, nextArea, nextDay, weekdays, lastDay, stoppedBy, requested);
+    public DrawEntry forDraw(SeatCriteria nextCriteria, Scope nextArea, LocalDate nextDay) {
+        return new DrawEntry(number, nextCriteria, nextArea, nextDay, weekdays, lastDay, stoppedBy, requested);
     }
 
     /** Returns the period that the user asked for, in the local time of the zone. */

@@ -10,21 +10,21 @@ import java.util.stream.Stream;
  * A user's priority in the daily draw.
  *
  * @param losses the number of draws lost since the last win
- * @param accessibleLosses the same for entries that accepted only accessible desks. They count only for such desks, so
- *     that nobody can gain priority for others by losing on purpose. Needs level 4
+ * @param accessibleLosses the number of draws lost by entries that accepted only accessible desks. They count only for
+ *     such desks, so that nobody can gain priority for other desks by losing on purpose. Needs level 4
  * @param spent the priority that recent wins have used up, oldest first. Needs level 4
  */
 public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) {
 
     public static final DrawPriority NONE = new DrawPriority(0, 0, List.of());
 
-    /** The number of wins whose priority can be returned. */
+    /** The maximum number of recent wins whose priority can be refunded. */
     private static final int SPENT_MAX = 20;
 
     /**
-     * The priority with which a stay was won. It is returned if the library takes the seat away.
+     * The priority that was spent to win a stay. It is refunded if the library takes the seat away.
      *
-     * @param isRefunded whether it was returned, for a stay that its user can still resume
+     * @param isRefunded true if it was refunded, but the user can still resume the stay
      */
     public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isRefunded) {}
 
@@ -49,12 +49,12 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
         return new DrawPriority(0, 0, spent);
     }
 
-    /** Resets the priority, and remembers it for the stay that was won with it. */
+    /** Resets the priority after a win, and records the amount spent on the stay. */
     public DrawPriority spentOn(ReservationId stay) {
         return total() == 0 ? this : reset().withSpent(new Spent(stay, losses, accessibleLosses, false));
     }
 
-    /** Forgets what was spent on a stay that has ended. */
+    /** Removes the record of the priority spent on a stay that has ended. */
     public DrawPriority withoutSpent(ReservationId stay) {
         return new DrawPriority(
                 losses,
@@ -63,7 +63,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     }
 
     /**
-     * Gives back what was spent on a stay.
+     * Refunds the priority that was spent on a stay.
      *
      * @param mayResume whether to remember the amount, because the user can resume the stay
      */
@@ -81,27 +81,27 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
                 .orElse(this);
     }
 
-    /** Spends again what was returned for a stay that is now resumed. Losses since then are kept. */
+    /** Reverses the refund for a stay that is resumed. Priority gained since the refund is kept. */
     public DrawPriority spentAgain(ReservationId stay) {
         return find(stay, true)
                 .map(spending -> {
-                    var again = new Spent(
+                    var deducted = new Spent(
                             stay,
                             Math.min(losses, spending.losses()),
                             Math.min(accessibleLosses, spending.accessibleLosses()),
                             false);
                     return new DrawPriority(
-                                    losses - again.losses(),
-                                    accessibleLosses - again.accessibleLosses(),
+                                    losses - deducted.losses(),
+                                    accessibleLosses - deducted.accessibleLosses(),
                                     withoutSpent(stay).spent)
-                            .withSpent(again);
+                            .withSpent(deducted);
                 })
                 .orElse(this);
     }
 
-    private Optional<Spent> find(ReservationId stay, boolean isReturned) {
+    private Optional<Spent> find(ReservationId stay, boolean wasRefunded) {
         return spent.stream()
-                .filter(each -> each.stay().equals(stay) && each.isRefunded() == isReturned)
+                .filter(each -> each.stay().equals(stay) && each.isRefunded() == wasRefunded)
                 .findFirst();
     }
 

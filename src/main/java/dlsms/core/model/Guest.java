@@ -15,14 +15,14 @@ import java.util.Optional;
  */
 public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean> accepted) {
 
-    public static Guest invited(UserId user, boolean byMail) {
-        return new Guest(user, byMail, 0, Optional.empty());
+    public static Guest invited(UserId user, boolean byEmail) {
+        return new Guest(user, byEmail, 0, Optional.empty());
     }
 
     /** Returns the entry for the account's current address or student ID. */
-    public static Guest invited(User account, boolean byMail) {
+    public static Guest invited(User account, boolean byEmail) {
         AccountAccess access = account.details().access();
-        return new Guest(account.id(), byMail, byMail ? access.emailChanges() : access.idChanges(), Optional.empty());
+        return new Guest(account.id(), byEmail, byEmail ? access.emailChanges() : access.idChanges(), Optional.empty());
     }
 
     /** Returns the address or student ID that the host entered, or empty if the account no longer has it. */

@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What is known about the confirmed guests who left a party while its room was in use. A gate that was offline may yet
- * show that the host had left the room to them. From level 4 on.
+ * Records the removal of confirmed guests from a party while its room was in use, from level 4 on. A delayed gate
+ * report may still show that they were present when the host left.
  *
  * @param time when the latest of them left the party
  * @param guestPresentUntil the latest time at which one of them is known to have been there as a member

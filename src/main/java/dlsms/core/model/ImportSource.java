@@ -23,7 +23,7 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     public static boolean isReplaceable(Reservation reservation) {
         ReservationDetails details = reservation.details();
         if (details.source().isEmpty()) {
-            // Level 2 marks imports and walk-ins alike.
+            // Level 2 sets the same flag for imported reservations and walk-ins.
             return details.equals(ReservationDetails.DEFAULT.withUncounted(true))
                     && !reservation.status().isOpen()
                     && !mayBeWalkIn(reservation);
@@ -37,7 +37,10 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
                                 && end.equals(reservation.slot().end()));
     }
 
-    /** A walk-in is created and checked in at its start. Imports of level 2 have no seconds. */
+    /**
+     * Returns whether the reservation may be a walk-in, which is created and checked in at its start. Times imported at
+     * level 2 are always whole minutes.
+     */
     private static boolean mayBeWalkIn(Reservation reservation) {
         Instant created = reservation.created();
         return reservation.checkedIn().equals(Optional.of(created))

@@ -27,11 +27,14 @@ public enum LibraryDetail implements NamedField {
     TERMS_VERSION(9, "[0-9]+", "a number"),
     TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
     TERMS_URL(500, LibraryDetail.LINK_PATTERN, "an address such as https://library.example.org/terms"),
-    /** Set from level 4 on. The audit log shows the details only with it, so that older rows keep their seals. */
+    /**
+     * A marker that is set from level 4 on. The audit log shows the details only if it is present, so that the seals of
+     * older rows stay valid.
+     */
     AUDITED(1, "1", "1"),
-    /** The language for readers whose own is unknown or unavailable. Needs level 4. */
+    /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */
     DEFAULT_LANGUAGE(35, "[A-Za-z0-9-]+", "a language tag, such as de"),
-    /** The translations of {@link #TERMS_TEXT}, as {@link TermsOfUse} joins them. Needs level 4. */
+    /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. Needs level 4. */
     TERMS_TRANSLATIONS(100_000, "(?s).*", "text");
 
     /**

@@ -69,7 +69,9 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
         return isOver(now) && key.isOut();
     }
 
-    /** Returns whether the loan has run out with its key not returned, and an extension could still make it current. */
+    /**
+     * Returns whether the loan has expired with its key still out, and an extension could still make it active again.
+     */
     public boolean canBeExtendedLate(Instant now) {
         return isOverdue(now)
                 && term.ended().isEmpty()

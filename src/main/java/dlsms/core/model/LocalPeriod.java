@@ -4,7 +4,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.value.Slot;
 import java.time.LocalDateTime;
 
-/** A period in local time. It may begin or end at a time that a change of the clocks skips. */
+/** A period in local time. It may begin or end at a time that a daylight saving change skips. */
 public record LocalPeriod(LocalDateTime start, LocalDateTime end) {
 
     public static LocalPeriod of(Slot slot, ZoneOffsets zone) {

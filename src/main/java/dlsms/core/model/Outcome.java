@@ -25,28 +25,22 @@ public sealed interface Outcome {
     /** The command changed this record. */
     record Changed(StateRecord record) implements Outcome {}
 
-    /** The account was created. */
     record Registered(User user) implements Outcome {}
 
     /** The seat was added and can be reserved. */
     record SeatAdded(Seat seat) implements Outcome {}
 
-    /** The seat was reserved. */
     record Reserved(Reservation reservation) implements Outcome {}
 
     /** All requested reservations were made. */
     record ReservedSeveral(List<Reservation> reservations) implements Outcome {}
 
-    /** The user was checked in. */
     record CheckedIn(Reservation reservation) implements Outcome {}
 
-    /** The reservation was cancelled. */
     record Cancelled(Reservation reservation) implements Outcome {}
 
-    /** The user joined the waitlist. */
     record WaitlistJoined(WaitlistEntry entry) implements Outcome {}
 
-    /** The user left the waitlist. */
     record WaitlistLeft(WaitlistEntry entry) implements Outcome {}
 
     /** The user with this waitlist entry was notified of a free seat. */

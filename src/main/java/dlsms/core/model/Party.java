@@ -41,7 +41,7 @@ public record Party(
         present = List.copyOf(present);
     }
 
-    /** Creates a party of which nobody has checked in. */
+    /** Creates a party in which nobody has checked in yet. */
     public Party(
             int people,
             List<Guest> guests,

@@ -235,13 +235,14 @@ public record PersonalNotice(
         MEETING_MOVED,
         /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
         MEETING_CANCELLED,
-        /** The time of a meeting to which the user is invited has changed, or what its room is waiting for. */
+        /**
+         * A meeting to which the user is invited has a new time, or its pending confirmations or approval have changed.
+         */
         MEETING_CHANGED,
         /** The room of a meeting that the user has confirmed no longer awaits guests or approval. */
         MEETING_CONFIRMED,
         /** A reservation awaits approval; see {@link PersonalNotice#isForStaff}. */
         APPROVAL_REQUESTED,
-        /** A guest has declined. */
         GUEST_DECLINED,
         /** Enough guests have confirmed. */
         GUESTS_CONFIRMED,
@@ -263,7 +264,7 @@ public record PersonalNotice(
         PAUSED_HERE,
         /** The user's suspension was ended early. */
         PAUSE_LIFTED,
-        /** The seat that is lent to the user is closed during {@code wanted}. */
+        /** The seat that is lent to the user is closed during {@code period}. */
         LENT_SEAT_CLOSED,
         /** The user has won the reservation in the daily draw. */
         DRAW_WON,
@@ -273,13 +274,15 @@ public record PersonalNotice(
         DRAW_REFUSED,
         /** The user's repeating entry in the daily draw has stopped. */
         DRAW_STOPPED,
-        /** The user's draw entry is now for the period {@code wanted}. */
+        /** The user's draw entry is now for the period {@code period}. */
         DRAW_CHANGED,
-        /** The user's entry takes no part in the draw for {@code wanted}. A repeating one resumes at {@code until}. */
+        /**
+         * The user's entry is excluded from the draw for {@code period}. A repeating entry resumes at {@code until}.
+         */
         DRAW_SKIPPED,
         /** The user's entry got no room, because their party already has one for that time. */
         DRAW_PARTY_WON,
-        /** The user's waitlist entry is now for the period {@code wanted}. */
+        /** The user's waitlist entry is now for the period {@code period}. */
         WAIT_CHANGED,
         /** A loan or an application changed. {@link LoanUpdate} has the details. */
         LOAN,

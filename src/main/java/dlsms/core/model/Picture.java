@@ -29,7 +29,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
     }
 
     /**
-     * What the state in memory knows of a file. Its {@link Content} is only on disk.
+     * The metadata of a picture file, held in memory. Its {@link Content} is only on disk.
      *
      * @param hash the SHA-256 hash of the content, in hexadecimal
      */
@@ -41,7 +41,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
             return !hash.isEmpty();
         }
 
-        /** Returns the plan's width as a share of its longer side. A plan without a picture is square. */
+        /** Returns the plan's width as a fraction of its longer side. A plan without a picture is square. */
         public double relativeWidth() {
             return width >= height ? 1 : (double) width / height;
         }

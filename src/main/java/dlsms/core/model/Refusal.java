@@ -144,7 +144,7 @@ public enum Refusal {
     TERMS_CHANGED(Kind.PRECONDITION, "The terms of use have changed"),
     /** A guest who has confirmed is suspended or would exceed a quota. */
     GUEST_OVER_LIMIT(Kind.PRECONDITION, "A guest's limits don't allow this"),
-    /** Moving there before the check-in would avoid the penalty for a late cancellation. */
+    /** The user must check in first, because the move would otherwise avoid the penalty for a late cancellation. */
     CHECK_IN_FIRST(Kind.PRECONDITION, "After the start, check in before moving to this place"),
     /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
@@ -185,7 +185,7 @@ public enum Refusal {
     GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
     /** A confirmed guest has another room during the requested extension. */
     GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
-    /** The room is in use, and the guest's confirmation is one of those that it requires. */
+    /** The room is in use, and would have too few confirmations without this guest. */
     GUEST_NEEDED(Kind.PRECONDITION, "The confirmation can no longer be withdrawn"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
@@ -212,7 +212,7 @@ public enum Refusal {
      * not on a break.
      */
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
-    /** The user has reported as many problems with seats as a day allows. Reports when the next is possible. */
+    /** The user has reached the daily limit on seat reports. Reports when the next one is allowed. */
     TOO_MANY_REPORTS(
             Kind.PRECONDITION, "Nobody may report more than %s seats a day: please ask at the desk", "reports_max"),
     /** Desk staff can close only a seat that has an open report. */
@@ -261,7 +261,7 @@ public enum Refusal {
     ALLOCATION_OVER(Kind.PRECONDITION, "The allocation is over or cancelled"),
     /** The draw's public number has not been published yet. Reports when it will be. */
     NUMBER_TOO_EARLY(Kind.PRECONDITION, "This number does not exist yet"),
-    /** The draw's primary public number was not entered in time, so the substitute number is used. */
+    /** The draw's primary public number was not entered in time, so the fallback number is used. */
     SUBSTITUTE_COUNTS(Kind.PRECONDITION, "The first number came too late, so its substitute decides"),
     /** The entered number doesn't have the announced format. Reports that format. */
     NUMBER_MALFORMED(Kind.INVALID, "This is not the announced number, which consists of %s"),
@@ -288,9 +288,9 @@ public enum Refusal {
     ACCOUNT_KIND_FIXED(Kind.PRECONDITION, "Programs have keys and people have passwords; an account can't be both"),
     SECOND_FACTOR_NEEDED(Kind.PERMISSION, "Also send the code from the authenticator app"),
     SECOND_FACTOR_WRONG(Kind.PERMISSION, "The code from the authenticator app is wrong, or was already used"),
-    /** Reports when the next code will be checked. */
+    /** Too many wrong codes were entered. Reports when the next attempt is allowed. */
     SECOND_FACTOR_LOCKED(Kind.PERMISSION, "Too many wrong codes from the authenticator app"),
-    /** A strict installation requires a second factor of staff who have a local password. */
+    /** A strict installation requires a second factor for staff who have a local password. */
     SECOND_FACTOR_MISSING(Kind.PERMISSION, "Staff must set up an authenticator app before they sign in"),
     SECOND_FACTOR_EXISTS(Kind.EXISTS, "The account already has an authenticator app"),
     NO_LOCAL_PASSWORD(Kind.PRECONDITION, "The account has no password of the library"),

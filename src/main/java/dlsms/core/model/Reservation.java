@@ -32,7 +32,7 @@ public record Reservation(
         ReservationDetails details)
         implements StateRecord {
 
-    /** The user of imported history that belongs to no account. */
+    /** The placeholder user for imported reservations that belong to no account. */
     public static final UserId ANONYMOUS_USER = new UserId(0);
 
     public boolean isAnonymous() {
@@ -72,7 +72,7 @@ public record Reservation(
         }
     }
 
-    /** Returns a copy with a different status. Who was present is not kept after the end. */
+    /** Returns a copy with a different status. The list of present members is cleared when the reservation ends. */
     public Reservation with(Status next) {
         ReservationDetails kept = next.isOpen() || party().present().isEmpty() && !party().guestLeftLast()
                 ? details
@@ -84,7 +84,6 @@ public record Reservation(
         return new Reservation(id, user, seat, slot, status, created, checkedIn, moment, details);
     }
 
-    /** Returns a copy with other details. */
     public Reservation with(ReservationDetails other) {
         return new Reservation(id, user, seat, slot, status, created, checkedIn, checkInDeadline, other);
     }
@@ -111,7 +110,7 @@ public record Reservation(
         return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);
     }
 
-    /** Returns whether a later reservation continues the stay, and counts for it in reports. */
+    /** Returns whether a later reservation continues the stay. Reports then count that reservation instead. */
     public boolean isContinued() {
         return details.stay().continued();
     }
@@ -169,7 +168,7 @@ public record Reservation(
                 .orElse(returned);
     }
 
-    /** Returns a copy without what excused the host for a break that is over. */
+    /** Returns a copy without the data that exempted the host from a penalty for the previous break. */
     public Reservation withoutExcuse() {
         return party().guestRemoval()
                 .map(removal -> with(details.with(party().with(removal.withHostLeft(Optional.empty())))))
@@ -212,7 +211,7 @@ public record Reservation(
     }
 
     /**
-     * Returns until when the room is kept for staff to decide, although nobody checks in. Empty for a stay that moved
+     * Returns the time until which the room is held for approval, even without a check-in. Empty for a stay that moved
      * here after its start, because users could otherwise renew their check-in deadline by moving in and out.
      */
     public Optional<Instant> heldForApprovalUntil() {
@@ -243,17 +242,14 @@ public record Reservation(
         return now.isBefore(slot.end()) ? endedAt(now) : endedAt(slot.end());
     }
 
-    /** Returns a copy with a different number. */
     public Reservation withId(ReservationId number) {
         return new Reservation(number, user, seat, slot, status, created, checkedIn, checkInDeadline, details);
     }
 
-    /** Returns a copy with a different end. */
     public Reservation withEnd(Instant end) {
         return withSlot(new Slot(slot.start(), end));
     }
 
-    /** Returns a copy with a different time slot. */
     public Reservation withSlot(Slot other) {
         return new Reservation(id, user, seat, other, status, created, checkedIn, checkInDeadline, details);
     }

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The sessions of one user that have ended for good, from level 4 on. A session is identified by the microsecond of its
- * sign-in.
+ * The sessions of one user that are permanently revoked, from level 4 on. A session is identified by the microsecond of
+ * its sign-in.
  *
  * @param sessions the sessions that were ended individually, in the order of their sign-in
- * @param allUntil every session that began until then has ended
- * @param universityUntil every session that began through the university until then has ended
- * @param persistentUntil every session that stays signed in and began until then has ended
+ * @param allUntil all sessions started up to this time are revoked
+ * @param universityUntil all university sessions started up to this time are revoked
+ * @param persistentUntil all "Stay signed in" sessions started up to this time are revoked
  * @param rightsLostAt when the account last lost all its rights, which a strict installation needs to know
  */
 public record RevokedSessions(
@@ -36,7 +36,7 @@ public record RevokedSessions(
     /** An account with permissions must sign in again after this time, even with "Stay signed in". */
     private static final Duration SIGN_IN_AGE_MAX = Duration.ofHours(24);
 
-    /** @param expiresAt when the last token of the session has expired */
+    /** @param expiresAt when the last token of the session expires */
     public record Session(Instant signIn, Instant expiresAt) {}
 
     public RevokedSessions {
@@ -49,7 +49,10 @@ public record RevokedSessions(
                 new RevokedSessions(List.of(ended), allUntil, universityUntil, persistentUntil, rightsLostAt), now);
     }
 
-    /** Adds the sessions that an account's state excludes, so that they stay ended when that state is over. */
+    /**
+     * Permanently revokes the sessions that the account's state disallows, so that a later change of the account can't
+     * make them valid again.
+     */
     public RevokedSessions afterChange(User before, User after, Instant now) {
         boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();
         boolean endsPersistent = needsDailySignIn(before) && !needsDailySignIn(after);

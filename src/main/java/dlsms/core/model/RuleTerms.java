@@ -39,7 +39,9 @@ public record RuleTerms(
                 && (weekdays.isEmpty() || weekdays.contains(day.getDayOfWeek()));
     }
 
-    /** Returns whether both name the same dates and weekdays. A scope has one set of rules for each such choice. */
+    /**
+     * Returns whether both have the same dates and weekdays. A scope has one set of rules for each such combination.
+     */
     public boolean hasSameDays(RuleTerms other) {
         return days.equals(other.days) && weekdays.equals(other.weekdays);
     }

@@ -66,8 +66,8 @@ public enum RuleTextFormat {
             return Optional.empty();
         }
         Stream<String> clean = items.stream().flatMap(Optional::stream);
-        boolean hasOrder = this == TIMES || this == DAYS_OF_YEAR;
-        return Optional.of((hasOrder ? clean.distinct().sorted() : clean).collect(Collectors.joining(SEPARATOR)));
+        boolean sortable = this == TIMES || this == DAYS_OF_YEAR;
+        return Optional.of((sortable ? clean.distinct().sorted() : clean).collect(Collectors.joining(SEPARATOR)));
     }
 
     private Optional<String> cleanItem(String item) {

@@ -22,7 +22,6 @@ public enum SeatQuantity implements VersionedField {
         this.behaviour = behaviour;
     }
 
-    /** Returns the default value. */
     public int defaultValue() {
         return defaultValue;
     }

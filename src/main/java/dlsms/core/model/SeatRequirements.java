@@ -3,7 +3,7 @@ package dlsms.core.model;
 import java.util.List;
 
 /**
- * What a seat must offer.
+ * The requirements that a seat must meet.
  *
  * @param features the required features, as in {@link Seat#features}
  * @param acceptsRooms whether a group room is acceptable

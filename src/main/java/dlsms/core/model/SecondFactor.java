@@ -13,12 +13,12 @@ import java.time.Instant;
  */
 public record SecondFactor(String seed, long lastStep, int failures, Instant lockedUntil) {
 
-    /** The number of wrong codes in a row after which each further one locks the factor. */
+    /** The number of consecutive wrong codes after which every further failure locks the second factor. */
     public static final int FAILURES_MAX = 5;
 
-    private static final Duration LOCK_MIN = Duration.ofMinutes(1);
+    private static final Duration LOCKOUT_MIN = Duration.ofMinutes(1);
 
-    /** The lock doubles this many times, to 17 hours. */
+    /** How many times the lockout period doubles, up to a maximum of 17 hours. */
     private static final int DOUBLINGS_MAX = 10;
 
     public static SecondFactor usedAt(String seed, long step) {
@@ -28,7 +28,7 @@ public record SecondFactor(String seed, long lastStep, int failures, Instant loc
     public SecondFactor failedAt(Instant now) {
         int doublings = failures + 1 - FAILURES_MAX;
         Instant until =
-                doublings < 0 ? lockedUntil : now.plus(LOCK_MIN.multipliedBy(1L << Math.min(doublings, DOUBLINGS_MAX)));
+                doublings < 0 ? lockedUntil : now.plus(LOCKOUT_MIN.multipliedBy(1L << Math.min(doublings, DOUBLINGS_MAX)));
         return new SecondFactor(seed, lastStep, failures + 1, until);
     }
 }

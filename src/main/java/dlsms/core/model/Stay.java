@@ -6,8 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A reservation's part in a stay. Moving, undoing and restoring a seat each replace a reservation with a new one; those
- * with the same {@link ReservationDetails.Origin} form one stay, which limits and reports count once. Needs level 3.
+ * Describes how a reservation relates to its stay. Moving, undoing and restoring a seat each replace a reservation with
+ * a new one. Reservations with the same {@link ReservationDetails.Origin} form one stay, which limits and reports count
+ * once. Needs level 3.
  *
  * @param start when the stay began, if that was before this reservation
  * @param relinquishedAt when the reservation was cancelled or its user checked out

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * The terms that users must accept. They are stored with the library's details.
  *
- * @param version the latest version. It outlasts the removal of the terms, so that a number is never reused
+ * @param version the latest version. It is kept when the terms are removed, so that a number is never reused
  * @param storedTranslations the {@link #translations} as they are stored, because most readers don't need them
  */
 public record TermsOfUse(int version, String text, String url, String storedTranslations) {

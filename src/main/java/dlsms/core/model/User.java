@@ -34,7 +34,7 @@ public record User(
 
     /** Returns the placeholder for an erased account. It has no name, and nobody can sign in to it. */
     public static User erasedPlaceholder(UserId id, Instant created, Instant erased) {
-        var standing = new AccountDetails(
+        var emptyDetails = new AccountDetails(
                 Profile.EMPTY,
                 List.of(AccountFlag.BLOCKED),
                 List.of(),
@@ -45,7 +45,7 @@ public record User(
                 AccountHistory.NONE,
                 List.of(),
                 List.of());
-        return new User(id, ERASED_ID_PREFIX + id.value(), "", "", Role.STUDENT, created, standing);
+        return new User(id, ERASED_ID_PREFIX + id.value(), "", "", Role.STUDENT, created, emptyDetails);
     }
 
     /** Returns whether the user's personal data has been erased. */

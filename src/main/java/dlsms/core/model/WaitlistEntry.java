@@ -106,7 +106,7 @@ public record WaitlistEntry(
         return branch.equals(candidate.branch()) && (area.isEmpty() || area.equals(candidate.area()));
     }
 
-    /** Returns whether the seat offers what the user needs. */
+    /** Returns whether the seat meets the entry's requirements. */
     public boolean accepts(Seat candidate) {
         return requirements.isEmpty() || requirements.get().areMetBy(candidate);
     }

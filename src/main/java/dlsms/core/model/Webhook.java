@@ -41,7 +41,6 @@ public record Webhook(
         return problem.isEmpty();
     }
 
-    /** Returns a disabled copy. */
     public Webhook disabled(String reason) {
         return new Webhook(name, url, secret, created, reason, extraKinds, ownActions, token);
     }

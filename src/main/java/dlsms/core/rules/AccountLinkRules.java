@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * Decides which account belongs to a person who has signed in at the university. Universities reuse student IDs, and an
- * ID may coincide with that of a local account. Therefore an ID alone never opens an account that may belong to
- * somebody else.
+ * ID may coincide with that of a local account. Therefore an ID alone never gives access to an account that may belong
+ * to somebody else.
  */
 final class AccountLinkRules {
 
@@ -109,18 +109,20 @@ final class AccountLinkRules {
                         user.passwordHash().isEmpty() ? command.attributes().assignment() : Optional.empty())
                 .role(command.attributes().role().filter(next -> mayAssignRole(state, user, next)))
                 .studentId(studentId);
-        // The university vouches for the person if it confirms the ID, or gives the role itself.
+        // The identity is confirmed if the university reports the account's ID, or itself assigns a privileged role.
         boolean isConfirmed = TypedText.areEquivalent(studentId.orElse(user.studentId()), command.studentId())
                 || change.role().filter(role -> role != Role.STUDENT).isPresent();
         User after = UserRules.applyChange(
                 context, change, isConfirmed ? withConfirmedIdentity(context, user, command.identity()) : user);
-        // With a code from before, the owner could set a password, and would then keep the role for good.
+        // Revoke any earlier sign-in code. The owner could use it to set a password, and so keep the role permanently.
         boolean gainsRights = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && !user.grantedRights().includes(after.grantedRights());
         return gainsRights ? after.with(after.details().with(Optional.empty())) : after;
     }
 
-    /** After an administrator has changed the ID, only the identity that confirms the new one stays linked. */
+    /**
+     * If an administrator has changed the student ID, unlinks all identities except the one that confirms the new ID.
+     */
     private static User withConfirmedIdentity(RuleContext context, User user, ExternalIdentity identity) {
         List<ExternalIdentity> linked = user.details().identities();
         User next = user.with(user.security().withRenamedByAdministrator(false));

@@ -27,7 +27,7 @@ final class AnySeatRules {
     /**
      * The result of a search.
      *
-     * @param preference the index of the preference that was met, if any
+     * @param preference the index of the preference that was satisfied, if any
      */
     record Choice(Decision decision, OptionalInt preference) {}
 
@@ -46,9 +46,9 @@ final class AnySeatRules {
     }
 
     /**
-     * Decides a command whose wish {@link SeatPreferences#resolve} has accepted.
+     * Decides a command whose criteria have been validated by {@link SeatPreferences#resolve}.
      *
-     * @param baseRequest the request for the wish's user and slot, without the party
+     * @param baseRequest the request for the user and slot of the criteria, without the party
      */
     Choice choose(RuleContext baseContext, SeatRequest baseRequest, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();
@@ -64,7 +64,7 @@ final class AnySeatRules {
                         }
                         return Optional.empty();
                     }
-                    return isIntended(
+                    return maySelectSeat(
                                     context,
                                     criteria,
                                     criteria.preferences().get(candidate.preference()),
@@ -86,8 +86,11 @@ final class AnySeatRules {
                 context, new LibraryCommand.ReserveSeveral(request.user(), wanted, request.party()), request::withSlot);
     }
 
-    /** Staff are exempt from the rules, but get a seat in a closed or restricted area only by naming the area. */
-    private static boolean isIntended(
+    /**
+     * Returns whether the seat may be chosen automatically. Staff are exempt from the rules, but get a seat in a closed
+     * or restricted area only if they ask for that area explicitly.
+     */
+    private static boolean maySelectSeat(
             RuleContext context, SeatCriteria criteria, SeatPreference preference, Seat seat) {
         return !context.actor().isStaff()
                 || preference.place().equals(Scope.of(seat))
@@ -100,8 +103,8 @@ final class AnySeatRules {
     }
 
     /**
-     * Joins the waitlist for the last preference that the rules allow, or reports that it is full. If they allow none,
-     * the refusal is that of the first preference.
+     * Joins the waitlist for the last preference that the rules allow, or reports that no seat is free. If the rules
+     * allow no preference, returns the refusal for the first one.
      */
     private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();

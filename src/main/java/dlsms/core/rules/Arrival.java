@@ -11,7 +11,7 @@ import java.util.List;
  * The proof that a user was at a place at a given time.
  *
  * @param reservations the user's reservations and meetings at that place, ordered by ID: the live ones, and recent ones
- *     that have left the state
+ *     that are no longer in memory
  */
 record Arrival(UserId user, Proof proof, Instant time, List<Reservation> reservations) {
 

@@ -148,8 +148,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Applies an entry that a gate reports after a later passage. If the user has left since, no seat is restored, and
-     * a break runs from that passage.
+     * Applies a gate entry that is reported out of order, after a later passage. If the user has left since, no seat is
+     * restored, and a break starts at the time of the later passage.
      */
     private List<LibraryEvent> applyLateEntry(
             RuleContext context, PresenceCommand.PassGate command, Passage latest, PartialDecision partial) {
@@ -159,7 +159,7 @@ final class ArrivalRules {
                 context.notAfterNow(command.passage().time()),
                 reservationsAt(context, command));
         if (latest.entered() && latest.branch().equals(command.passage().branch())) {
-            // The later entry has already checked in what is open.
+            // The later entry has already checked in the open reservations, so only the ended ones remain.
             List<Reservation> released = arrival.reservations().stream()
                     .filter(each -> !each.status().isOpen())
                     .toList();
@@ -203,7 +203,9 @@ final class ArrivalRules {
         return List.copyOf(events);
     }
 
-    /** Returns the meetings for which a gate shows the presence of a guest, including recently completed ones. */
+    /**
+     * Returns the meetings for which a gate passage can prove a guest's presence, including recently completed ones.
+     */
     private static Stream<Reservation> meetingsForGate(RuleContext context, UserId guest) {
         PartyIndex parties = context.state().parties();
         return context.has(Behaviour.PARTY_PRESENCE)
@@ -211,7 +213,10 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
-    /** Returns the released meetings whose no-show a guest's arrival can withdraw, also after a later block. */
+    /**
+     * Returns the meetings that ended as no-shows and that this guest's arrival may excuse, even if the guest has since
+     * been blocked.
+     */
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
                 .flatMap(user -> user.details().history().missedMeetingsAt(arrival))
@@ -319,7 +324,10 @@ final class ArrivalRules {
                 && arrival.time().isBefore(completed.slot().end());
     }
 
-    /** Returns the time of the check-in, or the start of the stay after a move, because a break continues across it. */
+    /**
+     * Returns the check-in time. For a moved reservation this is the start of the stay, because a break carries over to
+     * the new seat.
+     */
     static Optional<Instant> checkInOfStay(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
         boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);

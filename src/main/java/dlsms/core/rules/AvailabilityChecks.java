@@ -35,7 +35,7 @@ final class AvailabilityChecks {
                 .or(() -> OfferRules.checkNotHeld(context, request.user(), seat, slot));
     }
 
-    /** Returns the time of another user's stay that occupies the seat during the slot after an early check-in. */
+    /** Returns the period in which another user's early check-in occupies the seat, if it overlaps the slot. */
     static Optional<Slot> earlyOccupancy(LibraryState state, Seat seat, Slot slot, UserId user) {
         for (Reservation early : state.checkedInEarly(seat.id())) {
             Slot used = early.earlyUse().orElseThrow();

@@ -23,7 +23,7 @@ import java.util.function.Function;
  * A request for a seat together with the data that its checks share. Every node runs these checks for every
  * reservation, so the common case uses loops instead of streams.
  *
- * @param rules the rules that bind the actor
+ * @param rules the rules that apply to the actor
  * @param others see {@link SeatRequest#otherReservations}
  */
 record BookingAttempt(
@@ -34,7 +34,7 @@ record BookingAttempt(
         Calendar calendar,
         List<LiveReservation> others) {
 
-    /** More days than a valid slot can touch. */
+    /** An upper bound on the number of days that a valid slot can span. */
     private static final int DAYS_MAX = 4;
 
     static BookingAttempt of(RuleContext baseContext, Seat seat, SeatRequest request) {
@@ -57,7 +57,7 @@ record BookingAttempt(
         return new BookingAttempt(context, seat, request, rules, calendar, rest);
     }
 
-    /** Returns the request for each opening day that it touches, with that day's rules and its part of the slot. */
+    /** Splits the request by opening day. Each part has that day's rules and that day's portion of the slot. */
     List<BookingAttempt> days() {
         if (!context.state().rules().dependsOnDay() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
             return List.of(this);
@@ -75,7 +75,7 @@ record BookingAttempt(
         return days.isEmpty() ? List.of(this) : days;
     }
 
-    /** Returns the first refusal of a check that applies to each of the {@link #days}. */
+    /** Runs the check for each of the {@link #days}, and returns the first refusal. */
     Optional<Outcome.Rejected> checkEachDay(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
         for (BookingAttempt day : days()) {
             Optional<Outcome.Rejected> refusal = check.apply(day);
@@ -87,8 +87,8 @@ record BookingAttempt(
     }
 
     /**
-     * Returns the request as the rules for slots and lengths see it: with the period that the user asked for (see
-     * {@link SeatRequest#requested}), and with the rules of the day on which its stay began.
+     * Returns the attempt to check against the slot and length rules. It uses the period that the user originally
+     * requested (see {@link SeatRequest#requested}), and the rules of the day on which the stay began.
      */
     BookingAttempt asRequested() {
         if (request.requested().isPresent()) {

@@ -25,7 +25,10 @@ enum BookingPath {
     GUEST,
     /** Changing to an equivalent seat, because the reserved one is occupied or broken. */
     RELOCATE,
-    /** Entering the daily draw. It is checked for the time of the draw, without the user's other reservations. */
+    /**
+     * Entering the daily draw. The rules are evaluated as of the time of the draw, ignoring the user's other
+     * reservations.
+     */
     ENTER,
     /** Winning a seat in the daily draw. */
     DRAW;

@@ -34,7 +34,7 @@ public final class BookingRuleChecks {
 
     private BookingRuleChecks() {}
 
-    /** Replaces all rules of one scope, period and choice of weekdays. */
+    /** Replaces all rules for one combination of scope, date range and weekdays. */
     static Decision setRules(RuleContext context, LibraryCommand.SetBookingRules command) {
         return context.withResolvedScope(command.scope(), scope -> setRules(context, command, scope));
     }
@@ -49,7 +49,7 @@ public final class BookingRuleChecks {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
-    /** Returns a refusal if the rules bind the user and forbid this slot in every part of a place. */
+    /** Returns a refusal if the user is subject to the rules, and they forbid this slot everywhere in the place. */
     public static Optional<Outcome.Rejected> check(
             LibraryState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         Rights own = user.map(User::rights).orElse(Rights.NONE);
@@ -94,8 +94,8 @@ public final class BookingRuleChecks {
 
     /**
      * Checks the length and the start time of a request. The remainder of a stay may be shorter than the minimum
-     * length. The maximum length applies to the whole stay. Under the same maximum, the stay keeps its extra time,
-     * and below level 4 any length.
+     * length. The maximum length applies to the whole stay. If the old and new seats share that limit, the stay may
+     * exceed it by the allowed extra time (below level 4, by any amount).
      */
     static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
         RuleContext context = attempt.context();

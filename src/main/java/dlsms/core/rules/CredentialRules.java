@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Keeps a credential from gaining rights. Only administrators and full staff issue credentials for others, and every
- * staff role is part of an administrator's. So the one dangerous rise is that to operator or full staff, which ends
- * whatever an administrator may hold.
+ * Prevents privilege escalation through credentials. Only administrators and full staff can issue credentials for other
+ * users, and an administrator already has the rights of every staff role. The only risk is therefore a promotion to
+ * operator or full staff, which revokes all credentials that an administrator may know.
  */
 final class CredentialRules {
 
@@ -43,7 +43,10 @@ final class CredentialRules {
                 .anyMatch(key -> key.issuer().equals(person.id()));
     }
 
-    /** Returns whether staff without a local password act on their own account, in person or with their key. */
+    /**
+     * Returns whether the actor is a staff member without a local password who is changing their own account, either
+     * directly or through an API key that they created.
+     */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
                 && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));
@@ -63,9 +66,9 @@ final class CredentialRules {
                 .isPresent()) {
             return Optional.of(Refusal.ACCOUNT_KIND_FIXED.rejected());
         }
-        boolean detaches = change.unlink()
+        boolean unlinksIdentity = change.unlink()
                 || !TypedText.areEquivalent(change.studentId().orElse(before.studentId()), before.studentId());
-        if (detaches && !before.details().identities().isEmpty() && isOwnUniversityAccount(context, before)) {
+        if (unlinksIdentity && !before.details().identities().isEmpty() && isOwnUniversityAccount(context, before)) {
             return Optional.of(Refusal.OWN_ACCOUNT.rejected());
         }
         if (!isByKeyOf(context, before)) {
@@ -77,7 +80,7 @@ final class CredentialRules {
         return gainsRights ? Optional.of(Refusal.OWN_ACCOUNT.rejected()) : Optional.empty();
     }
 
-    /** Returns a changed account without the credentials and sessions that the change ends. */
+    /** Returns the updated account, after revoking the credentials and sessions that the change invalidates. */
     static User afterAccountChange(RuleContext context, User before, User after) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
             return after;
@@ -121,8 +124,8 @@ final class CredentialRules {
     }
 
     /**
-     * Refuses a password for a program, and one that people from the university would give themselves. Their account
-     * would then keep its role after they have left the university's group.
+     * Refuses to set a password for a program, or for the actor's own university account. With a password, that account
+     * would keep its role after its owner has left the university group that grants it.
      */
     private static Optional<Outcome.Rejected> checkPasswordAllowed(RuleContext context, User user) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
@@ -175,7 +178,7 @@ final class CredentialRules {
                                 .with(withNewPassword(context, user, command.proof())))));
     }
 
-    /** Refuses a proof that has ended since the node checked it. */
+    /** Refuses the request if the password or code has become invalid since the receiving node verified it. */
     private static Optional<Outcome.Rejected> check(RuleContext context, User user, String proof) {
         if (proof.isEmpty()) {
             return checkPasswordAllowed(context, user);
@@ -197,7 +200,7 @@ final class CredentialRules {
                 || isByOwner && (proof.isEmpty() || proof.equals(user.passwordHash()))) {
             return security;
         }
-        // An administrator may have set the address to which a code was emailed.
+        // An administrator may know an emailed code, because administrators can change the email address.
         boolean isKnown = isByOwner
                 ? matchingCode(user, proof).filter(OneTimeCode::byFullStaff).isEmpty()
                 : isByAdministrator(context);

@@ -36,7 +36,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Serves one batch of a daily draw. Each entry is an ordinary request for any seat that fits, and is applied to the
+ * Processes one batch of a daily draw. Each entry is an ordinary request for any seat that fits, and is applied to the
  * state before the next one is decided.
  */
 final class DailyDraw {
@@ -46,10 +46,10 @@ final class DailyDraw {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
-    /** A draw that is served later than this was delayed by an outage. */
+    /** A draw that runs later than this is assumed to have been delayed by an outage. */
     private static final Duration DELAY_MAX = Duration.ofMinutes(2);
 
-    /** The time that the winner of a delayed draw needs to hear of it and to come. */
+    /** The time that the winner of a delayed draw needs to see the result and get to the library. */
     private static final Duration NOTICE_PERIOD_MIN = Duration.ofHours(1);
 
     private final RuleContext context;
@@ -70,7 +70,7 @@ final class DailyDraw {
         this.eventSink = eventSink.andThen(applied::add);
     }
 
-    /** Refuses a request for a day whose entries are due, even if the first batch is not in the log yet. */
+    /** Refuses a request for a day whose draw is due or in progress, even if its first batch is not in the log yet. */
     static Optional<Outcome.Rejected> checkNotInProgress(BookingAttempt attempt) {
         DrawBook book = attempt.context().state().draws();
         return book.isDue(attempt.now()) && isInProgress(attempt)
@@ -91,7 +91,10 @@ final class DailyDraw {
                                 attempt.now());
     }
 
-    /** Returns when an entry counts as requested: at the scheduled time of the draw, however late it is served. */
+    /**
+     * Returns the time at which an entry is considered to be requested: the scheduled time of the draw, even if the
+     * draw runs late.
+     */
     static Instant requestTime(BookingAttempt attempt) {
         return attempt.context()
                 .state()
@@ -101,17 +104,17 @@ final class DailyDraw {
                 .orElse(attempt.now());
     }
 
-    /** Returns the day whose release a slot needs, which is its last business day. */
+    /** Returns the slot's last opening day, which must be open for reservations before the slot can be reserved. */
     static LocalDate dayOf(Calendar calendar, Slot slot) {
         return calendar.openingDay(slot.end().minusNanos(1_000));
     }
 
-    /** Returns the context in which an entry is decided. The rules bind all participants, including staff. */
+    /** Returns the context in which an entry is decided. The rules apply to all participants, including staff. */
     static RuleContext contextOf(LibraryState state, UserId user, Instant time) {
         return new RuleContext(state, new Actor(user, Role.STUDENT, ""), time);
     }
 
-    /** Serves the batch. Returns the applied events and, after a draw's last batch, its totals as the outcome. */
+    /** Processes the batch, and returns the applied events. After a draw's last batch, the outcome holds its totals. */
     Decision serve(long seed) {
         List<DrawEntry> due = state.draws().dueEntries(context.now());
         if (due.isEmpty()) {
@@ -160,7 +163,9 @@ final class DailyDraw {
                 List.copyOf(applied));
     }
 
-    /** Serves an entry ahead of the others, if one of its leading preferences for accessible desks can be met. */
+    /**
+     * Processes an entry ahead of the others if its top preferences are for accessible desks and one can be satisfied.
+     */
     private boolean tryAccessibleDesk(DrawEntry entry) {
         DrawEntry served = effectiveEntry(entry);
         List<SeatPreference> accessible = served.criteria().preferences().stream()
@@ -202,7 +207,9 @@ final class DailyDraw {
         }
     }
 
-    /** Returns the entry without erased guests, and for the part of its period that is still possible. */
+    /**
+     * Returns the entry with erased guests removed, and with its period reduced to the part that can still be reserved.
+     */
     private DrawEntry effectiveEntry(DrawEntry entry) {
         DrawEntry served = entry.forDraw(withoutErasedGuests(entry.criteria()), entry.area(), entry.day());
         if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
@@ -210,7 +217,7 @@ final class DailyDraw {
         }
         ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
         Slot slot = served.criteria().slot();
-        // The rest of an entry that was cut before can be too short to count as an open part.
+        // If the entry was shortened earlier, its remaining time may be too short for longestPart to return.
         return openTimes
                 .longestPart(served.criteria(), entry.requestedSlot(zone))
                 .or(() -> slot.contains(context.now()) ? Optional.of(context.remainder(slot)) : Optional.empty())
@@ -237,7 +244,10 @@ final class DailyDraw {
         return shortened.preference().isPresent() ? shortened : choice;
     }
 
-    /** Returns false if some areas are drawn later. An entry that accepts their seats hasn't lost before then. */
+    /**
+     * Returns whether this is the branch's last draw for the day. An entry that accepts seats in an area with a later
+     * draw has not lost yet.
+     */
     private boolean isLastDraw(String branch, LocalDate day) {
         return state.seatIndex()
                 .firstOfEachArea(state.seatIndex().in(new Scope(branch, "")))
@@ -255,7 +265,7 @@ final class DailyDraw {
                 },
                 entry);
         if (state.waitlistOf(entry.user()).isEmpty() && !takesOfferedSeat(decision)) {
-            decision.events().forEach(eventSink); // there is no entry to end and no offer to pass on
+            decision.events().forEach(eventSink); // no waitlist entry or offer is affected
         } else {
             SpanOffers.apply(state, context.now(), decision, eventSink);
         }

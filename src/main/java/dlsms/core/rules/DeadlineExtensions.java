@@ -69,7 +69,7 @@ final class DeadlineExtensions {
                 .isAfter(reservation.slot().end());
     }
 
-    /** Starts a new check-in window for a reservation that staff approve after its start. */
+    /** Starts a new check-in window for a reservation that staff approve after it has started. */
     Reservation afterApproval(RuleContext context, Reservation reservation) {
         return hasStarted(context, reservation)
                 ? reservation.withCheckInDeadline(Optional.of(context.now().plus(checkInWindow(context, reservation))))

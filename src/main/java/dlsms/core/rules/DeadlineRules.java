@@ -15,13 +15,10 @@ import java.util.stream.Stream;
 /** Checks the earliest and latest times for reserving, extending and cancelling. */
 final class DeadlineRules {
 
-    /** A start within this margin counts as now, because a phone's clock may be ahead. */
+    /** A start time within this margin is treated as immediate, because the client's clock may be ahead. */
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(1);
 
-    /**
-     * An undo later than this after the cancellation counts as a new decision, and must meet the deadline for
-     * reserving.
-     */
+    /** After this period, undoing a cancellation is subject to the same deadline as a new reservation. */
     private static final Duration UNDO_GRACE_PERIOD = Duration.ofMinutes(15);
 
     private DeadlineRules() {}

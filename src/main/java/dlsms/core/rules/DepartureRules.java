@@ -18,7 +18,9 @@ final class DepartureRules {
     /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
     private static final Duration REPORT_DELAY_MAX = Duration.ofMinutes(1);
 
-    /** The minimum break that remains after an exit is reported late, because the report of the return may follow. */
+    /**
+     * The minimum break time that remains when an exit is reported late, because the return may be reported late too.
+     */
     private static final Duration LATE_REPORT_GRACE = Duration.ofMinutes(5);
 
     /** The time allowed for returning after a gate exit, if leaving counts as a no-show and breaks are not allowed. */
@@ -27,8 +29,8 @@ final class DepartureRules {
     private DepartureRules() {}
 
     /**
-     * Starts a break, unless another member of the party is still there. If there are neither breaks nor a penalty for
-     * leaving, the seat is kept, unless the user left before the reservation started.
+     * Starts a break, unless another member of the party is still there. If the rules allow no breaks and set no
+     * penalty for leaving, the user keeps the seat, unless they left before the reservation started.
      */
     static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
         if (reservation.status() != Reservation.Status.CHECKED_IN
@@ -59,13 +61,17 @@ final class DepartureRules {
                 .or(() -> PartyPresence.updatePresence(context, reservation, member, false));
     }
 
-    /** Starts a break, without a penalty for the host, when the last guest who was there is no longer a member. */
+    /**
+     * Starts a break when the last guest who was present is removed from the party. The host gets no penalty for it.
+     */
     static Optional<LibraryEvent> onLastGuestRemoved(RuleContext context, Reservation room) {
         return returnDeadline(context, room, context.now())
                 .map(deadline -> startBreak(context, room, room.withGuestLeftLast(true), context.now(), deadline));
     }
 
-    /** Restarts a break that the user had ended before leaving again, unless that would not prolong it. */
+    /**
+     * Restarts a break because the user returned and then left again. Does nothing unless the break would end later.
+     */
     static Optional<LibraryEvent> restartBreak(RuleContext context, Reservation away, UserId member, Instant time) {
         return returnDeadline(context, away, time)
                 .filter(away.checkInDeadline().orElseThrow()::isBefore)
@@ -123,7 +129,8 @@ final class DepartureRules {
     private static LibraryEvent startBreak(
             RuleContext context, Reservation before, Reservation after, Instant exitTime, Instant returnBy) {
         Instant earliest = isReportedLate(context, exitTime) ? context.now().plus(LATE_REPORT_GRACE) : exitTime;
-        // A delayed entry can check in a user who has already left. Any entry after that exit is then a return.
+        // A gate entry that is reported late can check in a user who has already left. Any entry after that exit then
+        // counts as a return.
         Reservation away =
                 exitTime.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())
                         ? Stays.withArrival(context, after, exitTime)

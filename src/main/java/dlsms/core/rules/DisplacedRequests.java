@@ -29,15 +29,18 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The draw entries and waitlist entries that a change of seats, opening hours or time zones affects, from level 4 on.
- * Like reservations in {@link Displacement}, each is cut to the part that is still open, and its user is told.
+ * Updates the draw entries and waitlist entries affected by a change of seats, opening hours or time zones, from level
+ * 4 on. Like a reservation in {@link Displacement}, each entry is shortened to the part that is still open, and its
+ * user is notified.
  */
 public final class DisplacedRequests {
 
     private final RuleContext context;
-    private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>(); // the possible part, by number
+    // The part of each entry that can still be reserved, by entry number.
+    private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>();
     private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntries = new TreeMap<>();
-    private final List<DrawEntry> entriesToRemove = new ArrayList<>(); // they would resume at another local time
+    // Stopped entries that would resume at a different local time.
+    private final List<DrawEntry> entriesToRemove = new ArrayList<>();
     private final Calendars oldCalendars;
 
     private DisplacedRequests(RuleContext context) {
@@ -112,7 +115,8 @@ public final class DisplacedRequests {
         Calendar old = before.calendar(entry.area());
         Calendar next = after.calendar(entry.area());
         Slot shown = context.remainder(entry.criteria().slot());
-        // An entry can be made while its seats are closed, so what is possible may stay the same when its hours change.
+        // An entry can be created while its seats are closed, so new opening hours may affect it even if its reservable
+        // part stays the same.
         boolean hasZoneChanged = Displacement.hasOtherLocalTimes(old, next, requested);
         boolean isChanged = !possible.equals(before.longestPart(entry.criteria(), requested))
                 || !possible.equals(Optional.of(shown))
@@ -178,7 +182,7 @@ public final class DisplacedRequests {
         return applied;
     }
 
-    /** Of two entries that have become equal, the older one stays, because it has the better position. */
+    /** Removes the newer of two entries that have become identical, because the older one has the better position. */
     private Optional<LibraryEvent> removeDuplicate(WaitlistEntry entry) {
         return context.state().waitlistOf(entry.user()).stream()
                 .filter(other -> other.notified().isEmpty() && other.isSameRequest(entry))
@@ -215,8 +219,8 @@ public final class DisplacedRequests {
     }
 
     /**
-     * If the user can't wait for the open part, the entry keeps its period, and {@link UnsatisfiableWaitlistEntries}
-     * says so.
+     * Shortens a waitlist entry to the part that is still open. If the user may not wait for that part, the entry is
+     * left unchanged, and {@link UnsatisfiableWaitlistEntries} notifies the user.
      */
     private Optional<LibraryEvent> shorten(WaitlistEntry entry, Slot part) {
         Slot span = entry.span().orElseThrow();

@@ -60,7 +60,7 @@ final class Displacement {
         return add(seat, seat, hours);
     }
 
-    /** Returns the number of reservations that keep their time, but have other local times in a new time zone. */
+    /** Returns the number of reservations whose local times change only because the time zone changes. */
     int zoneChangedCount() {
         return zoneChanged.size();
     }
@@ -148,11 +148,11 @@ final class Displacement {
             }
         }
         for (Reservation each : zoneChanged) {
-            // An import can replace its reservations only while they are unchanged.
-            boolean isAtRisk = each.status() == Reservation.Status.CONFIRMED
+            // Don't mark imported reservations: a later import can replace them only if they are unchanged.
+            boolean interrupts = each.status() == Reservation.Status.CONFIRMED
                     && each.details().source().isEmpty();
             events.add(LibraryEvent.Changed.updated(
-                    Cause.TIME_ZONE_CHANGED, each, isAtRisk ? markInterrupted(each) : each));
+                    Cause.TIME_ZONE_CHANGED, each, interrupts ? markInterrupted(each) : each));
         }
         return events;
     }

@@ -34,10 +34,13 @@ final class DrawEntryRules {
     private static final int ENTRIES_MAX = 50_000;
     private static final int ENTRIES_PER_USER_MAX = 20;
 
-    /** How long before a draw users can enter: a week, even if it includes a change of the clocks. */
+    /** How long before a draw users can enter it: one week, allowing for a daylight saving change. */
     private static final Duration ENTRY_WINDOW = Duration.ofDays(7).plusHours(1);
 
-    /** How long an entry repeats. Where nobody has to check in, no no-show would ever stop it. */
+    /**
+     * The maximum number of days for which an entry repeats. Where no check-in is required, it would otherwise repeat
+     * forever, because there are no no-shows to stop it.
+     */
     private static final int REPEAT_DAYS_MAX = 120;
 
     private DrawEntryRules() {}
@@ -89,7 +92,7 @@ final class DrawEntryRules {
 
     /**
      * Returns the day for which the user has entered: the first day of the requested period. Below level 4 it is the
-     * day of the draw, which is the last.
+     * day being drawn, which is the period's last day.
      */
     static LocalDate dayOf(RuleContext context, DrawEntry entry) {
         Calendar calendar = context.state().calendars().at(entry.area());
@@ -104,16 +107,19 @@ final class DrawEntryRules {
                 .findFirst();
     }
 
-    /** Returns the request of an entry whose wish may be only a part of the period that the user asked for. */
+    /** Returns the seat request for an entry. Its slot may be only a part of the period that the user requested. */
     static SeatRequest request(RuleContext context, BookingPath path, DrawEntry entry) {
         ZoneOffsets zone = context.state().calendars().at(entry.area()).zone();
         return new SeatRequest(path, entry.user(), entry.criteria().slot()).partOf(entry.requestedSlot(zone));
     }
 
-    /** An open draw. The seat represents its area. */
+    /** A draw that accepts entries. The seat is a representative of the area being drawn. */
     private record OpenDraw(Seat seat, LocalDate day, Instant time) {}
 
-    /** Returns the entry with this wish, in the earliest open draw of the best possible preference, or a refusal. */
+    /**
+     * Assigns the entry, with these criteria, to the earliest open draw for the best preference that the rules allow.
+     * Returns a refusal if there is no such draw.
+     */
     static Outcome assignToDraw(RuleContext context, DrawEntry entry, SeatCriteria criteria) {
         var request = request(context, BookingPath.ENTER, entry.forDraw(criteria, entry.area(), entry.day()))
                 .with(criteria.party());
@@ -157,8 +163,8 @@ final class DrawEntryRules {
     }
 
     /**
-     * Adds a decision's consequences for draw entries. An erasure removes them, a no-show stops the repeating ones, and
-     * its withdrawal resumes them.
+     * Adds a decision's effects on draw entries. Erasing a user removes their entries, a no-show stops their repeating
+     * entries, and withdrawing the no-show resumes them.
      */
     static Decision withConsequences(RuleContext context, Decision decision) {
         DrawBook book = context.state().draws();

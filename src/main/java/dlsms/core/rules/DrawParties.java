@@ -26,10 +26,10 @@ final class DrawParties {
     /** Limits the search for a cycle, so that a long chain of entries can't delay the draw. */
     private static final int CYCLE_SIZE_MAX = 50;
 
-    /** The wishes with guests, by user. */
+    /** The criteria of the entries that have guests, by user. */
     private final Map<UserId, List<SeatCriteria>> criteriaByUser = new TreeMap<>();
 
-    /** For each user, another member of the group with a lower number. */
+    /** The union-find forest: maps each user to a member of the same group with a lower number. */
     private final Map<Integer, Integer> parents = new TreeMap<>();
 
     DrawParties(List<DrawEntry> entries) {
@@ -49,7 +49,7 @@ final class DrawParties {
         }
     }
 
-    /** Returns the number of the entry's lot. */
+    /** Returns the number of the group with which the entry shares its lot. */
     int groupOf(DrawEntry entry) {
         return findRoot(entry.user().value());
     }
@@ -66,8 +66,8 @@ final class DrawParties {
     }
 
     /**
-     * Returns a room for the wish's time whose host is in one cycle with its user: each names the other as a guest,
-     * directly or through others.
+     * Finds a room that the user's party already has at the requested time. The user and the room's host must each list
+     * the other as a guest, directly or transitively.
      */
     Optional<Reservation> findSharedRoom(LibraryState state, SeatCriteria criteria) {
         if (criteria.party().guests().isEmpty()) {
@@ -86,7 +86,7 @@ final class DrawParties {
                 .findFirst();
     }
 
-    /** Returns the guests, and everybody whom they name for that time, directly or through others. */
+    /** Returns the given guests and, transitively, the guests listed in their own entries for that time. */
     private SortedSet<UserId> transitiveGuests(List<UserId> guests, Slot slot) {
         var found = new TreeSet<>(guests);
         var unvisited = new ArrayDeque<>(guests);

@@ -65,7 +65,7 @@ final class Eligibility {
                 each -> each != Requirement.FREE_SEAT && (!isStaff || !each.exemptsStaff()));
     }
 
-    /** Like {@link #checkAll}, but checks only the rules that bind users, and not whether the seat is available. */
+    /** Like {@link #checkAll}, but checks only the rules that restrict users, and not whether the seat is available. */
     static Optional<Outcome.Rejected> checkRules(RuleContext context, Seat seat, SeatRequest request) {
         return checkRules(BookingAttempt.of(context, seat, request));
     }

@@ -49,7 +49,10 @@ public final class ExpiredPersonalData {
         return !reservation.status().isOpen() && reservation.slot().end().isBefore(moment);
     }
 
-    /** Returns whether the waitlist entry can be deleted. An entry that is still waiting and names no time is kept. */
+    /**
+     * Returns whether the waitlist entry can be deleted. An entry that is still waiting and has no requested time is
+     * kept.
+     */
     public boolean isExpired(WaitlistEntry entry) {
         return entry.offer().isEmpty()
                 && entry.created().isBefore(cutoff)

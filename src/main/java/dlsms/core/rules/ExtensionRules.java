@@ -92,8 +92,9 @@ final class ExtensionRules {
     }
 
     /**
-     * Returns the end time from which the earliest moment for extending is calculated. For extra time, this is the end
-     * of the longest regular stay. Otherwise users could shorten a reservation to get the extra time at once.
+     * Returns the end time that determines when the user may extend. For an extension beyond the maximum length, this
+     * is the time at which the stay reaches that length. Otherwise users could shorten a reservation to get the extra
+     * time immediately.
      */
     private static Instant extensionWindowEnd(BookingAttempt attempt) {
         Slot wanted = extendedStay(attempt);

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The changes that follow from a decision's events and need the state that these leave, from level 4 on. */
+/** Applies follow-up changes that can be computed only after a decision's events have been applied, from level 4 on. */
 final class FollowUps {
 
-    /** A stay that was interrupted sooner than this after its start returns its draw priority. */
+    /** If a stay is interrupted within this time of its start, the draw priority spent on it is refunded. */
     private static final Duration PRIORITY_REFUND_PERIOD = Duration.ofMinutes(30);
 
-    /** More reservations than a seat has in a day. */
+    /** An upper bound on the number of reservations per seat and day. */
     private static final int RESERVATIONS_SCANNED_MAX = 100;
 
     private final RuleContext context;
@@ -99,14 +99,14 @@ final class FollowUps {
         }
     }
 
-    /** Returns the reservation as it is after all events, if it is checked in. */
+    /** Returns the current version of the reservation, if it is checked in. */
     private Optional<Reservation> findCheckedIn(Reservation changed) {
         return context.state().reservation(changed.id()).filter(room -> room.status() == Reservation.Status.CHECKED_IN);
     }
 
     /**
-     * Offers the seat to the waitlist after its report has ended: from now, and from the end of each reservation that
-     * ends within the report's period.
+     * Offers the seat to the waitlist when its problem report ends. The offers start now, and at the end of each
+     * reservation within the report's period.
      */
     private void offerReportedTime(Seat reported) {
         Seat seat = context.state().seat(reported.id()).orElseThrow();
@@ -161,7 +161,7 @@ final class FollowUps {
         if (wasEndedByLibrary(cause, ended)) {
             setPriority(user.get(), priority.refunded(ended.stayId(), mayResume));
         } else if (cause != Cause.NO_SHOW
-                && (!mayResume || ended.checkedIn().isPresent())) { // otherwise it may be undone or withdrawn
+                && (!mayResume || ended.checkedIn().isPresent())) { // otherwise the stay may still resume
             setPriority(user.get(), priority.withoutSpent(ended.stayId()));
         }
     }
@@ -180,7 +180,7 @@ final class FollowUps {
         }
     }
 
-    /** Returns whether the library or a fault ended the stay before it was of use. */
+    /** Returns whether the library or a fault ended the stay before the user could benefit from it. */
     private boolean wasEndedByLibrary(Cause cause, Reservation ended) {
         boolean isByLibrary = switch (cause) {
             case CANCELLED -> ended.details().stay().resumableUntil().isEmpty();

@@ -33,7 +33,7 @@ final class GuestChecks {
                 : check(context, context.seatOf(room), request(guest, room).withUncommitted(confirmed));
     }
 
-    /** Returns whether the account counts for no party, because it is blocked. */
+    /** Returns whether the account is blocked, and therefore doesn't count as a member of any party. */
     static boolean isBlocked(RuleContext context, UserId guest) {
         return context.has(Behaviour.BLOCKED_GUESTS_EXCLUDED)
                 && context.state()
@@ -54,7 +54,7 @@ final class GuestChecks {
         return Eligibility.checkAll(guestContext, seat, request);
     }
 
-    /** Refuses a host's request if a guest who has confirmed could not confirm the new time. */
+    /** Refuses a host's request if a confirmed guest is not available at the new time. */
     static Optional<Outcome.Rejected> checkGuestsAvailable(BookingAttempt attempt) {
         return attempt.request().party().guests().stream()
                 .filter(Guest::hasConfirmed)
@@ -105,9 +105,9 @@ final class GuestChecks {
     }
 
     /**
-     * Returns whether the change withdraws a confirmation too late. Otherwise a group could pass its guests on to
-     * another room, a guest could avoid a charge, and a host could avoid a penalty by making the room pending again.
-     * Staff are exempt.
+     * Returns whether the change withdraws a confirmation too late. Without this check, a group could reuse its guests
+     * for another room, a guest could avoid a charge, and a host could avoid a penalty by making the room pending
+     * again. Staff are exempt.
      */
     static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
         if (!context.has(Behaviour.BINDING_GUEST_CONFIRMATIONS)

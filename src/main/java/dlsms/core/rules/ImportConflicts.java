@@ -19,7 +19,7 @@ public final class ImportConflicts {
 
     private ImportConflicts() {}
 
-    /** Returns why the row can't be imported even if no other reservation has its seat. */
+    /** Returns why the row can't be imported, ignoring conflicts with other reservations. */
     public static Optional<Outcome.Rejected> checkImportable(LibraryState state, Instant now, Row row) {
         if (state.accounts().getOrPlaceholder(row.user()).isErased()) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());

@@ -59,8 +59,8 @@ public final class LibraryRules {
     /**
      * Creates rules that can also look up past reservations.
      *
-     * @param pastReservations finds reservations that have left the state, so that a late check-in gets a precise
-     *     refusal. It must know exactly those that left through earlier log entries, because all nodes must give the
+     * @param pastReservations finds reservations that are no longer in memory, so that a late check-in gets a precise
+     *     refusal. It must know exactly those that were removed by earlier log entries, because all nodes must give the
      *     same answer
      */
     public LibraryRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
@@ -111,8 +111,8 @@ public final class LibraryRules {
     }
 
     /**
-     * Applies a command's decision, followed by the steps that each need the state left by the step before: offers from
-     * the waitlist, and the entries of a draw.
+     * Applies a command's decision, and then makes waitlist offers and processes draw entries. Each of these steps sees
+     * the state produced by the previous one.
      *
      * @param eventSink applies an event to the state
      * @return the outcome, with all events that were applied
@@ -213,7 +213,7 @@ public final class LibraryRules {
             case AllocationCommand allocation -> allocations.decide(context, allocation);
             case DrawCommand.EnterDraw enter -> DrawEntryRules.enter(context, enter);
             case DrawCommand.LeaveDraw leave -> DrawEntryRules.leave(context, leave);
-            case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // see apply
+            case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // handled in apply()
         };
     }
 }

@@ -134,23 +134,23 @@ final class LoanRules {
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        Optional<Loan> holding = draft.book()
+        Optional<Loan> keyLoan = draft.book()
                 .loansAt(loan.place())
                 .filter(each -> each.key().isOut())
                 .findFirst();
         boolean alreadyHasKey = draft.context().has(Behaviour.HANDOVER_OF_KEPT_KEY)
-                && holding.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
+                && keyLoan.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
                         .isPresent();
-        if (holding.isPresent() && !alreadyHasKey) {
+        if (keyLoan.isPresent() && !alreadyHasKey) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
-        holding.ifPresent(old -> releaseKey(draft, old));
+        keyLoan.ifPresent(old -> releaseKey(draft, old));
         pinPlace(draft, loan);
         var key = new LoanKey(LoanKey.State.OUT, command.key(), command.isCode(), draft.now(), List.of());
         return draft.toDecision(draft.change(Cause.KEY_GIVEN, loan, loan.with(key)));
     }
 
-    /** Moves the key of a loan that has ended to the holder's next loan of the place. */
+    /** Transfers the key from a loan that has ended to the holder's next loan of the same place. */
     static void transferKey(LoanDraft draft, Loan old) {
         Loan next = draft.loan(draft.book().successor(old).orElseThrow().number());
         releaseKey(draft, old);

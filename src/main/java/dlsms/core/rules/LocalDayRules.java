@@ -97,15 +97,15 @@ final class LocalDayRules {
                             ? attempt.context().forSlot(day).bindingRules(attempt.seat(), attempt.user())
                             : attempt.rules();
             int minutesMax = rules.limit(BookingRule.DAY_MINUTES_MAX);
-            int numberMax = rules.limit(BookingRule.DAY_RESERVATIONS_MAX);
+            int countMax = rules.limit(BookingRule.DAY_RESERVATIONS_MAX);
             if (totalMicros(attempt, day) > Micros.ofMinutes(minutesMax)) {
                 return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).retryableFrom(day.end()));
             }
-            int remaining = numberMax - chargedStays(attempt, day);
+            int remaining = countMax - chargedStays(attempt, day);
             if (attempt.others().size() >= remaining
                     && !Stays.isInterrupted(attempt)
                     && countOtherStays(attempt, day) >= remaining) {
-                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).retryableFrom(day.end()));
+                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(countMax).retryableFrom(day.end()));
             }
             begin = day.end();
         }

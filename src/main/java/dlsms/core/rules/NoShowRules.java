@@ -27,7 +27,7 @@ final class NoShowRules {
     static final int DEFAULT_NO_SHOW_DAYS = 30;
     private static final int DEFAULT_SUSPENSION_DAYS = 7;
 
-    /** The time after its end during which a suspension makes later suspensions longer. */
+    /** How long after its end a suspension still increases the length of later suspensions. */
     private static final Duration SUSPENSION_ESCALATION_PERIOD = Duration.ofDays(365);
 
     private NoShowRules() {}
@@ -134,7 +134,7 @@ final class NoShowRules {
                 : Optional.empty();
     }
 
-    /** Refuses a move that would let the user cancel after the start without the penalty of the old seat. */
+    /** Refuses a move that would let the user avoid the old seat's penalty for late cancellation. */
     static Optional<Outcome.Rejected> checkMove(RuleContext context, Reservation from, SeatId to) {
         BookingRules rules = context.bindingRules(from);
         Stream<BookingRule> penalties = Stream.concat(
@@ -171,8 +171,8 @@ final class NoShowRules {
     }
 
     /**
-     * Returns the reservation starting at the time when it became usable. No-shows with the same start count only once,
-     * so a new reservation with the old start must not share that start.
+     * Returns the reservation without any time before its creation. No-shows with the same start time count only once,
+     * so reserving again with an earlier reservation's start must not hide a second no-show.
      */
     private static Reservation usablePart(Reservation reservation) {
         return reservation.withSlot(

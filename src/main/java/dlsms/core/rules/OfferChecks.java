@@ -67,8 +67,9 @@ final class OfferChecks {
     }
 
     /**
-     * Returns the move by which a user takes an offered seat, if their limits allow no further reservation. The moved
-     * reservation keeps all its time, and before its start it also gains the requested time.
+     * Converts a request for an offered seat into a move of the user's existing reservation, if their limits allow no
+     * additional one. The moved reservation keeps all its time. If it has not started, it is also extended to cover the
+     * requested time.
      */
     static Optional<LibraryCommand.Move> asMove(RuleContext context, LibraryCommand.Reserve command) {
         if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
@@ -95,7 +96,7 @@ final class OfferChecks {
         return Optional.of(new LibraryCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
     }
 
-    /** Returns whether the rules allow the move itself, whose period may differ from the awaited one. */
+    /** Returns whether the rules allow the move itself, whose period may differ from the one on the waitlist entry. */
     private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
         Reservation own = offer.replaced().orElseThrow();
         boolean changesTime = isUpcoming(context, own) && !offer.slot().equals(own.slot());
@@ -110,7 +111,10 @@ final class OfferChecks {
                 && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
     }
 
-    /** Returns whether the moved reservation would await confirmations or approval, which a stay in use can't. */
+    /**
+     * Returns whether the moved reservation would need confirmations or approval. A checked-in stay must not become
+     * pending.
+     */
     private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
         Reservation target = ReservationRules.newReservation(context, seat.id(), offer);
         Party party = offer.replaced().orElseThrow().party();
@@ -124,7 +128,7 @@ final class OfferChecks {
         return Eligibility.checkRules(context, seat, request).isEmpty();
     }
 
-    /** Returns the part of the free time that the user needs at least. */
+    /** Returns the minimum part of the free time that the user needs. */
     static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
         if (entry.span().isPresent()) {
             return free;
@@ -176,7 +180,7 @@ final class OfferChecks {
                                         .isEmpty()));
     }
 
-    /** Returns whether {@link #asMove} can apply: it needs an offer, and a user who comes alone. */
+    /** Returns whether {@link #asMove} can be used, which requires an offer and a party of one. */
     private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
         BookingRules rules = context.rules(seat, entry.user());
         boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);

@@ -87,16 +87,16 @@ final class OfferRules {
         }
         List<LibraryEvent> events = new ArrayList<>();
         made.stream().map(Reservation::seat).distinct().forEach(seat -> {
-            List<Reservation> here =
+            List<Reservation> atSeat =
                     made.stream().filter(each -> each.seat().equals(seat)).toList();
             for (WaitlistEntry entry : context.state().offersOf(seat)) {
                 Slot offered = entry.offer().orElseThrow().slot();
-                if (here.stream()
+                if (atSeat.stream()
                         .anyMatch(each ->
                                 each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
                     partial.markHandled(entry);
                     events.add(LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
-                    without(offered, here)
+                    without(offered, atSeat)
                             .forEach(rest -> events.addAll(notifyNextIfFree(
                                     context,
                                     new FreePeriod(seat, rest),
@@ -204,8 +204,9 @@ final class OfferRules {
     }
 
     /**
-     * Returns an entry for a period that comes before the entries without one: that of a loser of the draw, because the
-     * others can be made before the release, or one that asks for an accessible desk.
+     * Finds a waitlist entry for a specific period that takes precedence over entries without a period. This applies to
+     * users who lost the daily draw, because other entries can be created before the day is released, and to users who
+     * ask for an accessible desk.
      */
     private static Optional<WaitlistEntry> preferredSpanEntry(
             RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> isEligible) {

@@ -35,7 +35,7 @@ final class OpenTimes {
         this(context, context.state().calendars(), Collections.emptyMap());
     }
 
-    /** Answers for the state as it will be with other opening hours and seats. */
+    /** Creates an instance that uses the given opening hours and seats instead of the current ones. */
     OpenTimes(RuleContext context, Calendars calendars, Map<SeatId, Seat> changedSeats) {
         this.context = context;
         this.calendars = calendars;
@@ -46,7 +46,7 @@ final class OpenTimes {
         return calendars.at(place);
     }
 
-    /** Returns the {@linkplain #longestPart longest open part} of a slot among the seats that a wish accepts. */
+    /** Returns the {@linkplain #longestPart longest open part} of a slot among the seats that match the criteria. */
     Optional<Slot> longestPart(SeatCriteria criteria, Slot slot) {
         var seats = new BitSet();
         criteria.preferences()
@@ -85,7 +85,7 @@ final class OpenTimes {
         return best;
     }
 
-    /** Groups the seats that are not retired by area. A seat without closures and loans stands for its whole area. */
+    /** Groups the seats that are not retired by area. A seat without closures and loans represents its whole area. */
     private Collection<List<Seat>> byArea(BitSet numbers) {
         Map<Scope, List<Seat>> byArea = new TreeMap<>();
         context.state()

@@ -25,7 +25,7 @@ final class OpeningHoursRules {
     /** The maximum number of special days per place. */
     static final int SPECIAL_DAYS_MAX = 1_000;
 
-    /** The maximum number of reservations that one change shortens, cancels or gives other local times. */
+    /** The maximum number of reservations that one change may shorten, cancel or shift to different local times. */
     static final int AFFECTED_RESERVATIONS_MAX = 10_000;
 
     private OpeningHoursRules() {}

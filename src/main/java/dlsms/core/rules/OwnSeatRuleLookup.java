@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the booking rules of the places in which a command gives a user a seat, or changes one that they have.
+ * Finds the booking rules that apply when a command reserves or changes a user's own seat.
  *
- * @param pastReservations finds reservations that have left the state
+ * @param pastReservations finds reservations that are no longer in memory
  */
 record OwnSeatRuleLookup(
         LibraryState state, UserId user, Instant now, Function<ReservationId, Optional<Reservation>> pastReservations) {
@@ -87,12 +87,12 @@ record OwnSeatRuleLookup(
             return Stream.empty();
         }
         Slot slot = own.get().slot();
-        Stream<BookingRules> here = forSeat(own.get().seat(), slot.start());
+        Stream<BookingRules> currentRules = forSeat(own.get().seat(), slot.start());
         if (command instanceof LibraryCommand.Move move) {
             Instant start = move.time().orElse(slot).start();
-            return Stream.concat(here, forSeat(move.seat(), start.isAfter(now) ? start : now));
+            return Stream.concat(currentRules, forSeat(move.seat(), start.isAfter(now) ? start : now));
         }
-        return here;
+        return currentRules;
     }
 
     /** Returns whether the user acts as the host, or as a guest who answers for themselves or has confirmed. */

@@ -26,7 +26,9 @@ final class PartialDecision {
     private final SortedSet<SeatId> reported = new TreeSet<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
-    /** Records that the waitlist entry has had its turn, so that its user is not notified again and no seat is held. */
+    /**
+     * Records that the waitlist entry has been processed, so that its user is not notified again and no seat is held.
+     */
     void markHandled(WaitlistEntry entry) {
         handledEntries.add(entry.id());
     }

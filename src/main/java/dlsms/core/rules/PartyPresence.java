@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tracks who of a party is at its room. From level 4 on, a stay is in use while any member is known to be there, by a
- * gate, a door or a check-in.
+ * Tracks which members of a party are in their room. From level 4 on, a stay is in use as long as a gate, a door or a
+ * check-in shows that any member is present.
  */
 final class PartyPresence {
 
@@ -27,7 +27,7 @@ final class PartyPresence {
                 && !room.party().confirmedGuests().isEmpty();
     }
 
-    /** Returns the member whose presence a check-in by the actor shows. */
+    /** Returns the party member who is marked as present when the actor checks in. */
     static UserId memberCheckingIn(RuleContext context, Reservation room) {
         return PartyRules.isByGuest(context, room) ? context.actor().user() : room.user();
     }
@@ -65,8 +65,8 @@ final class PartyPresence {
     }
 
     /**
-     * Returns the event that follows when a room in use gains or loses a confirmed guest: its host is listed, a break
-     * ends because the guest is there, or one begins because nobody else is.
+     * Returns the event that results when an occupied room gains or loses a confirmed guest. The event marks the host
+     * as present, ends a break because the new guest is present, or starts a break because nobody is left.
      */
     static Optional<LibraryEvent> onMembersChanged(RuleContext context, Reservation before, Reservation room) {
         List<UserId> earlier = before.members();
@@ -96,7 +96,9 @@ final class PartyPresence {
         return isLeftToGuests(context, room) ? eventIfChanged(room, room.withGuestLeftLast(true)) : Optional.empty();
     }
 
-    /** Returns whether the host has left, and a guest is there or has passed a gate since. */
+    /**
+     * Returns whether the host has left while a guest stayed: the guest is present, or has passed a gate since then.
+     */
     static boolean isLeftToGuests(RuleContext context, Reservation room) {
         if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
             return false;
@@ -144,8 +146,8 @@ final class PartyPresence {
     }
 
     /**
-     * Returns the reservation after the exit that begins a break. Only the host can check out, so it matters who left
-     * last.
+     * Returns the reservation after the last member has left, which starts a break. Records whether that member was a
+     * guest, because only the host can check out.
      */
     static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
         if (!isTracked(context, room)) {
@@ -171,7 +173,7 @@ final class PartyPresence {
         if (!member.equals(room.user()) && GuestChecks.isBlocked(context, member)) {
             return false;
         }
-        // A host who checked in before the first guest confirmed is not listed.
+        // A host who checked in before the first guest confirmed is not in the list of present members.
         boolean isUnlistedHost = member.equals(room.user())
                 && room.party().present().isEmpty()
                 && !room.isCheckedInByGate()
@@ -205,10 +207,11 @@ final class PartyPresence {
     }
 
     /**
-     * Checks in the room's next reservation, if it follows at once and has a member in common. A group that stays in
-     * its room passes no door, so its members also stay present if a gate has checked that reservation in.
+     * Checks in the room's next reservation, if it starts immediately and the two parties share a member. A group that
+     * stays in its room passes no door, so its members' presence carries over, even if a gate has already checked in
+     * the next reservation.
      *
-     * @param used the reservation that has just reached its end, as it was until then
+     * @param used the reservation that has just ended, in its state before completion
      */
     static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation used) {
         if (!context.has(Behaviour.PARTY_PRESENCE)

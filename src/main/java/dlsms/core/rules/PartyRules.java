@@ -45,10 +45,10 @@ final class PartyRules {
             return Optional.empty();
         }
         BookingRules rules = context.bindingRules(seat, request.user());
-        boolean needsMore = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
+        boolean hasPartyRules = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
                 || rules.isEnabled(BookingRule.CONFIRMATIONS_MIN)
                 || rules.isEnabled(BookingRule.APPROVAL_HOURS);
-        if (!needsMore && requestedParty.isAlone()) {
+        if (!hasPartyRules && requestedParty.isAlone()) {
             return Optional.empty();
         }
         if (request.path() == BookingPath.SIT_DOWN) {
@@ -135,7 +135,7 @@ final class PartyRules {
         return made.with(made.details().with(party));
     }
 
-    /** Returns whether a rule that binds the actor is on for any day of the reservation. */
+    /** Returns whether the rule applies to the actor and is enabled on any day of the reservation. */
     static boolean isEnabledOnAnyDay(RuleContext context, Reservation reservation, BookingRule rule) {
         return rulesOfEachDay(context, reservation).stream().anyMatch(rules -> rules.isEnabled(rule));
     }
@@ -195,12 +195,12 @@ final class PartyRules {
                 && !GuestChecks.isBlocked(context, context.actor().user());
     }
 
-    /** Returns the room as pending, if too few of its guests have confirmed. */
+    /** Returns the reservation, marked as pending if too few of its guests have confirmed. */
     static Reservation recountConfirmations(RuleContext context, Reservation room) {
         return withGuests(context, room, room.party().guests());
     }
 
-    /** Returns the event by which a guest declines without being asked. */
+    /** Returns the event that declines an invitation automatically on a guest's behalf. */
     static LibraryEvent declineEvent(RuleContext context, Reservation room, UserId guest) {
         return LibraryEvent.Changed.updated(
                 Cause.GUEST_DECLINED,
@@ -214,8 +214,8 @@ final class PartyRules {
     }
 
     /**
-     * Refuses to extend a reservation that needs approval, unless the decision is still pending, or into a day that
-     * needs more people.
+     * Refuses an extension if the reservation needs approval and is no longer awaiting it, or if it would reach a day
+     * on which the rules require more people.
      */
     static Optional<Outcome.Rejected> checkExtension(BookingAttempt attempt) {
         Reservation old = attempt.replaced();
@@ -262,7 +262,7 @@ final class PartyRules {
         });
     }
 
-    /** Keeps a guest's answer. From level 3 on, it does not carry over to another identifier of the same user. */
+    /** Carries over a guest's earlier answer. From level 3 on, the guest must be invited by the same identifier. */
     private static Guest withKnownAnswer(RuleContext context, Party known, Guest named) {
         return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? known.entry(named).orElse(named.withoutAnswer())

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 
 /**
  * Enforces weekly, monthly and term quotas. A reservation counts in the period in which it starts. Past reservations
- * leave the state after a day, so the user's account stores their totals.
+ * are evicted from memory after a day, so the user's account stores their totals.
  */
 final class PeriodQuotaRules {
 
@@ -80,13 +80,13 @@ final class PeriodQuotaRules {
                     .rejected(rules.get(minutesMax))
                     .retryableFrom(period.time().end()));
         }
-        BookingRule numberMax = period.kind().reservationsRule();
-        return rules.has(numberMax)
+        BookingRule countRule = period.kind().reservationsRule();
+        return rules.has(countRule)
                         && !Stays.isInterrupted(attempt)
-                        && usage(attempt, numberMax, period).reservations() - countedBefore(attempt, period)
-                                >= rules.get(numberMax)
+                        && usage(attempt, countRule, period).reservations() - alreadyCounted(attempt, period)
+                                >= rules.get(countRule)
                 ? Optional.of(countRefusal(period.kind())
-                        .rejected(rules.get(numberMax))
+                        .rejected(rules.get(countRule))
                         .retryableFrom(period.time().end()))
                 : Optional.empty();
     }
@@ -94,7 +94,7 @@ final class PeriodQuotaRules {
     /**
      * Returns 1 if the request undoes a check-out that has already counted the stay in this period, and otherwise 0.
      */
-    private static int countedBefore(BookingAttempt attempt, Period period) {
+    private static int alreadyCounted(BookingAttempt attempt, Period period) {
         return attempt.request().replaced().stream()
                         .anyMatch(old -> isCounted(old)
                                 && old.user().equals(attempt.user())

@@ -35,7 +35,10 @@ final class PlaceRules {
                 : decision;
     }
 
-    /** Marks the library's details as audited. Older values get an event of their own, so that the log has them too. */
+    /**
+     * Marks the library's details as audited. Existing values get a separate event, so that they appear in the audit
+     * log too.
+     */
     private static Decision markAudited(Decision decision) {
         if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unmarked))
                 || unmarked.isAudited()

@@ -105,7 +105,10 @@ public final class ProofRules {
                 : Optional.empty();
     }
 
-    /** From level 4 on, a guest's check-in keeps a room in use, and so it always needs proof. */
+    /**
+     * Returns whether a guest is checking in. From level 4 on this always needs proof, because it keeps the room in
+     * use.
+     */
     static boolean isByGuest(RuleContext context, Reservation room) {
         return context.has(Behaviour.PARTY_PRESENCE) && PartyRules.isByGuest(context, room);
     }

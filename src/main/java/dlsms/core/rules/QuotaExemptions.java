@@ -19,7 +19,7 @@ import java.util.function.Function;
 /**
  * Decides which time the daily, weekly, monthly and term quotas ignore. Imported reservations are exempt, and so is
  * sitting down with {@code sitting_down_is_free}. From level 4 on an exemption covers only its own seat and time, and
- * follows a move or an extension only if the user could sit down there for free.
+ * carries over to a move or an extension only if sitting down there would also be exempt.
  */
 final class QuotaExemptions {
 
@@ -53,7 +53,7 @@ final class QuotaExemptions {
                         .isEmpty();
     }
 
-    /** Returns the part of a request that counts towards quotas, unless it is {@linkplain #isExempt covered}. */
+    /** Returns the part of a request that counts towards quotas, unless it is {@linkplain #isExempt exempt}. */
     static Slot countedSlot(BookingAttempt attempt) {
         boolean staysAtSeat = attempt.path() == BookingPath.EXTEND
                 || attempt.path() == BookingPath.UNDO
@@ -71,8 +71,8 @@ final class QuotaExemptions {
     }
 
     /**
-     * Checks a quota. An undo passes it if the reservation alone exceeds it, so that staff must have allowed that, and
-     * its user has reserved nothing since giving it back.
+     * Checks a quota. An undo is allowed to exceed it if the reservation exceeds it on its own (so staff must have
+     * granted it), and the user has made no other reservation since giving it up.
      */
     static Optional<Outcome.Rejected> checkQuota(
             BookingAttempt attempt, Function<BookingAttempt, Optional<Outcome.Rejected>> check) {

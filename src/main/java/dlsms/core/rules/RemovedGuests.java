@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Excuses a host who left the room to a guest who has since left the party. The guest's entry or the host's exit may be
- * reported only afterwards, when the guest no longer counts as a member.
+ * Waives a host's penalty if a guest stayed in the room when the host left, and was later removed from the party. Gates
+ * may report the guest's entry or the host's exit only after that removal.
  */
 final class RemovedGuests {
 
     private RemovedGuests() {}
 
-    /** Returns the event that records the removal of confirmed guests from a room that is in use, or may be. */
+    /** Returns the event that records the removal of confirmed guests from a room that is or may be in use. */
     static Optional<LibraryEvent> recordRemoval(RuleContext context, Reservation before, Reservation room) {
         List<UserId> removed = before.party().confirmedGuests().stream()
                 .filter(guest -> !room.party().isConfirmedBy(guest))
@@ -68,7 +68,7 @@ final class RemovedGuests {
         return room.isAway() && !room.isReportedEmpty();
     }
 
-    /** Adds when the host left. If no exit shows that, the break's deadline does. */
+    /** Records when the host left. If no gate reported the exit, the time is derived from the break's deadline. */
     private static GuestRemoval withCurrentBreak(RuleContext context, Reservation room, GuestRemoval removal) {
         Instant deadline = room.checkInDeadline().orElseThrow();
         Optional<Instant> began = isOnBreak(room)
@@ -86,7 +86,7 @@ final class RemovedGuests {
                 .orElse(room);
     }
 
-    /** Returns whether the passages so far show that the host left the room to a removed guest. */
+    /** Returns whether the passages reported so far show that a removed guest was still present when the host left. */
     static boolean excusesHost(RuleContext context, Reservation room) {
         return room.party()
                 .guestRemoval()
@@ -161,7 +161,10 @@ final class RemovedGuests {
         return passage.branch().equals(context.seatOf(room).branch());
     }
 
-    /** A gate that was offline can check in a user who has already left, so the start counts too. */
+    /**
+     * Returns whether the passage follows the check-in or the start of the stay. The check-in time alone is not enough,
+     * because a gate that was offline can check in a user who has already left.
+     */
     private static boolean isDuringStay(RuleContext context, Reservation room, Passage passage) {
         return passage.time().isAfter(room.staySlot().start())
                 || ArrivalRules.checkInOfStay(context, room)

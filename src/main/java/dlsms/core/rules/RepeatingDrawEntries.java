@@ -36,20 +36,23 @@ final class RepeatingDrawEntries {
     /**
      * Returns the events for an entry that has been drawn.
      *
-     * @param served the entry with the wish that it keeps
+     * @param served the entry with the criteria to use for later days
      */
     static List<LibraryEvent> repeat(RuleContext context, DrawEntry stored, DrawEntry served, OpenTimes openTimes) {
         return new RepeatingDrawEntries(context, stored, openTimes).advance(served);
     }
 
-    /** Returns the events for an entry whose day has become impossible before its draw. */
+    /** Returns the events for an entry whose day became unavailable before its draw. */
     static List<LibraryEvent> skip(RuleContext context, DrawEntry stored, DrawEntry skipped, OpenTimes openTimes) {
         var entries = new RepeatingDrawEntries(context, stored, openTimes);
         entries.update(Cause.DRAW_SKIPPED, skipped);
         return entries.advance(skipped);
     }
 
-    /** Days for which the user has another entry are passed over. The user hears of the first impossible day. */
+    /**
+     * Moves the entry to its next available day, skipping days for which the user has another entry. The user is
+     * notified of the first unavailable day.
+     */
     private List<LibraryEvent> advance(DrawEntry last) {
         Optional<Instant> accountEnd = context.state()
                 .user(last.user())
@@ -88,7 +91,9 @@ final class RepeatingDrawEntries {
         return end(Cause.DRAW_STOPPED);
     }
 
-    /** Returns the entry in the draw for these times. From level 4 on, it is cut to the part that is open. */
+    /**
+     * Assigns the entry to the draw for these times. From level 4 on, its period is shortened to the part that is open.
+     */
     private Optional<DrawEntry> assignToDraw(DrawEntry last, LocalPeriod times) {
         Optional<DrawEntry> draft = context.has(Behaviour.DISPLACED_REQUESTS)
                 ? openTimes.longestPart(last.criteria(), times.in(zone)).map(part -> last.withPeriod(part, times, zone))

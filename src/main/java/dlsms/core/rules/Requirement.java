@@ -77,7 +77,10 @@ enum Requirement {
                 });
     }
 
-    /** Returns false if the request's path checks this requirement only under a rule that is off, or below level 4. */
+    /**
+     * Returns whether the requirement applies to the request. Some paths check it only if a rule is enabled, or only
+     * below level 4.
+     */
     boolean appliesTo(BookingAttempt attempt) {
         if (attempt.path() == BookingPath.UNDO && isSkippedByUndo()) {
             return !attempt.context().has(Behaviour.CONTINUATION_CHECKS);
@@ -85,7 +88,9 @@ enum Requirement {
         return cellFor(attempt.path()) != Cell.G || attempt.rules().isEnabled(BookingRule.LIMITS_FOR_GUESTS);
     }
 
-    /** Returns whether an undo skips the requirement from level 4 on, because it only gives back what the user had. */
+    /**
+     * Returns whether an undo skips the requirement from level 4 on, because an undo only restores what the user had.
+     */
     boolean isSkippedByUndo() {
         return switch (this) {
             case GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, DAYS_AHEAD, PEOPLE -> true;

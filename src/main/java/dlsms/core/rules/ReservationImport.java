@@ -24,8 +24,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Imports reservations. Booking rules, opening hours and closures are ignored, because they may have been
- * different then. Completed reservations enter the state, so that new ones can't overlap them, and leave it as usual.
+ * Imports reservations. Booking rules, opening hours and closures are ignored, because they may have been different
+ * then. Completed reservations are loaded into memory, so that new ones can't overlap them, and are evicted as usual.
  */
 final class ReservationImport {
 

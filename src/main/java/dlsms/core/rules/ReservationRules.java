@@ -185,7 +185,10 @@ final class ReservationRules {
         return new Decision(new Outcome.CheckedIn(present), joined.stream().toList());
     }
 
-    /** Returns whether the user may not know of the first check-in: it was automatic, or by another member. */
+    /**
+     * Returns whether a second check-in succeeds. It does if the first was automatic or made by another member, because
+     * the user may not know about it.
+     */
     private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation present) {
         return context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
                 && (present.isCheckedInByGate()

@@ -115,13 +115,13 @@ final class RetentionRules {
 
     /** Removes the affected users and the reason from old announcements. */
     private static Optional<LibraryEvent> anonymizeAnnouncements(LibraryState state, Instant before) {
-        List<Announcement> emptied = state.messages().announcements().stream()
+        List<Announcement> anonymous = state.messages().announcements().stream()
                 .filter(each -> each.time().isBefore(before) && each.people().size() > 0)
                 .map(Announcement::anonymized)
                 .toList();
-        return emptied.isEmpty()
+        return anonymous.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new LibraryEvent.MessagesChanged(
-                        Optional.empty(), List.of(), List.of(), Optional.empty(), emptied));
+                        Optional.empty(), List.of(), List.of(), Optional.empty(), anonymous));
     }
 }

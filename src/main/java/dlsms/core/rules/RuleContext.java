@@ -52,11 +52,10 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
                 .orElse(BookingRules.NONE);
     }
 
-    /** Returns the booking rules that bind the actor, which are none for staff. */
+    /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
     BookingRules bindingRules(Reservation reservation) {
         return actor.isStaff() ? BookingRules.NONE : rules(reservation);
     }
-    /** Returns whether the cluster has the behaviour. */
     boolean has(Behaviour behaviour) {
         return state.has(behaviour);
     }
@@ -80,7 +79,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
     }
 
-    /** Returns the booking rules that bind the actor, which are none for staff. */
+    /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
     BookingRules bindingRules(Seat seat, UserId user) {
         return actor.isStaff() ? BookingRules.NONE : rules(seat, user);
     }
@@ -187,8 +186,8 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns the slot of a new reservation: without the time before today, so that it can't claim yesterday's rules
-     * and quotas, and {@linkplain #trimToFreeTime since the seat is free}.
+     * Returns the slot to use for a new reservation. Time before today is removed, so that yesterday's rules and quotas
+     * can't be used, and so is {@linkplain #trimToFreeTime time before the seat became free}.
      */
     Slot effectiveSlot(SeatId id, Slot slot) {
         if (!has(Behaviour.RULES_OF_EACH_DAY)
@@ -200,7 +199,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return trimToFreeTime(id, slot.from(calendar.startOfOpeningDay(calendar.openingDay(now))));
     }
 
-    /** Returns the slot as it is compared with length limits: seconds are ignored if it has begun. */
+    /** Returns the slot to compare with length limits. If it has already started, seconds are ignored. */
     Slot truncatedIfStarted(Slot slot) {
         return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.truncatedToMinutes();
     }

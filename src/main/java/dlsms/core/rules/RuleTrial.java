@@ -158,8 +158,8 @@ public final class RuleTrial {
     }
 
     /**
-     * Returns the slot without the extra time that an extension could have added, which is what the user had to
-     * reserve.
+     * Returns the slot that the user would have had to reserve, excluding extra time that an extension could have
+     * added.
      */
     private static Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
         Slot slot = reservation.slot();
@@ -189,7 +189,8 @@ public final class RuleTrial {
             return Optional.empty();
         }
         return room.party().confirmedGuests().stream()
-                // The state holds no reservations, and only the path of an offer counts those in the request.
+                // The trial's state holds no reservations, so they are passed in the request. Only the OFFER path
+                // counts them there.
                 .flatMap(guest -> Eligibility.checkRules(
                         contextFor(guest, room.created()),
                         state.seat(room.seat()).orElseThrow(),
@@ -235,7 +236,7 @@ public final class RuleTrial {
         }
     }
 
-    /** Applies the changes of accounts that follow from the end of a reservation. The state holds no reservations. */
+    /** Applies the account changes caused by the end of a reservation. The state holds no reservations. */
     private void applyCharges(RuleContext context, LibraryEvent end, Optional<LibraryEvent> penalty) {
         Decision ended = Decision.of(new Outcome.Done(), end);
         QuotaChargeRules.withCharges(context, penalty.map(ended::with).orElse(ended)).events().stream()

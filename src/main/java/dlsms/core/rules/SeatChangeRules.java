@@ -191,7 +191,10 @@ final class SeatChangeRules {
                 .toList();
     }
 
-    /** Returns the replacements below level 4: the area's other seats with the same features, nearest number first. */
+    /**
+     * Returns the candidate replacement seats used below level 4: the area's other seats with the same features,
+     * nearest number first.
+     */
     static List<Seat> equivalentSeats(LibraryState state, Seat closed) {
         return state.seats().stream()
                 .filter(seat -> seat.branch().equals(closed.branch())

@@ -31,7 +31,7 @@ final class SeatChooser {
     private SeatChooser() {}
 
     /**
-     * Free seats that match a wish.
+     * Free seats that match the criteria.
      *
      * @param preference the index of the preference that they match
      */
@@ -85,8 +85,8 @@ final class SeatChooser {
     }
 
     /**
-     * Returns the nearest free seat of the same area with the same features, or else one with more. Users get no other
-     * room where rooms need approval, because an approval is for one room.
+     * Returns the nearest free seat of the same area with the same features, or else one with additional features. A
+     * room that needs approval is never replaced, because the approval is valid only for that room.
      */
     static Optional<Seat> replacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
         Seat own = context.seatOf(from);
@@ -94,7 +94,7 @@ final class SeatChooser {
             return Optional.empty();
         }
         var equivalent = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));
-        // Without a stated party size, the room's capacity is all that is known of the need.
+        // If no party size was given, assume that the party needs the room's full capacity.
         int capacity = own.details().people();
         int people = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
         Predicate<Seat> isOther = isUsable.and(
@@ -125,8 +125,8 @@ final class SeatChooser {
     }
 
     /**
-     * Returns whether a free seat may be offered to a waiting user. The party's size is known only for an entry with
-     * needs. Without them, users get a room for several people only if they wait for it or for its area.
+     * Returns whether a free seat may be offered to a waiting user. The party's size is known only if the entry has
+     * requirements. Otherwise a room for several people is offered only to users who wait for that room or its area.
      */
     static boolean mayOffer(RuleContext context, Seat seat, WaitlistEntry entry, Slot slot) {
         if (!context.has(Behaviour.ONE_SEAT_CHOOSER)) {

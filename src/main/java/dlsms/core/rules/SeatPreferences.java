@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Validates the preferences of a wish, and finds the seats that match them. */
+/** Validates the preferences in {@link SeatCriteria}, and finds the seats that match them. */
 final class SeatPreferences {
 
     private static final SeatRequirements ANY_DESK = new SeatRequirements(List.of(), 1, false);
 
     private SeatPreferences() {}
 
-    /** Refuses an invalid wish, or passes it to {@code decide} with its places in their stored spelling. */
+    /** Validates the criteria, resolves their place names to the stored spelling, and passes them to {@code decide}. */
     static Decision resolve(RuleContext context, SeatCriteria typed, Function<SeatCriteria, Decision> decide) {
         if (!context.actor().mayActFor(typed.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
@@ -65,7 +65,7 @@ final class SeatPreferences {
                         .filter(place -> !place.branch().isEmpty());
     }
 
-    /** Returns what a seat must offer. A single person gets a group room only by asking for one. */
+    /** Returns the requirements that a seat must meet. A single person gets a group room only by asking for one. */
     static SeatRequirements requirements(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
         boolean rooms = preference.seat().isPresent()
                 || criteria.party().people() > 1
@@ -83,14 +83,14 @@ final class SeatPreferences {
         return state.seatIndex().in(preference.place(), requirements(state, criteria, preference));
     }
 
-    /** Lazily returns one matching seat of each area, which stands for the area's hours and rules. */
+    /** Lazily returns one matching seat per area, which is enough to look up the area's hours and rules. */
     static Stream<Seat> oneSeatPerArea(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
         return state.seatIndex().firstOfEachArea(matchingSeats(state, criteria, preference));
     }
 
     /**
-     * Returns whether a loss in the draw was beyond the user's control: the wish accepted every desk of the branch, or
-     * every room that is large enough, and the draw gave such a seat to somebody else.
+     * Returns whether a loss in the draw was beyond the user's control: the criteria matched every desk of the branch,
+     * or every room that is large enough, and the draw gave such a seat to somebody else.
      */
     static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant release) {
         var anyRoom = new SeatRequirements(
@@ -98,7 +98,7 @@ final class SeatPreferences {
         return wasUnavoidableLoss(state, criteria, release, List.of(ANY_DESK, anyRoom));
     }
 
-    /** Returns whether the wish accepted every accessible desk of the branch, and somebody else won one of them. */
+    /** Returns whether the criteria matched every accessible desk of the branch, and somebody else won one of them. */
     static boolean wasUnavoidableAccessibleLoss(LibraryState state, SeatCriteria criteria, Instant release) {
         return wasUnavoidableLoss(
                 state,

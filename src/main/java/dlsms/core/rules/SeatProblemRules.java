@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 
 /**
  * Rules for reports that a seat is occupied or broken. The reporter moves to the nearest equivalent seat, regardless of
- * their limits. From level 4 on, the report is a state of the seat.
+ * their limits. From level 4 on, the report is stored with the seat.
  */
 final class SeatProblemRules {
 
     /**
-     * The maximum number of reports per user within {@link #REPORT_LIMIT_PERIOD}, so that nobody can empty a room with
-     * them.
+     * The maximum number of reports per user within {@link #REPORT_LIMIT_PERIOD}, so that nobody can block all seats of
+     * a room with false reports.
      */
     static final int REPORTS_MAX = 3;
 
@@ -53,8 +53,8 @@ final class SeatProblemRules {
     }
 
     /**
-     * Reports a seat problem. Only a user who is present can see it, so a report must meet the conditions of a
-     * check-in.
+     * Reports a seat problem. Only a user who is present can notice a problem, so a report must meet the conditions of
+     * a check-in.
      */
     Decision report(RuleContext context, LibraryCommand.ReportProblem command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
@@ -64,14 +64,14 @@ final class SeatProblemRules {
                 return arrival;
             }
             Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
-            Decision noted = arrival.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
+            Decision recorded = arrival.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
             if (!context.has(Behaviour.SEAT_REPORTS)) {
-                return relocate(context, reported).precededBy(noted.events());
+                return relocate(context, reported).precededBy(recorded.events());
             }
             return checkReportLimit(context)
                     .map(Decision::of)
                     .orElseGet(() -> relocate(context, reported)
-                            .precededBy(noted.followedBy(openReport(context, reported, command.kind()))
+                            .precededBy(recorded.followedBy(openReport(context, reported, command.kind()))
                                     .events()));
         });
     }
@@ -97,7 +97,7 @@ final class SeatProblemRules {
                         .retryableFrom(recent.getFirst().plus(REPORT_LIMIT_PERIOD)));
     }
 
-    /** Returns the events that open the seat's report and count it for the reporter. */
+    /** Returns the events that open the seat's report and count it towards the reporter's limit. */
     private static List<LibraryEvent> openReport(RuleContext context, Reservation reported, SeatProblem.Kind kind) {
         Seat seat = context.seatOf(reported);
         Instant end = kind == SeatProblem.Kind.BROKEN
@@ -151,7 +151,7 @@ final class SeatProblemRules {
         return LibraryEvent.Changed.updated(Cause.SEAT_REPORT_ENDED, reported, reported.with(Optional.empty()));
     }
 
-    /** Returns the events for the reports whose time is over. */
+    /** Returns the events that close expired reports. */
     static List<LibraryEvent> expireReports(RuleContext context, int max) {
         return context.state().seatIndex().reported().stream()
                 .filter(seat ->
@@ -161,7 +161,10 @@ final class SeatProblemRules {
                 .toList();
     }
 
-    /** Ends the reports of the seats at which the command has checked somebody in. Gates don't see the seat. */
+    /**
+     * Closes the problem reports of seats at which the command checked somebody in. A check-in by a gate doesn't count,
+     * because it doesn't show that the seat is usable.
+     */
     static Decision withReportsEnded(RuleContext context, LibraryCommand command, Decision decision) {
         boolean isAtSeat = command instanceof LibraryCommand.CheckIn
                 || command instanceof LibraryCommand.SitDown

@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param replaced the reservation that the request changes or replaces; for a guest, the host's reservation
  * @param uncommitted the user's reservations that are not in the state yet, because the same command made them; for a
  *     guest, the rooms that the same command has confirmed
- * @param requested the period that the user asked for, if a closure or an outage has left only {@code slot} of it.
- *     The rules for slots and lengths apply to this period
+ * @param requested the period that the user asked for, if a closure or an outage has reduced it to {@code slot}. The
+ *     rules for slots and lengths apply to this period
  */
 record SeatRequest(
         BookingPath path,

@@ -90,7 +90,7 @@ final class SeatRestorationRules {
         Reservation replacement = Stays.asContinuation(
                         context, missed, ReservationRules.newReservation(context, missed.seat(), request))
                 .checkedInAt(context.now(), Optional.of(arrival.proof()));
-        // It is the same seat, so the user's report of a problem still excuses leaving it.
+        // The seat is the same, so keep the user's problem report, which lets them leave without a penalty.
         Optional<SeatProblem> problem = missed.details().problem();
         if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
             replacement = replacement.with(replacement.details().with(problem.get()));

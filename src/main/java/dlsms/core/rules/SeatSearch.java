@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Finds free seats for one preference, best first, for {@link SeatChooser}. It doesn't check the booking rules. */
 final class SeatSearch {
 
-    /** A cost that exceeds every distance. */
+    /** The cost per unit of capacity. It exceeds any distance, so capacity is compared first. */
     private static final double COST_PER_PERSON = 1e9;
 
     private final RuleContext context;
@@ -42,7 +42,7 @@ final class SeatSearch {
             boolean skipsAccessible,
             Predicate<Seat> isUsable) {
         this.context = context;
-        // Users can pick a reported seat by hand.
+        // Users can still request a reported seat explicitly.
         this.isUsable = preference.seat().isPresent()
                 ? isUsable
                 : isUsable.and(seat -> !seat.isReported(context.remainder(criteria.slot())));
@@ -59,7 +59,7 @@ final class SeatSearch {
                 && !preference.features().contains(accessible)) {
             BitSet accessibleSeats = index.withFeature(accessible);
             near.ifPresent(seat -> accessibleSeats.clear(seat.number()));
-            // Where every desk is accessible, the user can only have meant such a desk.
+            // If all matching desks are accessible, don't skip them.
             BitSet others = SeatPreferences.matchingSeats(context.state(), criteria, preference);
             others.andNot(accessibleSeats);
             if (!others.isEmpty()) {
@@ -99,7 +99,10 @@ final class SeatSearch {
         return List.of();
     }
 
-    /** Orders an area's seats by distance from the centre. Without one, the smallest room or lowest number is first. */
+    /**
+     * Orders an area's seats by distance from the centre. If there is no centre, the smallest room or the lowest number
+     * comes first.
+     */
     private Iterator<Seat> bestFirst(BitSet numbers, Optional<Seat> centre, Picture.File picture) {
         if (centre.isEmpty() && index.seat(numbers.nextSetBit(0)).details().people() == 1) {
             return index.seats((BitSet) numbers.clone()).iterator();
@@ -123,11 +126,11 @@ final class SeatSearch {
 
     /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
     private double cost(Seat centre, Seat seat, Picture.File picture) {
-        boolean countsSize = context.has(Behaviour.ONE_SEAT_CHOOSER)
+        boolean ranksBySize = context.has(Behaviour.ONE_SEAT_CHOOSER)
                 && seat.isRoom()
                 && !seat.id().equals(centre.id());
         return centre.distanceTo(seat, picture)
-                + (countsSize ? COST_PER_PERSON * seat.details().people() : 0);
+                + (ranksBySize ? COST_PER_PERSON * seat.details().people() : 0);
     }
 
     private record Ranked(double cost, Seat seat) implements Comparable<Ranked> {
@@ -139,7 +142,8 @@ final class SeatSearch {
     }
 
     /**
-     * Collects up to {@code max} free seats together with the first, and removes those it tries from {@code remaining}.
+     * Collects a group of up to {@code max} adjacent free seats, starting from {@code first}. Removes each visited seat
+     * from {@code remaining}.
      */
     private List<Seat> collectGroup(Seat first, int max, BitSet remaining, Picture.File picture) {
         List<Seat> group = new ArrayList<>();

@@ -135,15 +135,15 @@ public final class SlotRules {
             LibraryState state, Seat seat, UserId user, Instant after, List<Instant> defaults) {
         BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);
         Calendar calendar = state.calendars().at(seat);
-        Stream<Instant> ofSlots = rules.text(BookingRule.SLOTS).stream()
+        Stream<Instant> slotEnds = rules.text(BookingRule.SLOTS).stream()
                 .flatMap(text -> fixedSlots(state, text, calendar, after).stream())
                 .filter(slot -> slot.contains(after))
                 .map(Slot::end);
-        Stream<Instant> ofSteps = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()
+        Stream<Instant> stepEnds = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()
                 .flatMap(step -> Stream.concat(
                         defaults.stream().map(end -> calendar.nextStep(end, step)),
                         Stream.of(after.plus(Duration.ofMinutes(step)))));
-        List<Instant> fitting = Stream.concat(ofSlots, ofSteps).distinct().toList();
+        List<Instant> fitting = Stream.concat(slotEnds, stepEnds).distinct().toList();
         return fitting.isEmpty() ? defaults : fitting;
     }
 }

@@ -85,7 +85,8 @@ final class SpanOffers {
         List<LibraryEvent> notified = offers.notifyWaiters(
                 Stream.concat(decision.events().stream(), reviewed.stream()).toList(), eventSink);
         all.addAll(notified);
-        // A new offer can hold time that an earlier one needs for a move. This is done once, so that it always ends.
+        // A new offer can hold time that an earlier offer needs for a move, so review the offers again. A single extra
+        // pass guarantees termination.
         List<LibraryEvent> withdrawn = WaitlistReview.apply(context, notified, eventSink);
         if (!withdrawn.isEmpty()) {
             all.addAll(withdrawn);
@@ -140,7 +141,10 @@ final class SpanOffers {
         }
     }
 
-    /** Returns whether the search included past time, so that the rest alone may yet be possible. */
+    /**
+     * Returns whether the requested period has started. If so, its remainder may be free although the search for the
+     * whole period failed.
+     */
     private boolean hasBegun(WaitlistEntry entry) {
         return context.has(Behaviour.RULES_OF_EACH_DAY)
                 && entry.desired().filter(context.now()::isAfter).isPresent();
@@ -176,7 +180,8 @@ final class SpanOffers {
     private void collect(Reservation before, Reservation after) {
         boolean shorter = after.slot().end().isBefore(before.slot().end());
         if (before.status().isOpen() && (shorter || !after.status().isOpen())) {
-            // Even if the reservation is over, the rest of a requested period that has already begun may be free now.
+            // Even if the reservation is over, the seat may now be free for the remainder of a period that somebody is
+            // waiting for.
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
             addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());

@@ -44,7 +44,8 @@ import java.util.stream.Stream;
 
 /**
  * Treats a user who has a staff role as staff for the commands that the role permits in its branches, and as a student
- * otherwise. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff are also students for their own seats.
+ * otherwise. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff are also treated as students for their own
+ * seats.
  */
 final class StaffRights {
 
@@ -81,7 +82,9 @@ final class StaffRights {
                 && (rights.has(Permission.MANAGE) || !rules.isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF));
     }
 
-    /** Returns whether the command is about the user's own seat, in a place where the rules bind them. */
+    /**
+     * Returns whether the command concerns the user's own seat, in a place where they are not exempt from the rules.
+     */
     private boolean isBoundByRules(
             LibraryState state, UserId user, Rights rights, Instant now, LibraryCommand command) {
         return state.rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF)
@@ -91,20 +94,20 @@ final class StaffRights {
     }
 
     /**
-     * Returns the rights of an account. Below level 3 its branches count even if it has another role, which it can have
-     * received while the command was on its way to the log.
+     * Returns the rights of an account. Below level 3 its branch assignment applies regardless of its role, because the
+     * role may have changed between proposing and applying the command.
      */
     private static Rights rights(LibraryState state, User user) {
         if (state.has(Behaviour.CREDENTIAL_ORIGINS)
                 && user.role() == Role.STAFF
                 && MachineAccountIds.isProgram(user.studentId())) {
-            // Its commands are logged without the role only if the key's issuer is blocked or erased.
+            // A program's commands lack its staff role only if the issuer of its key is blocked or erased.
             return user.rights().withoutAdministration();
         }
         return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
     }
 
-    /** Returns whether a command about a branch goes beyond the work at its desk. */
+    /** Returns whether a command for a branch needs a manager's rights rather than those of desk staff. */
     private static boolean isManagement(LibraryCommand command) {
         return command instanceof LibraryCommand.StaffOnly
                 && !(command instanceof LibraryCommand.Notify
@@ -203,8 +206,8 @@ final class StaffRights {
         };
     }
 
-    private static Stream<Optional<String>> branchOf(LibraryState state, SeatCriteria wish) {
-        return wish.preferences().stream()
+    private static Stream<Optional<String>> branchOf(LibraryState state, SeatCriteria seatCriteria) {
+        return seatCriteria.preferences().stream()
                 .map(each -> SeatPreferences.placeOf(state, each).map(Scope::branch));
     }
 

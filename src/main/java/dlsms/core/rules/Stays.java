@@ -64,8 +64,8 @@ final class Stays {
     }
 
     /**
-     * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. Giving back a
-     * seat that the user has reported interrupts the stay, unless more than half of it is over.
+     * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. If the user had
+     * reported a problem with the seat, the stay is marked as interrupted, unless more than half of it is over.
      */
     static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
         Optional<Instant> until = context.actor().user().equals(before.user())
@@ -92,14 +92,14 @@ final class Stays {
         return isInterrupted ? target.with(target.details().withInterrupted(true)) : target;
     }
 
-    /** Notes when somebody was last known to arrive, so that older gate reports can be told from newer ones. */
+    /** Records the latest known arrival, so that outdated gate reports can be recognized. */
     static Reservation withArrival(RuleContext context, Reservation target, Instant time) {
         return context.has(Behaviour.UNORDERED_PASSAGES)
                 ? withStay(context, target, target.details().stay().withLastArrival(time))
                 : target;
     }
 
-    /** Keeps the planned end of a seat that is released after a break, because a gate may yet report the return. */
+    /** Keeps the planned end of a seat that is released after a break, because a gate may still report the return. */
     static Reservation markReleased(RuleContext context, Reservation away, Reservation ended) {
         return context.has(Behaviour.UNORDERED_PASSAGES)
                 ? withStay(
@@ -111,7 +111,7 @@ final class Stays {
                 : ended;
     }
 
-    /** Returns a reservation after an undo. Its user's own report no longer interrupts it. */
+    /** Marks a reservation as undone. Clears its interrupted flag if the user's own problem report had set it. */
     static Reservation markUndone(RuleContext context, Reservation old) {
         return markContinued(
                 context,

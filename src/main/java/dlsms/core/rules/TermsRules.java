@@ -28,7 +28,8 @@ final class TermsRules {
         TermsOfUse before = context.state().terms();
         boolean isRequired = !command.text().isEmpty() || !command.url().isEmpty();
         boolean isNewVersion = isRequired && !(command.correction() && before.isRequired());
-        // Clients of 0.4 send no translations. Nobody may accept a new text by reading a translation of the old one.
+        // Clients of release 0.4 send no translations. Drop outdated ones, so that nobody accepts a new text after
+        // reading a translation of the old text.
         boolean keepsTranslations = command.translations().isEmpty()
                 && !command.text().isEmpty()
                 && (!isNewVersion || command.text().equals(before.text()));
@@ -63,7 +64,10 @@ final class TermsRules {
                 before -> before.with(before.details().with(access)));
     }
 
-    /** Returns whether the actor asks for something new for themselves with this command. */
+    /**
+     * Returns whether the command requires accepting the terms, because actors use it to request something new for
+     * themselves.
+     */
     static boolean requiresAcceptance(LibraryCommand command, UserId actor) {
         return switch (command) {
             case LibraryCommand.Reserve reserve -> reserve.user().equals(actor);

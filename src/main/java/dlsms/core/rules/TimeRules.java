@@ -10,8 +10,8 @@ import java.time.Duration;
 final class TimeRules {
 
     /**
-     * The maximum correction. Completed reservations leave the state a day after their end, so within a day the state
-     * still has all reservations that a new one could overlap.
+     * The maximum correction. Completed reservations are evicted from memory a day after their end, so within a day the
+     * state still has all reservations that a new one could overlap.
      */
     static final long SET_BACK_HOURS_MAX = 24;
 

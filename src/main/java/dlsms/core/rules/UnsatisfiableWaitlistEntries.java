@@ -129,7 +129,7 @@ final class UnsatisfiableWaitlistEntries {
         boolean isSatisfiable(WaitlistEntry entry) {
             Optional<Slot> wanted = entry.span()
                     .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))
-                    .filter(slot -> slot.end().isAfter(context.now())); // a time in the past is not caused by staff
+                    .filter(slot -> slot.end().isAfter(context.now())); // ignore periods that are already over
             if (wanted.isEmpty()) {
                 return true;
             }

@@ -30,7 +30,7 @@ final class UserImport {
     private final Policy policy;
     private final int codeDays;
     private final Map<String, User> importedUsers = new TreeMap<>(); // keyed by the normalized student ID
-    private final Map<String, String> assignedCards = new TreeMap<>(); // the keys of seen, by card
+    private final Map<String, String> assignedCards = new TreeMap<>(); // maps a card to its key in importedUsers
     private final Map<UserId, User> withoutCard = new TreeMap<>();
     private final ImportedChanges changes = new ImportedChanges();
 
@@ -63,7 +63,7 @@ final class UserImport {
             reassignCard(before.get(), row.change());
             User after = UserRules.applyChange(context, row.change(), before.get());
             if (after.lifecycle().endedByStaff()) {
-                // The person is on the university's list again.
+                // The person is on the university's list again, so cancel the account's expiry.
                 after = CredentialRules.withSessionsEnded(
                         context, after, after.with(after.lifecycle().withoutExpiry()));
             }
@@ -98,7 +98,7 @@ final class UserImport {
         return isRefused ? Optional.of(Refusal.CARD_TAKEN.rejected()) : Optional.empty();
     }
 
-    /** Takes the card that a row gives to the user from whoever had it, because the university's list is decisive. */
+    /** Removes the row's card from its previous holder, because the university's list is authoritative. */
     private void reassignCard(User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
         if (!context.has(Behaviour.UNIQUE_CARDS)

@@ -79,17 +79,17 @@ final class UserRules {
     }
 
     /**
-     * Applies a change to an account. From level 3 on, a block withholds the account's rights, unless it had both the
-     * block and its rights before.
+     * Applies a change to an account. From level 3 on, blocking an account also withholds its rights, except for an
+     * existing block that did not withhold them.
      */
     static User applyChange(RuleContext context, UserChange change, User before) {
         User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS) ? withStoredNames(context, change) : change)
                 .applyTo(before);
         boolean isOldBlock =
                 isBlockedStaff(before) && !before.details().access().rightsBlocked();
-        boolean withholds = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isOldBlock;
+        boolean blocksRights = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isOldBlock;
         AccountAccess access = countIdentifierChanges(context, before, after)
-                .withRightsBlocked(withholds)
+                .withRightsBlocked(blocksRights)
                 .withEmailUntrusted(before.details().access().emailUntrusted() && haveSameEmail(before, after));
         return CredentialRules.afterAccountChange(
                 context, before, after.with(after.details().with(access)));
@@ -102,7 +102,10 @@ final class UserRules {
                 .equals(after.details().profile().get(ProfileField.EMAIL));
     }
 
-    /** Counts a replaced ID or address from level 3 on, so that hosts who entered the old one don't see the new one. */
+    /**
+     * Counts changes of the student ID and the email address from level 3 on, so that a host who invited the user by
+     * the old value can't see the new one.
+     */
     private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
         AccountAccess access = after.details().access();
         String email = before.details().profile().get(ProfileField.EMAIL);

@@ -127,7 +127,10 @@ final class WaitlistReview {
                         || !OfferChecks.canTake(context, seat, entry, remainder, new PartialDecision()));
     }
 
-    /** Returns whether the offered seat no longer suits, or somebody else has got it, such as through staff. */
+    /**
+     * Returns whether the offered seat no longer matches the entry or admits its user, or has been reserved for
+     * somebody else, for example by staff.
+     */
     private boolean isNoLongerAvailable(WaitlistEntry entry, Seat seat, Slot remainder) {
         return context.has(Behaviour.DISPLACED_REQUESTS)
                 && (!entry.accepts(seat)

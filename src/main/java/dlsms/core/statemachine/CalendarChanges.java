@@ -25,7 +25,8 @@ import java.util.function.Supplier;
  */
 public final class CalendarChanges {
 
-    // A key is the sum of one of these and the record's number. The keys are stored, so the values must not change.
+    // A key is the sum of one of these bases and the record's number. The keys are stored, so the values must not
+    // change.
     private static final long RESERVATION_KEY_BASE = 1L << 32;
     private static final long SEAT_KEY_BASE = 2L << 32;
     private static final long USER_KEY_BASE = 3L << 32;

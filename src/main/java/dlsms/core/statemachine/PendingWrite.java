@@ -88,7 +88,7 @@ final class PendingWrite {
         evicted.removeIf(reservation -> deleted.contains(reservation.id()));
     }
 
-    /** Stores the content of an upload that the state now uses, and deletes whatever it no longer uses. */
+    /** Stores the content of an uploaded picture, and deletes the content of pictures that are no longer used. */
     void addUpload(Picture.Upload upload, Decision decision, Set<String> used) {
         decision.events().stream()
                 .flatMap(event -> event.changed().flatMap(LibraryEvent.Changed::before).stream())

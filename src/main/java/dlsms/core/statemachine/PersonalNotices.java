@@ -161,7 +161,7 @@ public final class PersonalNotices {
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_SKIPPED ? resumption(entry, drawn, id) : Optional.empty(),
+                        cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawn, id) : Optional.empty(),
                         Optional.empty(),
                         cause == Cause.DRAW_STOPPED ? "" : entry.actor().reason(),
                         Optional.of(drawn.criteria().slot()),
@@ -172,8 +172,8 @@ public final class PersonalNotices {
         };
     }
 
-    /** Returns the start of the period to which the next event moves a repeating entry. */
-    private static Optional<Instant> resumption(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
+    /** Returns the start of a skipped repeating entry's next period, which is taken from the following event. */
+    private static Optional<Instant> nextPeriodStart(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
         return entry.events().stream()
                 .skip(id.number())
                 .limit(1)
@@ -198,7 +198,7 @@ public final class PersonalNotices {
                 Optional.empty());
     }
 
-    /** The seat's change precedes the events of its loans. */
+    /** Returns the notice that a lent seat is closed. Relies on the seat's event preceding the events of its loans. */
     private static Optional<PersonalNotice> lentSeatClosedNotice(OutboxEntry entry, Loan loan, NoticeId id) {
         return entry.events().subList(0, id.number()).reversed().stream()
                 .flatMap(event -> event.changed().stream())
@@ -306,7 +306,7 @@ public final class PersonalNotices {
                         : Optional.empty();
             case RESERVED -> byOthers ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
             case PARTY_CHANGED ->
-                byOthers && changesPending(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
+                byOthers && changesPendingState(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
             case CANCELLED -> byOthers ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
             case EXTENDED, SHORTENED, ENDED -> {
                 PersonalNotice.Kind kind = reservation.status().occupiesSeat()
@@ -321,7 +321,7 @@ public final class PersonalNotices {
         };
     }
 
-    private static boolean changesPending(LibraryEvent.Changed changed) {
+    private static boolean changesPendingState(LibraryEvent.Changed changed) {
         return ((Reservation) changed.before().orElseThrow()).isPending()
                 != ((Reservation) changed.record()).isPending();
     }
@@ -369,7 +369,7 @@ public final class PersonalNotices {
             case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
             case PARTY_CHANGED ->
-                changesPending(changed) ? Optional.of(PersonalNotice.Kind.OWN_CHANGED) : Optional.empty();
+                changesPendingState(changed) ? Optional.of(PersonalNotice.Kind.OWN_CHANGED) : Optional.empty();
             case CHECKED_IN, SAT_DOWN -> Optional.of(PersonalNotice.Kind.OWN_CHECKED_IN);
             // A check-out before the start cancels the reservation.
             case ENDED ->
@@ -422,7 +422,7 @@ public final class PersonalNotices {
                         && changed.record().number() == waiting.number());
     }
 
-    /** Returns the offers that one log entry both makes and withdraws. Their users need not hear of them. */
+    /** Returns the offers that one log entry both makes and withdraws. Their users need not be notified. */
     private static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
         Set<WaitlistEntry> made = new LinkedHashSet<>();
         Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();

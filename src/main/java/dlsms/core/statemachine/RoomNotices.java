@@ -36,7 +36,8 @@ final class RoomNotices {
                 rooms.add(changed);
             }
         }
-        // The order keeps the ids stable: first what older releases also derive, last what depends on preferences.
+        // This order keeps the ids stable. Notices that older releases also create come first, and notices that depend
+        // on user preferences come last.
         var derived = new RoomNotices(entry);
         rooms.forEach(derived::addInvitations);
         rooms.forEach(derived::addChanges);

@@ -58,8 +58,8 @@ public final class FolderOwner {
         }
     }
 
-    // Changes the owner of {@code file} to that of {@code like}. Symbolic links are not followed, because the folder's
-    // owner could have planted one.
+    // Changes the owner of {@code file} to that of {@code reference}. Symbolic links are not followed, because the
+    // folder's owner could have planted one.
     private static void copyOwner(Path file, Path reference) throws IOException {
         if (!ROOT.equals(PROCESS_USER)) {
             return;

@@ -50,12 +50,12 @@ public interface LibraryRecords {
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastReservationsUpTo(ReservationId last, int max);
 
-    /** Returns the content of a picture. By default, the records have none. Thread-safe. */
+    /** Returns the content of a picture. The default implementation returns empty. Thread-safe. */
     default Optional<Picture.Content> picture(String hash) {
         return Optional.empty();
     }
 
-    /** Returns all times of {@link StateChange#calendarChanges}. By default, the records have none. */
+    /** Returns all times of {@link StateChange#calendarChanges}. The default implementation returns none. */
     default Map<Long, Instant> calendarChanges() {
         return Map.of();
     }

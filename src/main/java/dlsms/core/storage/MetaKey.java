@@ -50,10 +50,8 @@ public final class MetaKey {
      */
     static final byte[] BOOKING_RULES = ascii("booking-rules/");
 
-    /** The prefix of opening hours. */
     static final byte[] OPENING_HOURS = ascii("opening-hours/");
 
-    /** The prefix of place details. */
     static final byte[] PLACE_DETAILS = ascii("place-details/");
 
     // The prefixes of loan records.

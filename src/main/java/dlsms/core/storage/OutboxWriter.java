@@ -86,22 +86,22 @@ final class OutboxWriter {
 
     /** Makes room for {@code addedBytes} bytes. */
     private void trim(RocksBatch batch, long appliedIndex, long addedBytes) {
-        long lastTooOld = appliedIndex - limits.entriesMax();
+        long lastExpiredIndex = appliedIndex - limits.entriesMax();
         if (extent.bytes() + addedBytes > limits.bytesMax()) {
-            deleteOldest(batch, lastTooOld, limits.bytesMax() - limits.bytesStep() - addedBytes);
-        } else if (lastTooOld - extent.completeAfter() >= limits.entriesStep()) {
-            deleteOldest(batch, lastTooOld, Long.MAX_VALUE);
+            deleteOldest(batch, lastExpiredIndex, limits.bytesMax() - limits.bytesStep() - addedBytes);
+        } else if (lastExpiredIndex - extent.completeAfter() >= limits.entriesStep()) {
+            deleteOldest(batch, lastExpiredIndex, Long.MAX_VALUE);
         }
     }
 
     /** Deletes events up to {@code lastTooOld}, then continues until at most {@code bytesLeft} bytes remain. */
-    private void deleteOldest(RocksBatch batch, long lastTooOld, long bytesLeft) {
+    private void deleteOldest(RocksBatch batch, long lastExpiredIndex, long bytesLeft) {
         long from = extent.completeAfter() + 1;
-        long last = Math.max(extent.completeAfter(), lastTooOld);
+        long last = Math.max(extent.completeAfter(), lastExpiredIndex);
         try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(from))) {
             for (; cursor.isValid(); cursor.next()) {
                 long index = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key());
-                if (index > lastTooOld && extent.bytes() <= bytesLeft) {
+                if (index > lastExpiredIndex && extent.bytes() <= bytesLeft) {
                     break;
                 }
                 extent = extent.without(cursor.value());

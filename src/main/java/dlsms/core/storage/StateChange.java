@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param pictures the content of pictures by hash; empty to delete it
- * @param calendarChanges when calendar entries changed, by the key of what they show; empty to delete a time
+ * @param calendarChanges when calendar entries changed, keyed by the record that they show; empty to delete a time
  * @param requests applied requests
  * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted
  */

@@ -134,8 +134,8 @@ final class StateVerification {
     private void verifyUserAndSeat(Reservation reservation) {
         // A past reservation may outlive its account.
         int user = reservation.user().value();
-        boolean mayBeGone = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
-        require(mayBeGone || userExists(reservation.user()), "user " + reservation.user() + " is missing");
+        boolean mayLackUser = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
+        require(mayLackUser || userExists(reservation.user()), "user " + reservation.user() + " is missing");
         require(seatExists(reservation.seat()), "seat " + reservation.seat() + " is missing");
     }
 

@@ -1,5 +1,5 @@
 /**
- * SHA-256, for pure and other packages alike.
+ * SHA-256 hashing, which pure packages may use too.
  *
  * <p>See {@link Sha256}.
  */

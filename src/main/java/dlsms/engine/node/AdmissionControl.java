@@ -27,7 +27,7 @@ final class AdmissionControl {
     /** The maximum retry delay suggested to refused callers. */
     private static final long RETRY_MILLIS_MAX = 2_000;
 
-    /** The limit rises by 1/STEP per interval. It can fall faster. */
+    /** The limit rises by 1/STEP_DIVISOR per interval. It can fall faster. */
     private static final int STEP_DIVISOR = 8;
 
     /** The denominator for {@code shareRefused}: the value that represents 100% of requests. */
@@ -63,7 +63,7 @@ final class AdmissionControl {
     private final LongAdder refusedByLeader = new LongAdder();
     private volatile int peakWaiting; // approximate: if two threads write at once, the higher value may get lost
     private volatile long leaderRetryMillis;
-    private volatile int shareRefused; // as a fraction of ALL
+    private volatile int shareRefused; // as a fraction of SHARE_SCALE
     private volatile int shareSum; // running sum of shareRefused; approximate under races
 
     // The fields below are confined to the main loop's thread.
@@ -111,7 +111,7 @@ final class AdmissionControl {
 
     /**
      * Returns whether to shed this request. Refusals are spread evenly without randomness: each request adds the
-     * refused share to a running sum, and is refused if the sum reaches {@code ALL}.
+     * refused share to a running sum, and is refused if the sum reaches {@link #SHARE_SCALE}.
      */
     private boolean isInRefusedShare() {
         int share = shareRefused;

@@ -30,9 +30,9 @@ final class ClockOffsetLog {
             logApart(clocks.get());
         }
         long limit = offsetExceeded ? OFFSET_MICROS_MAX / 2 : OFFSET_MICROS_MAX;
-        boolean isOff = now.agreed() == ClusterClock.AgreementState.YES && Math.abs(now.offsetMicros()) > limit;
-        if (isOff != offsetExceeded && !isApart) {
-            offsetExceeded = isOff;
+        boolean isSkewed = now.agreed() == ClusterClock.AgreementState.YES && Math.abs(now.offsetMicros()) > limit;
+        if (isSkewed != offsetExceeded && !isApart) {
+            offsetExceeded = isSkewed;
             logOffset(formatSeconds(now.offsetMicros()));
         }
     }

@@ -51,7 +51,7 @@ final class ClusterClock implements Clock {
     private long nextPollNanos;
     private boolean wasLeader;
     private Optional<Long> leaderWithoutAgreementSince =
-            Optional.empty(); // when this leader began to lack clock agreement
+            Optional.empty(); // since when this leader has had no clock agreement
 
     /** The readings of another node's clock. */
     private static final class PeerClock {

@@ -1,7 +1,7 @@
 package dlsms.engine.node;
 
 /**
- * Counts the work of a node since it started and the requests that wait, for operators.
+ * Counters for operators: the work that a node has done since startup, and its waiting requests.
  *
  * @param turns turns of the loop
  * @param inputs inputs of these turns

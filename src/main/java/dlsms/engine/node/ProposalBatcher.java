@@ -18,7 +18,7 @@ final class ProposalBatcher {
     private final int perTurnMax;
     private final ArrayDeque<CallerRequest> waiting = new ArrayDeque<>();
     private int targetSize; // proposals are held back until this many are waiting
-    private long holdUntilNanos; // when to stop holding proposals back; unused if wanted is 0
+    private long holdUntilNanos; // when to stop holding proposals back; unused if targetSize is 0
     private long batchStartNanos; // when the newest batch was taken
 
     ProposalBatcher(NodeSettings settings) {

@@ -50,17 +50,14 @@ public record Member(NodeId id, String address, Role role, long disk) {
                 + (disk == 0 ? "" : " " + Long.toHexString(disk));
     }
 
-    /** Returns a copy with another role. */
     public Member withRole(Role other) {
         return new Member(id, address, other, disk);
     }
 
-    /** Returns a copy with another address. */
     public Member withAddress(String otherAddress) {
         return new Member(id, otherAddress, role, disk);
     }
 
-    /** Returns a copy with another disk. */
     public Member withDisk(long otherDisk) {
         return new Member(id, address, role, otherDisk);
     }

@@ -25,7 +25,6 @@ public sealed interface Message {
             this(term, last, reason, 0);
         }
 
-        /** The reason for a vote request. */
         public enum Reason {
             PRE_VOTE,
             ELECTION,

@@ -217,20 +217,21 @@ final class Progress {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // The rejection only shows that the peer is alive: the peer has either the requested position or nothing.
+            // In these states a rejection only shows that the peer is alive, because the peer has either the requested
+            // position or no usable log.
             case REFUSING, SNAPSHOT -> false;
         };
     }
 
     /**
-     * Handles a current rejection by probing again at {@code agreeingIndex}. {@code likelyMatches} is true if the logs
-     * are known to have matched at that index when the peer answered.
+     * Handles a current rejection by probing again at {@code probeIndex}. {@code likelyMatches} is true if the logs are
+     * known to have matched at that index when the peer answered.
      */
-    void onRejected(long rejectedIndex, long agreeingIndex, boolean likelyMatches) {
+    void onRejected(long rejectedIndex, long probeIndex, boolean likelyMatches) {
         if (state == State.PROBING && rejectedIndex == matchIndex) {
-            matchIndex = Math.min(matchIndex, agreeingIndex); // a replaced disk loses acknowledged entries
+            matchIndex = Math.min(matchIndex, probeIndex); // a replaced disk loses acknowledged entries
         }
-        probeAfter(agreeingIndex, likelyMatches);
+        probeAfter(probeIndex, likelyMatches);
     }
 
     /** Probes again at {@code index}, or at matchIndex if that is later. */

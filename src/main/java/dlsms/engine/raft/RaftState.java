@@ -26,7 +26,7 @@ final class RaftState {
     private int timeoutTicks;
     private long shortTimeoutsUntilTick; // this node uses short election timeouts until this tick
     private DiskHealth health = DiskHealth.GOOD;
-    private boolean othersHadChance; // a timeout has passed in which a healthier node could have been elected
+    private boolean waitedFullTimeout; // a timeout has passed in which a healthier node could have been elected
     // Whether, since the last contact with a leader, a candidate with an outdated log has asked for this node's vote.
     private boolean voteNeeded;
 
@@ -83,7 +83,7 @@ final class RaftState {
     boolean mayCampaign() {
         return switch (health) {
             case GOOD -> mayLead();
-            case FULL -> mayLead() && othersHadChance;
+            case FULL -> mayLead() && waitedFullTimeout;
             case SICK -> false;
         };
     }
@@ -120,7 +120,7 @@ final class RaftState {
 
     void setDiskHealth(DiskHealth now) {
         health = now;
-        othersHadChance = false;
+        waitedFullTimeout = false;
     }
 
     long term() {
@@ -194,7 +194,7 @@ final class RaftState {
 
     /** Handles a message from the leader of this term. */
     void onLeaderContact(NodeId leader) {
-        othersHadChance = false;
+        waitedFullTimeout = false;
         voteNeeded = false;
         if (usesShortTimeouts()) {
             shortTimeoutsUntilTick = 0; // the leader that was presumed dead is alive
@@ -226,7 +226,7 @@ final class RaftState {
 
     /** Forgets the leader after a timeout and waits for a new leader. Used when this node may not campaign. */
     void waitForLeader() {
-        othersHadChance = !usesShortTimeouts();
+        waitedFullTimeout = !usesShortTimeouts();
         if (leader().isPresent() || !(role instanceof RaftRole.Follower)) {
             become(new RaftRole.Follower(Optional.empty()));
         }
@@ -303,7 +303,7 @@ final class RaftState {
         var leader = new Leader(self(), log.lastIndex() + 1);
         leader.applyMembership(membership(), log.lastIndex() + 1, nowTick);
         shortTimeoutsUntilTick = 0;
-        othersHadChance = false;
+        waitedFullTimeout = false;
         become(leader);
         return leader;
     }

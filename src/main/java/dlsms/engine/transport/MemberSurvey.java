@@ -77,8 +77,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 return Optional.empty();
             }
             return hello.clusterId().map(theirs -> {
-                boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
-                return new Answer(hello.membership(), theirs, !same && isSuccessor(channel, id));
+                boolean isSameCluster = cluster.isEmpty() || cluster.get().equals(theirs);
+                return new Answer(hello.membership(), theirs, !isSameCluster && isSuccessor(channel, id));
             });
         } catch (StatusRuntimeException | IllegalArgumentException e) {
             return Optional.empty();

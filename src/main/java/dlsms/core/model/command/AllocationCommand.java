@@ -46,7 +46,7 @@ public sealed interface AllocationCommand extends LendingCommand {
     /**
      * Enters the public number for a draw, on behalf of one member of staff.
      *
-     * @param substitute true if the entered number is the substitute number
+     * @param substitute true if the entered number is the fallback number
      */
     record EnterNumber(int allocation, String input, boolean substitute)
             implements AllocationScoped, LibraryCommand.StaffOnly {}

@@ -12,8 +12,9 @@ import dlsms.core.model.value.Level;
 import java.util.Optional;
 
 /**
- * Says which {@link Behaviour} each command needs. A node stops on a command that it doesn't know, and ignores a field
- * that it doesn't know, so a command with a newer field needs that field's behaviour. The newest is tested first.
+ * Determines which {@link Behaviour} each command needs. A node stops on a command that it doesn't know, and ignores a
+ * field that it doesn't know, so a command with a newer field needs that field's behaviour. The newest behaviour is
+ * checked first.
  */
 final class CommandLevels {
 

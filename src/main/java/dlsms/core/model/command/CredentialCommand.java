@@ -18,7 +18,7 @@ public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand,
     record AddSecondFactor(UserId user, String seed, long step) implements CredentialCommand {}
 
     /**
-     * Uses up a code, or counts a wrong one.
+     * Marks a code as used, or counts a failed attempt.
      *
      * @param step the time step at which the app with this seed shows the code, or 0 if there is none
      */

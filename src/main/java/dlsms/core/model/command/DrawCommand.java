@@ -8,7 +8,7 @@ import java.util.List;
 public sealed interface DrawCommand extends LibraryCommand.FeatureCommand {
 
     /**
-     * Enters the draw for the day of the wish, replacing the user's earlier entry for that day.
+     * Enters the draw for the requested day, replacing the user's earlier entry for that day.
      *
      * @param weekdays the days on which the entry repeats
      */
@@ -23,7 +23,7 @@ public sealed interface DrawCommand extends LibraryCommand.FeatureCommand {
     record LeaveDraw(int entry) implements DrawCommand {}
 
     /**
-     * Serves the next entries of a draw that is due.
+     * Processes the next entries of a draw that is due.
      *
      * @param seed a random number from the leader, which determines the order
      */

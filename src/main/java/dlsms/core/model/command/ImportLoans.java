@@ -39,7 +39,7 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
     /** @param name the number on the key; may be empty */
     public record Key(String name, boolean isCode) {
 
-        /** Returns the key if it is out. */
+        /** Returns the key if the holder currently has it. */
         public static Optional<Key> of(LoanKey key) {
             return key.isOut() ? Optional.of(new Key(key.name(), key.isCode())) : Optional.empty();
         }

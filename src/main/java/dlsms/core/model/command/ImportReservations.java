@@ -69,10 +69,10 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         }
 
         private ReservationDetails details(Reservation.Status status) {
-            Optional<Instant> givenBack = status == Reservation.Status.CANCELLED ? released : Optional.empty();
+            Optional<Instant> cancelledAt = status == Reservation.Status.CANCELLED ? released : Optional.empty();
             return ReservationDetails.DEFAULT
                     .with(new Party(people, List.of(), 0, Optional.empty(), Optional.empty(), false))
-                    .with(new Stay(Optional.empty(), givenBack, Optional.empty(), continued && !status.isOpen()))
+                    .with(new Stay(Optional.empty(), cancelledAt, Optional.empty(), continued && !status.isOpen()))
                     .withProof(proof);
         }
     }
@@ -133,7 +133,10 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                             || sourceId.equals(other.sourceId));
         }
 
-        /** Returns whether equal rows may be different reservations: several nameless people can cancel one slot. */
+        /**
+         * Returns whether identical rows may be distinct reservations, because several anonymous users can cancel the
+         * same slot.
+         */
         public boolean isRepeatable() {
             return user.equals(Reservation.ANONYMOUS_USER)
                     && !status.occupiesSeat()

@@ -119,7 +119,7 @@ public sealed interface LibraryCommand {
     }
 
     /**
-     * Reserves the best free seats that fit a wish.
+     * Reserves the best free seats that match the criteria.
      *
      * @param together the number of adjacent seats
      * @param orWait true to join the waitlist if no single seat fits
@@ -140,7 +140,6 @@ public sealed interface LibraryCommand {
         }
     }
 
-    /** Checks the user in. */
     record CheckIn(ReservationId reservation, Optional<Proof> proof) implements LibraryCommand, ReservationScoped {
 
         public CheckIn(ReservationId reservation) {
@@ -191,7 +190,6 @@ public sealed interface LibraryCommand {
      */
     record Undo(ReservationId reservation, Optional<Proof> proof) implements LibraryCommand, ReservationScoped {}
 
-    /** Cancels a reservation. */
     record Cancel(ReservationId reservation) implements LibraryCommand, ReservationScoped {}
 
     /** Processes all deadlines that have passed by the entry's time stamp. */
@@ -333,7 +331,7 @@ public sealed interface LibraryCommand {
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements LibraryCommand, StaffOnly {}
 
     /**
-     * Changes the picture of a seat or, without one, of an area.
+     * Changes the picture of a seat, or of an area if no seat is given.
      *
      * @param area ignored if there is a seat
      */
@@ -370,7 +368,6 @@ public sealed interface LibraryCommand {
     record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange attributes, String proof)
             implements LibraryCommand, StaffOnly {}
 
-    /** Changes an account. */
     record ChangeUser(UserId user, UserChange change) implements LibraryCommand, StaffOnly, AccountScoped {}
 
     /**

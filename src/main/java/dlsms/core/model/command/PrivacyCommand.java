@@ -15,7 +15,8 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
     /**
      * Revokes the session that began at {@code signIn}, and nothing else.
      *
-     * @param until when the session's last token has expired. Empty below level 4, where only sessions of a day can end
+     * @param until when the session's last token expires. Empty below level 4, where only one-day sessions can be
+     *     revoked
      */
     record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
 
@@ -46,8 +47,8 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
-     * @param translations the text in other languages, by language tag; needs level 4. If there are none, not even
-     *     an empty one, the earlier ones stay, unless this is a new version with another text
+     * @param translations the text in other languages, by language tag; needs level 4. If the map is empty, the
+     *     existing translations are kept, unless this is a new version with a different text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, LibraryCommand.StaffOnly {

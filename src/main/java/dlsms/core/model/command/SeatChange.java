@@ -100,8 +100,8 @@ public record SeatChange(
     }
 
     /**
-     * Returns the changed seat by the rules of level 3, at which a seat has several closures. A change of closures also
-     * drops those that are over.
+     * Applies the change as of level 3, where a seat can have several closures. Changing the closures also removes past
+     * ones.
      */
     public Seat applyTo(Seat seat, Instant now) {
         return closing.filter(next -> !next.removesAll())

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The entries and results of the daily draws. The time of a draw is not stored but derived from the current rules, so
- * a draw always takes place at the release, even if staff move it. Not thread-safe.
+ * The entries and results of the daily draws. The time of a draw is not stored but derived from the current rules, so a
+ * draw always takes place when its day is released, even if staff change the release time. Not thread-safe.
  */
 public final class DrawBook {
 
@@ -90,7 +90,10 @@ public final class DrawBook {
                 : Optional.empty();
     }
 
-    /** Returns when entries are served: at the release, even if staff have since turned the draw off. */
+    /**
+     * Returns when the entries are drawn, which is when their day is released, even if staff have since disabled the
+     * draw.
+     */
     public Instant servedAt(Scope area, LocalDate day) {
         return rules(area, day).releaseTime(state.calendars().at(area), day).orElse(Instant.EPOCH);
     }
@@ -114,7 +117,7 @@ public final class DrawBook {
         return nextDue().isPresent() && !cachedNextDue.get().isAfter(now);
     }
 
-    /** Returns whether entries for the branch and day are due but not served yet. */
+    /** Returns whether entries for the branch and day are due but not drawn yet. */
     public boolean isInProgress(String branch, LocalDate day, Instant now) {
         return duePools(now).anyMatch(pool -> pool.matches(branch, day));
     }
@@ -135,7 +138,7 @@ public final class DrawBook {
                 .filter(pool -> !servedAt(pool.area(), pool.day()).isAfter(now));
     }
 
-    /** Counts the active entries that have not been served yet. */
+    /** Counts the active entries that have not been drawn yet. */
     public int countWaiting(String branch, LocalDate day) {
         return (int) pools.keySet().stream()
                 .filter(pool -> pool.matches(branch, day))

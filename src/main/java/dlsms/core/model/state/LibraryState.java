@@ -307,12 +307,14 @@ public final class LibraryState {
                 && !users.getOrPlaceholder(loan.user()).isErased();
     }
 
-    /** Counts this object's changes of seats, rules, opening hours and place details. Only for local caches. */
+    /**
+     * Returns a counter that increases when seats, rules, opening hours or place details change. It is local to this
+     * object, so use it only for caches.
+     */
     public long catalogueVersion() {
         return catalogueVersion;
     }
 
-    /** Returns the booking rules. */
     public RuleBook rules() {
         return rules;
     }
@@ -390,8 +392,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns since when a gate has seen a member of the party inside the building, so that the reservation is checked
-     * in at its start. Below level 4 only the host counts.
+     * Returns when a member of the party entered the building through a gate, if one is still inside. The reservation
+     * is then checked in at its start. Below level 4 only the host counts.
      */
     public Optional<Instant> insideSince(Reservation reservation) {
         if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)
@@ -549,7 +551,7 @@ public final class LibraryState {
         return level.has(behaviour);
     }
 
-    /** Returns the cluster's level. Rules ask {@link #has} instead. */
+    /** Returns the cluster's level. Rules should call {@link #has} instead. */
     public Level level() {
         return level;
     }

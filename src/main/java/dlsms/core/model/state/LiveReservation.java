@@ -130,8 +130,8 @@ public final class LiveReservation {
     }
 
     /**
-     * Returns since when somebody must be able to act, in microseconds: from the start, during the last minutes for
-     * guests or an approval, and throughout a break.
+     * Returns the time, in microseconds, from which the reservation is waiting for somebody to act. It waits from its
+     * start, during the last minutes before a confirmation or approval deadline, and throughout a break.
      */
     long awaitedSince(long graceMicros) {
         if (status != Reservation.Status.CONFIRMED) {

@@ -48,12 +48,12 @@ public final class LoanBook {
 
     private final NavigableSet<LoanTask> tasks = new TreeSet<>();
     private final SortedMap<Integer, LoanTask> allocationTasks = new TreeMap<>();
-    private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be recomputed
+    private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their tasks must be recomputed
     private final SortedMap<Integer, LoanTask> loanTasks = new TreeMap<>();
-    private final SortedSet<Integer> changedPlaces = new TreeSet<>(); // their loans' chores must be recomputed
+    private final SortedSet<Integer> changedPlaces = new TreeSet<>(); // their loans' tasks must be recomputed
     private Settings settings = new Settings(0, false, Calendars.NONE);
 
-    /** What the chores depend on besides the records. */
+    /** The settings that affect the scheduled tasks. */
     private record Settings(int nameRetentionDays, boolean schedulesKeys, Calendars calendars) {}
 
     void apply(LibraryEvent.Changed changed) {
@@ -185,7 +185,7 @@ public final class LoanBook {
                 });
     }
 
-    /** Returns the loan with which the holder keeps the place after this one. */
+    /** Returns the holder's next loan of the same place, if it follows this one without interruption. */
     public Optional<Loan> successor(Loan loan) {
         return loansAt(loan.place()).filter(loan::isFollowedBy).findFirst();
     }

@@ -80,7 +80,7 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
     static LoanTask of(Allocation allocation, Applications applications, NameRetention names) {
         int number = allocation.number();
         return nextBeforeEnd(allocation, applications)
-                .or(() -> forgetApplicants(allocation, applications, names))
+                .or(() -> anonymizationTask(allocation, applications, names))
                 .orElseGet(() -> new LoanTask(allocation.end().plus(LoanLimits.RETENTION), Kind.ARCHIVE, number));
     }
 
@@ -110,7 +110,7 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
                 .map(due -> new LoanTask(due, Kind.END_OFFERS, number));
     }
 
-    private static Optional<LoanTask> forgetApplicants(
+    private static Optional<LoanTask> anonymizationTask(
             Allocation allocation, Applications applications, NameRetention names) {
         Optional<Instant> due = anonymizeAt(allocation.end(), names);
         return due.isPresent() && applications.nonAnonymized().findAny().isPresent()

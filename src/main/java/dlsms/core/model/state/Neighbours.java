@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Determines which seats of an area are together: those at one table if the plan has shared tables, otherwise those
+ * Determines which seats of an area are neighbours: those at one table if the plan has shared tables, otherwise those
  * that are adjacent on the plan. Without a complete plan, seats are adjacent in the order of their numbers.
  */
 final class Neighbours {
@@ -47,7 +47,7 @@ final class Neighbours {
         }
     }
 
-    /** Returns the seats that are together with this one. The list may include the seat itself. */
+    /** Returns the seat's neighbours. The list may include the seat itself. */
     List<Seat> of(Seat seat) {
         return bySeat.getOrDefault(seat.id(), List.of());
     }

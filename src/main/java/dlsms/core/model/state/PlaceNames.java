@@ -49,8 +49,8 @@ public final class PlaceNames {
         details = details.with(settings);
     }
 
-    void remove(PlaceDetails gone) {
-        details = details.without(gone.number());
+    void remove(PlaceDetails removed) {
+        details = details.without(removed.number());
     }
 
     /** @param before the seat before the change, or empty if it is new */

@@ -19,7 +19,7 @@ final class QuarterHourIndex {
     private static final int QUARTERS_PER_DAY = 96;
     private static final long DAY_MICROS = QUARTERS_PER_DAY * QUARTER_MICROS;
 
-    /** A day takes 240 kB with 20,000 seats. */
+    /** The maximum number of indexed days. Each takes 240 kB with 20,000 seats. */
     private static final int DAYS_MAX = 16;
 
     /** The seat numbers for each quarter, by UTC day, least recently searched first. */

@@ -61,7 +61,7 @@ public final class RuleBook {
         this.state = state;
     }
 
-    /** Orders fewer weekdays before more, and equally many by the first day in which they differ. */
+    /** Orders sets of weekdays by size, and sets of equal size by the first day in which they differ. */
     private static int compareWeekdays(List<DayOfWeek> one, List<DayOfWeek> other) {
         if (one.isEmpty() || other.isEmpty()) {
             return Boolean.compare(one.isEmpty(), other.isEmpty());
@@ -148,7 +148,7 @@ public final class RuleBook {
         return lastLookup.get();
     }
 
-    /** Returns the day whose rules apply at {@code moment}: its opening day, and below level 4 its local date. */
+    /** Returns the day whose rules apply at {@code moment}: its opening day or, below level 4, its local date. */
     public LocalDate day(Scope scope, Instant moment) {
         Calendar calendar = state.calendars().at(scope.of(""));
         return state.has(Behaviour.RULES_OF_EACH_DAY) ? calendar.openingDay(moment) : calendar.day(moment);

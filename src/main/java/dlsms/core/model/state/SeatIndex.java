@@ -93,17 +93,17 @@ public final class SeatIndex {
         return copy(byPlace.get(place));
     }
 
-    /** Returns the seats of a branch or an area that meet the needs and are not retired. */
-    public BitSet in(Scope place, SeatRequirements needs) {
+    /** Returns the seats of a branch or an area that meet the requirements and are not retired. */
+    public BitSet in(Scope place, SeatRequirements required) {
         BitSet found = in(place);
         found.andNot(retired);
-        needs.features().forEach(name -> found.and(withFeature(name)));
-        if (!needs.acceptsRooms()) {
+        required.features().forEach(name -> found.and(withFeature(name)));
+        if (!required.acceptsRooms()) {
             found.andNot(withFeature(SeatFeature.GROUP_ROOM.field()));
         }
-        if (needs.people() > 1) {
+        if (required.people() > 1) {
             found.and(shared);
-            seats(copy(found)).filter(room -> !needs.areMetBy(room)).forEach(room -> found.clear(room.number()));
+            seats(copy(found)).filter(room -> !required.areMetBy(room)).forEach(room -> found.clear(room.number()));
         }
         return found;
     }
@@ -113,7 +113,7 @@ public final class SeatIndex {
         return reported.isEmpty() ? List.of() : seats(reported).toList();
     }
 
-    /** Returns when the next report ends by itself. */
+    /** Returns when the next seat report expires. */
     Optional<Instant> nextReportEnd() {
         if (nextReportEnd.isEmpty() && !reported.isEmpty()) {
             nextReportEnd = seats(reported)
@@ -175,7 +175,7 @@ public final class SeatIndex {
                         .collect(BitSet::new, BitSet::set, BitSet::or));
     }
 
-    /** Returns the seats that count as together with this seat. */
+    /** Returns the seat's neighbours, as defined by {@link Neighbours}. */
     public List<Seat> neighboursOf(Seat seat) {
         return neighbours
                 .computeIfAbsent(

@@ -62,12 +62,12 @@ final class SeatReservations {
         }
 
         Run without(int index) {
-            Run less = slice(0, size() - 1);
-            for (int at = index; at < less.size(); at++) {
-                less.starts[at] = starts[at + 1];
-                less.reservations[at] = reservations[at + 1];
+            Run result = slice(0, size() - 1);
+            for (int at = index; at < result.size(); at++) {
+                result.starts[at] = starts[at + 1];
+                result.reservations[at] = reservations[at + 1];
             }
-            return less;
+            return result;
         }
     }
 
@@ -120,16 +120,16 @@ final class SeatReservations {
             all[at] = replacement[0];
             return new SeatReservations(all, firstStarts);
         }
-        long[] firsts = Arrays.copyOf(firstStarts, all.length);
+        long[] newFirstStarts = Arrays.copyOf(firstStarts, all.length);
         for (int i = 0; i < replacement.length; i++) {
             all[at + i] = replacement[i];
-            firsts[at + i] = replacement[i].starts()[0];
+            newFirstStarts[at + i] = replacement[i].starts()[0];
         }
         for (int i = at + 1; i < runs.length; i++) {
             all[i - 1 + replacement.length] = runs[i];
-            firsts[i - 1 + replacement.length] = firstStarts[i];
+            newFirstStarts[i - 1 + replacement.length] = firstStarts[i];
         }
-        return new SeatReservations(all, firsts);
+        return new SeatReservations(all, newFirstStarts);
     }
 
     /** Returns the earliest reservation that overlaps the interval. */

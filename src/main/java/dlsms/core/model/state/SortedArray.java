@@ -81,11 +81,11 @@ final class SortedArray<V> {
     SortedArray<V> split() {
         int from = size() / 2;
         var upper = new SortedArray<V>();
-        List<V> gone = values.subList(from, size());
+        List<V> moved = values.subList(from, size());
         upper.numbers = Arrays.copyOfRange(numbers, from, size());
         upper.ids = Arrays.copyOfRange(ids, from, size());
-        upper.values.addAll(gone);
-        gone.clear();
+        upper.values.addAll(moved);
+        moved.clear();
         resize(from);
         values.trimToSize();
         return upper;

@@ -160,25 +160,25 @@ final class StateHash {
         }
     }
 
-    private void add(AccountDetails standing) {
-        hash.add(standing.group()).add(standing.card()).add(standing.isBlocked());
+    private void add(AccountDetails account) {
+        hash.add(account.group()).add(account.card()).add(account.isBlocked());
         ProfileField.ADDED_AFTER_LEVEL_ONE.stream()
-                .filter(field -> !standing.profile().get(field).isEmpty())
-                .forEach(field -> hash.add(field.name()).add(standing.profile().get(field)));
-        AccountFlag.ADDED_AFTER_LEVEL_ONE.stream().filter(standing::has).forEach(flag -> hash.add(flag.name()));
-        standing.signInCode().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.expiresAt())));
-        standing.signInCode().filter(OneTimeCode::byFullStaff).ifPresent(code -> hash.add("by full staff"));
-        addSize(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
-        add(standing.pausedUntil());
-        add(standing.signedOutTime());
-        standing.access().hashInto(hash);
-        standing.history().hashInto(hash);
-        standing.identities()
+                .filter(field -> !account.profile().get(field).isEmpty())
+                .forEach(field -> hash.add(field.name()).add(account.profile().get(field)));
+        AccountFlag.ADDED_AFTER_LEVEL_ONE.stream().filter(account::has).forEach(flag -> hash.add(flag.name()));
+        account.signInCode().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.expiresAt())));
+        account.signInCode().filter(OneTimeCode::byFullStaff).ifPresent(code -> hash.add("by full staff"));
+        addSize(account.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
+        add(account.pausedUntil());
+        add(account.signedOutTime());
+        account.access().hashInto(hash);
+        account.history().hashInto(hash);
+        account.identities()
                 .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));
-        standing.subscriptions().forEach(this::add);
-        standing.profile().bouncedAt().ifPresent(moment -> hash.add("bounced").add(Micros.of(moment)));
-        if (!standing.profile().pageLanguage().isEmpty()) {
-            hash.add("page language").add(standing.profile().pageLanguage());
+        account.subscriptions().forEach(this::add);
+        account.profile().bouncedAt().ifPresent(moment -> hash.add("bounced").add(Micros.of(moment)));
+        if (!account.profile().pageLanguage().isEmpty()) {
+            hash.add("page language").add(account.profile().pageLanguage());
         }
     }
 
@@ -208,9 +208,9 @@ final class StateHash {
             hash.add("area").add(entry.area());
         }
         entry.requirements()
-                .ifPresent(needs -> hash.add(String.join(" ", needs.features()))
-                        .add(needs.people())
-                        .add(needs.acceptsRooms()));
+                .ifPresent(required -> hash.add(String.join(" ", required.features()))
+                        .add(required.people())
+                        .add(required.acceptsRooms()));
         entry.offer().ifPresent(offer -> {
             hash.add(offer.seat().value()).add(Micros.of(offer.until())).add(offer.held());
             hash.add(Micros.of(offer.slot().start())).add(Micros.of(offer.slot().end()));

@@ -113,8 +113,8 @@ public final class UserTable {
     }
 
     /**
-     * Returns the user with this card number or email address, if exactly one has it. Other ways of writing a card
-     * number count only if nobody has this one.
+     * Returns the user with this card number or email address, if exactly one has it. Equivalent formats of a card
+     * number are tried only if there is no exact match.
      */
     Optional<User> findUnique(ProfileField field, String text) {
         List<User> exact = findExact(field, text);

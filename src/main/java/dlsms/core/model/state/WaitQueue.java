@@ -65,7 +65,7 @@ final class WaitQueue {
 
     /**
      * Returns the entry's position in the queue, from 1. An entry with {@link WaitlistEntry#requirements} counts only
-     * the entries for overlapping periods, because each day's rush adds hundreds.
+     * the entries for overlapping periods, because hundreds of entries are added whenever a day is released.
      *
      * @param max the position at which counting stops
      */
@@ -81,7 +81,7 @@ final class WaitQueue {
     }
 
     /**
-     * Returns the entries whose requested period overlaps {@code freed}, in one set per period and needs.
+     * Returns the entries whose requested period overlaps {@code freed}, grouped by period and requirements.
      *
      * @param isFree tests whether the seat is available for a whole period; called once per period
      */

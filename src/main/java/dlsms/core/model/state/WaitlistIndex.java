@@ -191,8 +191,9 @@ public final class WaitlistIndex {
     }
 
     /**
-     * Returns the oldest entry whose requested period overlaps {@code freed}. If an entry from a rush or a draw is
-     * waiting, only age counts, so that nobody can overtake it by naming a seat or an area.
+     * Returns the oldest entry whose requested period overlaps {@code freed}. If any candidate comes from a draw or a
+     * request for any seat, entries are ordered by age alone, so that nobody can jump the queue by asking for a
+     * specific seat or area.
      *
      * @param isFree tests whether the seat is available for a whole period
      * @param eligibility filters for eligible entries, tried in order until one matches

@@ -41,7 +41,10 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
                 role, branches.stream().map(name).distinct().sorted().toList(), everywhere);
     }
 
-    /** Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}, unlike a manager of single branches. */
+    /**
+     * Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}. All assignments do, except a manager's for
+     * specific branches.
+     */
     public boolean needsStaffRoles() {
         return role != StaffRole.MANAGER || everywhere;
     }

@@ -31,7 +31,7 @@ public enum Behaviour {
     BOOKING_RULES(Level.ONE),
     /** The refusal of a request that comes too early says when it becomes possible. */
     EARLIEST_TIME_IN_REFUSALS(Level.ONE),
-    /** One command makes several reservations, or none of them. */
+    /** One command can make several reservations atomically. */
     SEVERAL_RESERVATIONS_AT_ONCE(Level.ONE),
     /** A user can sit down at a free seat without a reservation. */
     WALK_INS(Level.ONE),
@@ -70,7 +70,10 @@ public enum Behaviour {
     TRANSLATED_PLACE_NAMES(Level.TWO),
     /** Booking rules can have text values, dates and an explanation, and store when each value was set. */
     RULE_TERMS(Level.TWO),
-    /** The booking rules from {@code slots} to before {@code gap_minutes} exist, and start steps can exceed an hour. */
+    /**
+     * Adds the booking rules from {@code slots} up to, but excluding, {@code gap_minutes}, and allows start steps
+     * longer than an hour.
+     */
     EXTENDED_BOOKING_RULES(Level.TWO),
     /** A limit counts only the reservations and the usage in the place that sets it. */
     LIMITS_PER_PLACE(Level.TWO),
@@ -99,7 +102,7 @@ public enum Behaviour {
     FIELD_BASED_HASH(Level.THREE),
     /** Staff can have a role other than manager, and an assignment to all branches. */
     STAFF_ROLES(Level.THREE),
-    /** An actor's branches count only as far as the account's current rights include them. */
+    /** An actor's branches are limited to those that the account's current rights include. */
     RIGHTS_FOLLOW_ACCOUNT(Level.THREE),
     /** Blocking a staff account withholds its rights. */
     BLOCK_WITHHOLDS_RIGHTS(Level.THREE),
@@ -113,7 +116,7 @@ public enum Behaviour {
     INDIVIDUAL_REVOCATION(Level.THREE),
     /** Users can stay signed in for several days. */
     STAY_SIGNED_IN(Level.THREE),
-    /** Signing out behind a sign-in proxy passes through a route of the node. */
+    /** Users behind a sign-in proxy sign out through a route on the node. */
     PROXY_SIGN_OUT_ROUTE(Level.THREE),
     /** Passwords can be reset by email, except through an address that was set without the password. */
     PASSWORD_RESETS(Level.THREE),
@@ -127,7 +130,7 @@ public enum Behaviour {
     OWN_TEXTS(Level.THREE),
     /** A place can have names in languages other than English, German and Chinese. */
     PLACE_NAMES_IN_ANY_LANGUAGE(Level.THREE),
-    /** The booking rules from {@code gap_minutes} to {@code room_question} exist. */
+    /** Adds the booking rules from {@code gap_minutes} to {@code room_question}. */
     FURTHER_BOOKING_RULES(Level.THREE),
     /** The part of a fixed slot that lies within opening hours can be reserved. */
     PARTLY_OPEN_FIXED_SLOTS(Level.THREE),
@@ -159,7 +162,10 @@ public enum Behaviour {
     REPEATED_CHECK_IN_ACCEPTED(Level.THREE),
     /** A user whom a gate has seen enter is checked in when a reservation starts. */
     CHECK_IN_WHILE_INSIDE(Level.THREE),
-    /** Passages that a gate reports late apply at their own time, also before the check-in that they caused. */
+    /**
+     * A passage that a gate reports late takes effect at the time when it happened, even if that precedes the resulting
+     * check-in.
+     */
     DELAYED_GATE_REPORTS(Level.THREE),
     /** A proof that the user was present withdraws the no-show, and restores the seat if the user's rules allow it. */
     NO_SHOW_WITHDRAWAL(Level.THREE),
@@ -171,13 +177,16 @@ public enum Behaviour {
     GUEST_CHECK_IN(Level.THREE),
     /** Booking rules apply to guests, and each of their meetings counts as a seat that they hold. */
     RULES_BIND_GUESTS(Level.THREE),
-    /** A confirmation that a room needs can't be withdrawn too late. */
+    /** A guest's confirmation can't be withdrawn at short notice if the room depends on it. */
     BINDING_GUEST_CONFIRMATIONS(Level.THREE),
     /** A guest list has one entry for each entered identifier, and each account counts its identifier changes. */
     GUEST_ENTRY_PER_IDENTIFIER(Level.THREE),
     /** A seat can have several closures, which are added and removed individually. */
     MULTIPLE_CLOSURES(Level.THREE),
-    /** A reservation is affected when any open part of it closes, keeps its usable part, and is marked interrupted. */
+    /**
+     * A reservation is displaced if any part of it becomes closed. It keeps its usable part and is marked as
+     * interrupted.
+     */
     PARTIAL_DISPLACEMENT(Level.THREE),
     /** When a seat moves to another area, that area's opening hours apply to its reservations and offers. */
     AREA_CHANGE_APPLIES_HOURS(Level.THREE),
@@ -201,22 +210,31 @@ public enum Behaviour {
     LOAN_CLOSURE_NOTICES(Level.THREE),
     /** Staff can hand over a key that the user still has from an expired loan of the same place. */
     HANDOVER_OF_KEPT_KEY(Level.THREE),
-    /** A key passes on by itself to its holder's next loan, and reminders to return it wait for opening hours. */
+    /**
+     * A key is transferred automatically to its holder's next loan, and return reminders are postponed until opening
+     * hours.
+     */
     SCHEDULED_KEY_HANDLING(Level.THREE),
     /** An overdue loan can still be extended. */
     LATE_LOAN_EXTENSIONS(Level.THREE),
 
     /** Booking rules can be limited to days of the week. */
     WEEKDAY_RULES(Level.FOUR),
-    /** The booking rule {@code limits_for_desk_staff} exists. */
+    /** Adds the booking rule {@code limits_for_desk_staff}. */
     DESK_STAFF_LIMITS(Level.FOUR),
     /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
     SITTING_DOWN_ONLY_REFUSAL(Level.FOUR),
     /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
     RETRIES_BY_INPUT(Level.FOUR),
-    /** Replacements and offers rank seats as a request for any seat does, and give a room only to a party that fits. */
+    /**
+     * Replacements and offers use the same ranking as requests for any seat, and assign a room only to a party of a
+     * suitable size.
+     */
     ONE_SEAT_CHOOSER(Level.FOUR),
-    /** A reported problem is a state of the seat, which is not given out meanwhile. Each user's reports are limited. */
+    /**
+     * A problem report is stored with the seat, which is not assigned while the report is open. The number of reports
+     * per user is limited.
+     */
     SEAT_REPORTS(Level.FOUR),
     /** Draws and offers give accessible desks first to those who ask for them, and count their lost draws. */
     ACCESSIBLE_DESKS_FIRST(Level.FOUR),
@@ -226,7 +244,7 @@ public enum Behaviour {
     BLOCKED_GUESTS_EXCLUDED(Level.FOUR),
     /** Closures, outages and changes of the time zone shorten or end draw entries, waitlist entries and offers. */
     DISPLACED_REQUESTS(Level.FOUR),
-    /** An interrupted stay incurs no penalty, and a lost one returns its draw priority. */
+    /** An interrupted stay incurs no penalty, and its draw priority is refunded if the user loses the seat. */
     INTERRUPTED_STAYS_EXCUSED(Level.FOUR),
     /** A stay is in use while any member of its party is known to be there. */
     PARTY_PRESENCE(Level.FOUR),
@@ -240,11 +258,11 @@ public enum Behaviour {
     LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
     /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
     CONTINUATION_CHECKS(Level.FOUR),
-    /** A period follows the rules for groups, releases and daily quotas of every opening day that it touches. */
+    /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
     RULES_OF_EACH_DAY(Level.FOUR),
-    /** Any session can be ended alone, and an ended session never becomes valid again. */
+    /** Any session can be revoked individually, and a revoked session never becomes valid again. */
     SESSION_REVOCATION(Level.FOUR),
-    /** Keys are recorded, and a credential ends when its account gains rights that its issuer lacked. */
+    /** Keys are recorded, and a credential is revoked when its account gains rights that its issuer lacked. */
     CREDENTIAL_ORIGINS(Level.FOUR),
     /** An account with a local password can have an authenticator app as its second factor. */
     SECOND_FACTORS(Level.FOUR),

@@ -2,7 +2,10 @@ package dlsms.core.model.value;
 
 /** A right to see or change more than one's own records. Each API method names the permission that it needs. */
 public enum Permission {
-    /** Serves people: sees and changes their reservations, waitlist entries and loans, and finds one person. */
+    /**
+     * Serves users at the desk: views and changes their reservations, waitlist entries and loans, and looks up
+     * individual users.
+     */
     DESK,
     /** Reads reports, which contain no names. */
     REPORTS,

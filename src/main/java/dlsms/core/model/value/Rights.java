@@ -62,7 +62,7 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
                 everywhere);
     }
 
-    /** Returns the role under which the log records the commands of somebody with these rights. */
+    /** Returns the role that the log records for commands issued with these rights. */
     public Role role() {
         return Role.of(has(Permission.FULL), has(Permission.OPERATE));
     }
