@@ -78,12 +78,12 @@ const persistentMillisMax = 30_000;
 
 const pauseMillisMax = 1_500;
 
-/** How long after a persistent write has failed the same action counts as another attempt at it. */
+/** For this long after a persistent write has failed, repeating the same action counts as a retry of that write. */
 const unansweredMillisMax = 120_000;
 
 /**
- * The last write, if it was persistent and its outcome is unknown. If the user taps again, it is sent again with its
- * key, because a new request could reserve a second seat.
+ * The last write, if it was persistent and its outcome is unknown. If the user taps again, it is resent with the same
+ * idempotency key, because a new request could reserve a second seat.
  * @type {{action: string, request: RequestInit, until: number} | undefined}
  */
 let unansweredWrite;
@@ -109,10 +109,10 @@ export const forgetIndex = () => setIndex(0);
 /** The timeout for a read's response headers. Users won't wait any longer for a page. */
 const readMillisMax = 6_000;
 
-/** After a request has taken that long, reads get more time for a while, so that a retry can succeed. */
+/** The longer read timeout that applies for a while after a slow request, so that a retry can succeed. */
 const slowReadMillisMax = 20_000;
-const slowMillis = 60_000;
-let slowUntil = 0;
+const slowModeMillis = 60_000;
+let slowModeUntil = 0;
 
 /** The timeout for the response body. Long lists take time on a slow network. */
 const bodyMillisMax = 60_000;
@@ -126,11 +126,11 @@ const uploadBytesPerMilliMin = 10;
 /** @typedef {(error: Problem, path: string, what: NonNullable<Parameters<typeof ask>[1]>) => Promise<any>} Recovery */
 
 /** @type {Recovery} */
-let recover = (error) => Promise.reject(error);
+let failedWriteHandler = (error) => Promise.reject(error);
 
-/** Sets the function that gets each failed write, and returns a response for it or throws. @param {Recovery} handler */
+/** Sets the handler for failed writes. The handler either returns a response or throws. @param {Recovery} handler */
 export function onFailedWrite(handler) {
-  recover = handler;
+  failedWriteHandler = handler;
 }
 
 /**
@@ -142,9 +142,9 @@ export function onFailedWrite(handler) {
  * @param {object} [what.body]
  * @param {string} [what.token] omit it to use the browser's session, or leave it empty to send no credentials
  * @param {number} [what.millisMax] the timeout for the response headers
- * @param {boolean} [what.isLocal] lets a node answer without the leader, once it has all that this tab has seen
+ * @param {boolean} [what.isLocal] lets a node answer without the leader, once it has caught up with this tab
  * @param {boolean} [what.isPersistent] retries a write throughout a leader change, a short overload or a draw
- * @param {string} [what.intent] identifies a persistent write whose body can change without the user's doing
+ * @param {string} [what.intent] identifies a persistent write whose body can change without user input
  * @returns {Promise<any>}
  */
 export function ask(path, what = {}) {
@@ -168,13 +168,15 @@ export function ask(path, what = {}) {
   const began = Date.now();
   const noteDuration = () => {
     if (!millisMax && Date.now() - began > 0.9 * readMillisMax) {
-      slowUntil = Date.now() + slowMillis;
+      slowModeUntil = Date.now() + slowModeMillis;
     }
   };
   if (verb === 'GET') {
-    return sendWithRetries(path, request, millisMax ?? (began < slowUntil ? slowReadMillisMax : readMillisMax)).finally(
-      noteDuration,
-    );
+    return sendWithRetries(
+      path,
+      request,
+      millisMax ?? (began < slowModeUntil ? slowReadMillisMax : readMillisMax),
+    ).finally(noteDuration);
   }
   const action = path + (intent ?? text);
   const sent =
@@ -189,7 +191,7 @@ export function ask(path, what = {}) {
         }
         throw error;
       }),
-  ).catch((error) => recover(error, path, what));
+  ).catch((error) => failedWriteHandler(error, path, what));
 }
 
 /**
@@ -204,17 +206,17 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
     if (status >= 200 && status < 300) {
       return useLocalNames(answer);
     }
-    // A read has no outcome to confirm. If the node timed out, it is only unable to answer right now.
+    // An unknown outcome makes no sense for a read, so report the node's timeout as temporary unavailability.
     const isSlowRead = request.method === 'GET' && answer.reason === 'OUTCOME_UNKNOWN';
     const problem = isSlowRead ? new Problem(503, { reason: 'NOT_LEADER' }) : new Problem(status, answer);
     if (problem.reason === 'DRAW_UNDER_WAY') {
-      // the old key would only get this refusal again
+      // reusing the idempotency key would replay this refusal
       request.headers = { ...request.headers, 'Idempotency-Key': newIdempotencyKey() };
     }
-    const persists = isPersistent && navigator.onLine && problem.isTemporary;
+    const keepsRetrying = isPersistent && navigator.onLine && problem.isTemporary;
     const backoff = Math.min(300 * attempt, pauseMillisMax);
-    const pause = persists ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0) : backoff;
-    if (!(persists || (problem.isPassing && attempt < attemptsMax)) || Date.now() + pause >= end) {
+    const pause = keepsRetrying ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0) : backoff;
+    if (!(keepsRetrying || (problem.isPassing && attempt < attemptsMax)) || Date.now() + pause >= end) {
       throw problem;
     }
     await new Promise((resolve) => setTimeout(resolve, pause));

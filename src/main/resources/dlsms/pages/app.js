@@ -66,15 +66,15 @@ setRenderer(() => {
   probeConnection();
 });
 
-let wasLost = false;
+let wasStreamLost = false;
 
 /** When the seat stream is lost, sends a request to check the connection. If that fails too, buttons are disabled. */
 function probeConnection() {
   const isLost = Boolean(page.live?.isKnown && page.live.isOld());
-  if (isLost && !wasLost) {
+  if (isLost && !wasStreamLost) {
     refresh();
   }
-  wasLost = isLost;
+  wasStreamLost = isLost;
 }
 
 const loadingPage = () =>
@@ -168,15 +168,15 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 
-// A guest's answer causes no event, and the host may be watching for it during the first minutes.
+// Poll for guests' answers during the first minutes: they cause no event, and the host may be waiting for them.
 const guestPollsMax = 50;
 let guestPolls = 0;
-const watchesGuests = () =>
+const isAwaitingGuests = () =>
   page.tab === 'mine'
   && !page.asOf
   && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
 setInterval(() => {
-  guestPolls = watchesGuests() ? guestPolls + 1 : 0;
+  guestPolls = isAwaitingGuests() ? guestPolls + 1 : 0;
   if (guestPolls && guestPolls <= guestPollsMax) {
     refresh();
   }

@@ -60,7 +60,7 @@ const showForm = (title, fields, send, button = accountText('factor.continue')) 
     dialog.setAttribute('aria-labelledby', 'credentials-title');
     dialog.addEventListener('cancel', cancel);
     dialog.addEventListener('close', cancel);
-    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // keep Escape from the page's handler
     draw('');
     document.body.append(dialog);
     openDialog(dialog);
@@ -125,7 +125,8 @@ export async function signInAgain() {
 }
 
 /**
- * Asks for what a refused request lacks, and returns its response. Throws the refusal if the user cancels.
+ * Prompts for the credentials that a refused request lacks, retries it, and returns the response. Throws the refusal if
+ * the user cancels.
  * @param {Problem} refusal
  * @param {string} path
  * @param {Request} request
@@ -137,7 +138,7 @@ export async function retryWithCredentials(refusal, path, request) {
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
     response = await setUpAuthenticator(request, accountText('factor.required'));
     if (path.endsWith(':redeem')) {
-      // the code is used up, also if the user has cancelled
+      // the code has been redeemed, even if the user cancelled the dialog
       refusal.message = `${say('me.password-set')} ${refusal.message}`;
     }
   } else {

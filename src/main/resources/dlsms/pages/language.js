@@ -23,13 +23,17 @@ const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href'
 const stored = localStorage.getItem(storageKey);
 const chosen = preferredLanguages.find((tag) => tag === stored && tag !== document.documentElement.lang);
 
-/** The address of all the page's texts. The page links to those in the browser's language. */
+/** The URL of the page's texts. The HTML links to the browser's language, which the user's choice overrides. */
 export const textsAddress = chosen ? linkedTextsAddress?.replace(/[^/]+$/, `${chosen},$&`) : linkedTextsAddress;
 
-/** Falls back to the browser's language, because a language that was chosen offline is not stored. */
+/** Falls back to the browser's language, because the texts of a language that was chosen offline are not cached. */
 const texts = textsAddress && import(textsAddress).catch(() => import(linkedTextsAddress ?? ''));
 
-/** The HTML of earlier releases has no link to the texts. @param {string} name @returns {Promise<Section>} */
+/**
+ * Loads a section of the texts. The HTML of earlier releases has no link to the texts, so the section is then requested
+ * separately.
+ * @param {string} name @returns {Promise<Section>}
+ */
 export const loadSection = async (name) =>
   texts ? (await texts).default[name] : (await import(`/texts/${preferredLanguages}/${name}.js`)).default;
 

@@ -64,8 +64,9 @@ export const languageButtons = () => html`
 let languageReportedFor = 0;
 
 /**
- * Tells the server the page's language, if it is new and the user has chosen none for messages. The request follows
- * the next frame. It bypasses `ask`, which would attribute it to the user's last tap and might open a dialog.
+ * Reports the page's language to the server if it has changed and the user has not chosen a language for messages. The
+ * request is sent after the next frame. It bypasses `ask`, which would attribute it to the user's last tap and might
+ * open a dialog.
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {

@@ -2,9 +2,9 @@
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
-const patienceMillis = 2_000;
+const staleAfterMillis = 2_000;
 
-const answerMillisMax = 6_000;
+const responseMillisMax = 6_000;
 
 /** Watches the seats of one branch through server-sent events. */
 export class LiveSeats {
@@ -41,7 +41,7 @@ export class LiveSeats {
 
   /** Whether the seats may be stale. Outages of up to two seconds are ignored. */
   isOld() {
-    return this.lostAt !== undefined && Date.now() - this.lostAt > patienceMillis;
+    return this.lostAt !== undefined && Date.now() - this.lostAt > staleAfterMillis;
   }
 
   /** Closes a broken connection and reconnects. */
@@ -53,7 +53,7 @@ export class LiveSeats {
 
   lose() {
     this.lostAt ??= Date.now();
-    setTimeout(() => this.changed(), patienceMillis + 1);
+    setTimeout(() => this.changed(), staleAfterMillis + 1);
     clearTimeout(this.again);
     this.again = setTimeout(() => {
       if (this.lostAt !== undefined && this.events) {
@@ -61,7 +61,7 @@ export class LiveSeats {
         this.pause();
         this.look();
       }
-    }, answerMillisMax);
+    }, responseMillisMax);
   }
 
   // Closes the stream. Hidden pages do this because browsers limit the number of connections per host.

@@ -18,7 +18,7 @@ const accountText = await loadTexts('account');
  * @property {() => void} leave is called when the forms are no longer needed
  */
 
-const leads = /** @type {const} */ ({
+const introTextKeys = /** @type {const} */ ({
   request: 'reset.enter-id',
   sent: 'reset.on-its-way',
   'has-code': 'reset.has-code',
@@ -46,7 +46,7 @@ function focusEmpty() {
 const focusNext = () => requestAnimationFrame(() => setTimeout(focusEmpty));
 
 /** @param {import('./api.js').Problem} error @returns {never} */
-function explain(error) {
+function explainRefusal(error) {
   if (error.reason === 'CREDENTIALS_WRONG') {
     error.message = accountText('reset.wrong');
   } else if (error.details?.limit?.startsWith('passwordResets')) {
@@ -73,14 +73,14 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   const request = (/** @type {SubmitEvent} */ event) => {
     const body = fields(event);
     return attempt(() =>
-      ask('/v1/users:requestPasswordReset', { verb: 'POST', body }).then(() => goTo('sent'), explain),
+      ask('/v1/users:requestPasswordReset', { verb: 'POST', body }).then(() => goTo('sent'), explainRefusal),
     );
   };
   const redeem = (/** @type {SubmitEvent} */ event) =>
     signInWith(
       '/v1/sessions:redeem',
       fields(event),
-      (work) => attempt(() => work().catch(explain)),
+      (work) => attempt(() => work().catch(explainRefusal)),
       (user) => enter(user).finally(leave),
     );
   const back = () =>
@@ -93,7 +93,7 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   return () => html`
     <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? request : redeem}>
       <h2 id="reset-title">${accountText('reset.title')}</h2>
-      <p role="status">${accountText(leads[step])}</p>
+      <p role="status">${accountText(introTextKeys[step])}</p>
       <label class="field">${ways.password_reset && !isForStaff ? accountText('reset.id-or-address') : idLabel}
         <input name="student_id" autocomplete="username" autocapitalize="none" required .value=${id}></label>
       ${

@@ -1,6 +1,6 @@
 /**
- * The picture behind a plan. The API counts in ten-thousandths of the picture's width and of its height. Plans are
- * drawn in square units instead, of which the picture's longer side has 10,000.
+ * A plan's background picture. API coordinates are ten-thousandths of the picture's width and height. Plans are drawn
+ * in "square units" instead, which have the same scale on both axes: the picture's longer side is 10,000 units.
  */
 
 import { svg } from './lib/lit-html.js';
@@ -29,7 +29,7 @@ export function extentOf(picture) {
 }
 
 /**
- * Converts a point or a box from a plan of one size to a plan of another. By default it comes from the API.
+ * Rescales a point or a box from one plan size to another. By default the input is in API coordinates.
  * @template {{x?: number, y?: number, width?: number, height?: number}} Box
  * @param {Box} box
  * @param {Size} to
@@ -41,8 +41,8 @@ export function rescaled(box, to, from = extentOf()) {
 }
 
 /**
- * Renders the picture inside an SVG element. It lies on white, because drawings are often black on transparent, and
- * under a veil, which makes the seats stand out.
+ * Renders the picture inside an SVG element. It gets a white background, because drawings are often black on
+ * transparent, and a translucent overlay, which makes the seats stand out.
  * @param {Picture} picture
  * @param {Size} size
  */

@@ -48,20 +48,20 @@ export function sentence(refused) {
   }
   const count = details.max ?? details.limit ?? details.people_min ?? details.confirmations_min ?? details.people;
   const values = { detail: detail ?? '', count, wait: formatWaitTime(refused.retry_after_ms), ...valuesOf(details) };
-  const said = say(text ?? 'NO_ANSWER', values);
-  if (detail && /\{\w+\}/.test(said)) {
+  const message = say(text ?? 'NO_ANSWER', values);
+  if (detail && /\{\w+\}/.test(message)) {
     // the response lacks a value that the sentence needs
     return detail;
   }
-  const says = [said];
+  const sentences = [message];
   if (details.item) {
-    says.unshift(say('refusal-item', values));
+    sentences.unshift(say('refusal-item', values));
   }
-  const saysWhen = !text || text.endsWith('DRAW_UNDER_WAY') || texts[text]?.includes('{{possible_from_time}}');
-  if (details.possible_from_time && !saysWhen) {
-    says.push(say('refusal-from', values));
+  const mentionsTime = !text || text.endsWith('DRAW_UNDER_WAY') || texts[text]?.includes('{{possible_from_time}}');
+  if (details.possible_from_time && !mentionsTime) {
+    sentences.push(say('refusal-from', values));
   }
-  return says.join(' ');
+  return sentences.join(' ');
 }
 
 /** @param {string} reason @param {Record<string, string>} details @returns {Text | undefined} */
@@ -113,10 +113,12 @@ const formatTimeNear = (moment, known) =>
  * @param {string} unit
  */
 function formatDuration(count, unit) {
-  const areHours = unit === 'minute' && count > minutesPerHour && count % minutesPerHour === 0;
-  return new Intl.NumberFormat(locale, { style: 'unit', unit: areHours ? 'hour' : unit, unitDisplay: 'long' }).format(
-    areHours ? count / minutesPerHour : count,
-  );
+  const isWholeHours = unit === 'minute' && count > minutesPerHour && count % minutesPerHour === 0;
+  return new Intl.NumberFormat(locale, {
+    style: 'unit',
+    unit: isWholeHours ? 'hour' : unit,
+    unitDisplay: 'long',
+  }).format(isWholeHours ? count / minutesPerHour : count);
 }
 
 /**

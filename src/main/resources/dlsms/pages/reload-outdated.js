@@ -1,14 +1,17 @@
 /**
- * Reloads a running page of release 0.4 or earlier when it asks for a further module, because today's modules can't
- * share its state. Each of the old module addresses imports this first.
+ * Reloads a running page of release 0.4 or earlier when it imports another module, because the current modules can't
+ * share its state. The stub at each old module URL imports this file first.
  */
 
-/** If the server is slow, a service worker answers the reload with the old page, which must not reload again. */
+/**
+ * The minimum time between reloads. It prevents a loop if the server is slow and the service worker returns the old
+ * page again.
+ */
 const intervalMillis = 60_000;
 const key = 'dlsms.reloaded';
 
 if (!document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *')) {
-  // The page may outlast this reload, for example if staff decline it to save their changes.
+  // Also reload on the next menu click, because staff may cancel the reload below to save their changes.
   addEventListener('click', (event) => {
     if (/** @type {Element} */ (event.target).closest('nav a')) {
       setTimeout(() => location.reload());

@@ -43,7 +43,7 @@ export const cellOnPictureMax = 800;
 /** A plan with few seats is at most this many seats wide, however close together they are. */
 const columnsMax = 80;
 
-/** Times further ahead are shown with their date. Tomorrow's would otherwise look as if they had just passed. */
+/** Times further ahead than this are shown with their date, so that a time tomorrow doesn't look like one just past. */
 const showDateAfterMillis = 20 * 3_600_000;
 
 /**
@@ -51,8 +51,8 @@ const showDateAfterMillis = 20 * 3_600_000;
  * @param {import('./standing.js').Standing} now
  */
 export function seatStateText({ kind, until }) {
-  const isFar = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;
-  const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
+  const showsDate = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;
+  const time = !until ? '' : showsDate ? `${shortDay(until)}, ${clock(until)}` : clock(until);
   switch (kind) {
     case 'free':
       return until ? say('seats.free-until', { time }) : say('seats.free');
@@ -77,10 +77,10 @@ const labelCache = new WeakMap();
 
 /** @param {Shown} shown */
 function label({ seat, now }) {
-  const known = labelCache.get(seat);
+  const cached = labelCache.get(seat);
   const until = now.until?.getTime();
-  if (known?.kind === now.kind && known.until === until && known.zone === currentZone()) {
-    return known.text;
+  if (cached?.kind === now.kind && cached.until === until && cached.zone === currentZone()) {
+    return cached.text;
   }
   const text = say(isRoom(seat) ? 'room.label' : 'seats.label', {
     seat: nameOf(seat),
@@ -102,11 +102,11 @@ const seatButton = (shown, name, isChosen, isFirst) => html`<li data-seat=${show
       aria-pressed=${isChosen} tabindex=${isFirst ? 0 : -1} aria-label=${shown.label ?? label(shown)}
       aria-describedby=${shown.fits ? nothing : 'filtered'}>${name}</button></li>`;
 
-/** Counts characters, and wide ones twice. */
+/** Returns the display width of a text. Wide characters count as two. */
 export const widthOf = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud7af…]/g, '..').length;
 
 /**
- * Abbreviates the long names among an area's seats, in the first style that tells most of them apart.
+ * Abbreviates an area's long seat names, using the first abbreviation style that keeps most of them distinct.
  * @param {string[]} names
  */
 export function shortNames(names, widthMax = labelCharsMax) {
@@ -259,8 +259,8 @@ function layoutWithoutPicture(all, area) {
 }
 
 /**
- * Places seats on a picture, in square units. A seat belongs to its desk in the picture, so all seats become smaller
- * if that keeps more of them in place.
+ * Lays out seats on a picture, in square units. Each seat should stay on its desk in the picture, so all seats are
+ * shrunk if fewer of them then have to move to avoid overlaps.
  * @param {Seat[]} all
  * @param {Area} area
  * @returns {Placed}
@@ -268,9 +268,9 @@ function layoutWithoutPicture(all, area) {
 export function onPicture(all, { picture }) {
   const extent = extentOf(picture);
   const given = all.map((seat) => rescaled(seatPosition(seat), extent));
-  const usual = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
+  const typical = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
   const { cell, seats } = [1, 0.8, 0.64, 0.5]
-    .map((share) => Math.max(share * usual, cellMin))
+    .map((share) => Math.max(share * typical, cellMin))
     .map((size) => {
       const spots = separateOverlapping(given, size);
       return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
@@ -337,8 +337,8 @@ export function typicalDistance(points) {
     .filter(Number.isFinite)
     .sort((one, other) => one - other);
   const median = gaps[Math.ceil(gaps.length / 2)];
-  const usual = gaps.filter((gap) => gap >= 0.75 * Math.min(median, cellMax));
-  return usual[Math.min(usual.length >> 1, 3)];
+  const typical = gaps.filter((gap) => gap >= 0.75 * Math.min(median, cellMax));
+  return typical[Math.min(typical.length >> 1, 3)];
 }
 
 /**

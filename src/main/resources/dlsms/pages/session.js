@@ -24,7 +24,8 @@ export const staysSignedIn = () => document.cookie.includes('dlsms_stays=yes');
 
 export const mayHaveSession = () => localStorage.getItem(signedInKey) !== null || staysSignedIn();
 
-// If local storage was cleared, the sign-in method is unknown. The university's sign-out is harmless for other methods.
+// If local storage was cleared, the sign-in method is unknown. Assume university sign-in, because an unnecessary
+// sign-out there is harmless.
 if (staysSignedIn() && localStorage.getItem(signedInKey) === null) {
   localStorage.setItem(fromUniversityKey, 'yes');
 }
@@ -62,7 +63,7 @@ const minute = 60_000;
 
 const idleMillis = () => Date.now() - Number(localStorage.getItem(lastActivityKey));
 
-/** Keeps a session that ends when idle alive while its user works. */
+/** Reports user activity to the server, so that a session with an idle timeout stays alive. */
 function noteActivity() {
   if (idleMinutes() && idleMillis() > minute) {
     localStorage.setItem(lastActivityKey, String(Date.now()));
@@ -72,7 +73,7 @@ function noteActivity() {
 
 ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, noteActivity, { capture: true }));
 
-// Reloading removes what the page shows, after the server has ended the session.
+// Once the server has ended an idle session, reload the page to remove its data from the screen.
 setInterval(() => {
   if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
     localStorage.setItem(lastActivityKey, String(Date.now()));
@@ -82,10 +83,10 @@ setInterval(() => {
 
 /**
  * Returns the label and the minimum length of a field for a new password.
- * @param {SignInWays} [here]
+ * @param {SignInWays} [methods]
  */
-export const newPasswordOptions = (here) =>
-  here?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
+export const newPasswordOptions = (methods) =>
+  methods?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
 
 /**
  * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
@@ -93,17 +94,17 @@ export const newPasswordOptions = (here) =>
  * @returns {string} the refusal message, or an empty string if there is none
  */
 export function handleSignInRedirect() {
-  const told = new URLSearchParams(location.search);
-  const refused = told.get('refused');
+  const parameters = new URLSearchParams(location.search);
+  const refused = parameters.get('refused');
   const reason = refused === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refused;
-  if (told.has('signed-in')) {
+  if (parameters.has('signed-in')) {
     sessionBegins();
   }
   isUnlinked = refused === 'LINK_NEEDS_PASSWORD';
-  if (told.has('signed-in') || isUnlinked) {
+  if (parameters.has('signed-in') || isUnlinked) {
     localStorage.setItem(fromUniversityKey, 'yes');
   }
-  if (told.has('signed-in') || refused) {
+  if (parameters.has('signed-in') || refused) {
     history.replaceState(null, '', location.pathname + (sessionStorage.getItem(returnFragmentKey) || location.hash));
     sessionStorage.removeItem(returnFragmentKey);
   }
@@ -127,8 +128,8 @@ let pendingInput = '';
 /** Sends the sign-in request, and sends it again if the user corrected the input before the response arrived. */
 async function sendLatestInput() {
   for (;;) {
-    const tried = pendingInput;
-    const { path, body } = JSON.parse(tried);
+    const sentInput = pendingInput;
+    const { path, body } = JSON.parse(sentInput);
     try {
       const { user } = await ask(path, { verb: 'POST', body });
       if (JSON.parse(pendingInput).body.student_id === body.student_id) {
@@ -140,10 +141,10 @@ async function sendLatestInput() {
     } catch (error) {
       const isWrong = error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
       if (isWrong && path === '/v1/sessions' && !needsLink()) {
-        // only this form has the button
+        // only this form has the button for a forgotten password
         error.message = say('CREDENTIALS_WRONG-forgot');
       }
-      if (tried === pendingInput) {
+      if (sentInput === pendingInput) {
         throw error;
       }
     }
@@ -221,7 +222,7 @@ export const linkForm = (submit) => html`
 
 /**
  * Renders links to the university's sign-in services.
- * @param {SignInWays} here
+ * @param {SignInWays} methods
  * @param {string} [page] the page to return to, by default the current one
  * @param {boolean} [stays] whether the user wants to stay signed in
  */

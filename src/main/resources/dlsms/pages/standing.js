@@ -34,9 +34,9 @@ const periodCache = new WeakMap();
  * @returns {Span[]}
  */
 export function takenPeriods(seat) {
-  let known = periodCache.get(seat);
-  if (!known) {
-    known = (seat.taken ?? []).map((each) => ({
+  let cached = periodCache.get(seat);
+  if (!cached) {
+    cached = (seat.taken ?? []).map((each) => ({
       start: Date.parse(each.start_time ?? ''),
       end: Date.parse(each.end_time ?? ''),
       offered: each.offered,
@@ -44,11 +44,11 @@ export function takenPeriods(seat) {
       lent: each.lent,
     }));
     if (seat.more_taken_from) {
-      known.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
+      cached.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
     }
-    periodCache.set(seat, known);
+    periodCache.set(seat, cached);
   }
-  return known;
+  return cached;
 }
 
 /**
@@ -62,21 +62,21 @@ export function availability(seat, { from, until, closing }, mine) {
     return { kind: 'yours', until: undefined };
   }
   const taken = takenPeriods(seat);
-  const isClosedForGood =
+  const isClosedIndefinitely =
     isClosed(seat) && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
-  if (isClosedForGood || closing < until) {
+  if (isClosedIndefinitely || closing < until) {
     return { kind: 'closed', until: undefined };
   }
-  const inTheWay = taken.find((each) => each.start < until.getTime() && each.end > from.getTime());
-  if (!inTheWay) {
+  const conflict = taken.find((each) => each.start < until.getTime() && each.end > from.getTime());
+  if (!conflict) {
     const next = taken.find((each) => each.start >= until.getTime());
     return { kind: 'free', until: dateUnlessNever(Math.min(next?.start ?? Infinity, closing.getTime())) };
   }
-  if (inTheWay.start >= from.getTime() + minute && inTheWay.start > libraryNow().getTime()) {
-    return { kind: 'short', until: dateUnlessNever(inTheWay.start) };
+  if (conflict.start >= from.getTime() + minute && conflict.start > libraryNow().getTime()) {
+    return { kind: 'short', until: dateUnlessNever(conflict.start) };
   }
-  const kind = inTheWay.lent ? 'lent' : inTheWay.closed ? 'closed' : inTheWay.offered ? 'offered' : 'taken';
-  return { kind, until: kind === 'offered' ? undefined : dateUnlessNever(freeFrom(taken, inTheWay.end)) };
+  const kind = conflict.lent ? 'lent' : conflict.closed ? 'closed' : conflict.offered ? 'offered' : 'taken';
+  return { kind, until: kind === 'offered' ? undefined : dateUnlessNever(freeFrom(taken, conflict.end)) };
 }
 
 /**

@@ -27,8 +27,8 @@ const containerSelector = 'li, tr, form, section, dialog';
  */
 /** @type {Tap | undefined} */
 let lastTap;
-let seenAt = 0;
-let writing = 0;
+let ignoreTapsUntil = 0;
+let pendingWrites = 0;
 
 /**
  * Returns a control's fingerprint. It includes the label, because a relabelled control has a different action.
@@ -50,14 +50,14 @@ function controlAt({ box, isKey, writes }) {
 }
 
 const observer = new MutationObserver(() => {
-  if (!lastTap || performance.now() - lastTap.at > attributionMillis + writing * attributionMillis) {
+  if (!lastTap || performance.now() - lastTap.at > attributionMillis + pendingWrites * attributionMillis) {
     observer.disconnect();
     return;
   }
   const now = controlAt(lastTap);
   if (now !== lastTap.now) {
     lastTap.now = now;
-    seenAt = performance.now() + reactionMillis;
+    ignoreTapsUntil = performance.now() + reactionMillis;
   }
 });
 
@@ -73,7 +73,7 @@ function onTap(event) {
     return;
   }
   const isKey = event.detail === 0;
-  const isTooSoon = event.timeStamp < seenAt || (lastTap?.writes && writing > 0);
+  const isTooSoon = event.timeStamp < ignoreTapsUntil || (lastTap?.writes && pendingWrites > 0);
   if (
     lastTap
     && isTooSoon
@@ -100,7 +100,7 @@ function remember(control, isKey, at) {
     now: '',
   };
   lastTap.now = controlAt(lastTap);
-  seenAt = lastTap.at + reactionMillis;
+  ignoreTapsUntil = lastTap.at + reactionMillis;
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
 }
 
@@ -155,11 +155,11 @@ export async function write(work) {
     lastTap.writes = true;
     lastTap.now = controlAt(lastTap);
   }
-  writing += 1;
+  pendingWrites += 1;
   try {
     return await work();
   } finally {
-    writing -= 1;
-    seenAt = performance.now() + reactionMillis;
+    pendingWrites -= 1;
+    ignoreTapsUntil = performance.now() + reactionMillis;
   }
 }

@@ -51,7 +51,7 @@ const showDialog = (terms, haveChanged) =>
     dialog.setAttribute('aria-labelledby', 'terms-title');
     dialog.addEventListener('cancel', answer(false));
     dialog.addEventListener('close', answer(false));
-    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // the page has its own use for Escape
+    dialog.addEventListener('keydown', (event) => event.stopPropagation()); // keep Escape from the page's handler
     render(
       html`
     <h2 id="terms-title" tabindex="-1">${title}</h2>

@@ -27,14 +27,14 @@ export const currentZone = () => zone;
 
 /**
  * @param {Date} moment
- * @param {Intl.DateTimeFormatOptions} how
- * @param {string} [written] the locale, by default the user's
+ * @param {Intl.DateTimeFormatOptions} options
+ * @param {string} [formatLocale] the locale, by default the user's
  */
-function format(moment, how, written = locale) {
-  const key = written + JSON.stringify(how);
-  const known = formats.get(key) ?? new Intl.DateTimeFormat(written, { timeZone: zone, ...how });
-  formats.set(key, known);
-  return known.format(moment);
+function format(moment, options, formatLocale = locale) {
+  const key = formatLocale + JSON.stringify(options);
+  const formatter = formats.get(key) ?? new Intl.DateTimeFormat(formatLocale, { timeZone: zone, ...options });
+  formats.set(key, formatter);
+  return formatter.format(moment);
 }
 
 /**
@@ -125,8 +125,8 @@ export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '
  * @param {string} time such as `08:30`
  */
 export function moment(date, time) {
-  const wall = Date.parse(`${date}T${time}Z`);
-  const shows = (/** @type {number} */ at) =>
+  const wallTime = Date.parse(`${date}T${time}Z`);
+  const wallTimeAt = (/** @type {number} */ at) =>
     Date.parse(
       `${format(
         new Date(at),
@@ -140,8 +140,8 @@ export function moment(date, time) {
         'sv-SE',
       ).replace(' ', 'T')}Z`,
     );
-  const near = wall - (shows(wall) - wall);
-  return new Date(near - (shows(near) - wall)); // repeat in case of a DST change
+  const estimate = wallTime - (wallTimeAt(wallTime) - wallTime);
+  return new Date(estimate - (wallTimeAt(estimate) - wallTime)); // repeat in case of a DST change
 }
 
 /** Clock offsets up to this value are ignored, because nodes report the time only to the second. */

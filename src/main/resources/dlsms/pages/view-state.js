@@ -1,7 +1,7 @@
 /**
  * The four states of a view: loading, failed, empty and loaded. A view renders everything that depends on a response
- * inside `loaded`, so that it states nothing without an answer. `staff/view-state.js` and `student/reads.js` decide
- * when a read starts.
+ * inside `loaded`, so that it shows nothing misleading before the response arrives. `staff/view-state.js` and
+ * `student/reads.js` decide when a read starts.
  */
 
 import { Problem } from './api.js';
@@ -9,7 +9,7 @@ import { html } from './lib/lit-html.js';
 import { say } from './words.js';
 
 /**
- * What a read needs from its page.
+ * The callbacks that a page provides to a `Read`.
  * @typedef {object} Host
  * @property {(request: () => Promise<void>) => Promise<void>} run runs the request, and renders the page
  * @property {() => boolean} isShown whether the read is still needed, so that a transient failure is retried

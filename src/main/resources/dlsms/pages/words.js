@@ -61,7 +61,7 @@ const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat']
   .map((key) => texts[key].split(' {{')[0].toLowerCase());
 
 /**
- * Drops the noun before a label that has one itself, to avoid “Room Study Room 2”.
+ * Omits "Seat" or "Room" before a label that already contains such a word, to avoid “Room Study Room 2”.
  * @param {string} text
  * @param {string} label
  */

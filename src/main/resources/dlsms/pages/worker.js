@@ -8,46 +8,46 @@
  * @type {any}
  */
 const worker = self;
-const cache = 'dlsms-pages';
+const cacheName = 'dlsms-pages';
 const anyVariant = { ignoreVary: true };
 
 /** Matches the student page paths. Only these pages are cached, because the others are useless offline. */
-const students = /^\/(s\/\d+)?$/;
+const studentPaths = /^\/(s\/\d+)?$/;
 
 worker.addEventListener('install', () => worker.skipWaiting());
 worker.addEventListener('activate', (/** @type {any} */ event) => event.waitUntil(worker.clients.claim()));
 
 /** Serialises changes of the cache, because two tabs may show different versions. */
-let keeping = Promise.resolve();
+let cacheQueue = Promise.resolve();
 
 worker.addEventListener('message', (/** @type {any} */ event) => {
-  keeping = keeping.then(() => keep(event.data)).catch(() => {}); // the next visit tries again
-  event.waitUntil(keeping);
+  cacheQueue = cacheQueue.then(() => cacheVersion(event.data)).catch(() => {}); // the next visit tries again
+  event.waitUntil(cacheQueue);
 });
 
 /**
- * Stores the version that a page has loaded. The stored HTML is replaced last, so that its files are always complete.
+ * Caches the version that a page has loaded. The HTML is replaced last, so that it never refers to missing files.
  * @param {{linked: string[], textsAddress: string}} version the files that the HTML names, and the texts in use
  */
-async function keep({ linked, textsAddress }) {
-  const kept = await caches.open(cache);
+async function cacheVersion({ linked, textsAddress }) {
+  const cached = await caches.open(cacheName);
   const isOfVersion = async (/** @type {Response | undefined} */ page) => {
     const text = await page?.clone().text();
     return linked.every((file) => text?.includes(file));
   };
   const files = [...new Set([...linked, textsAddress])];
   await store(files);
-  if (!(await isOfVersion(await kept.match('/', anyVariant)))) {
+  if (!(await isOfVersion(await cached.match('/', anyVariant)))) {
     const page = await fetch('/', { cache: 'force-cache' }).then(async (known) =>
       (await isOfVersion(known)) ? known : fetch('/'),
     );
     if (!(await isOfVersion(page))) {
       return; // a node with another version has answered
     }
-    await kept.put('/', page);
+    await cached.put('/', page);
   }
-  const unused = (await kept.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
-  await Promise.all(unused.map((each) => kept.delete(each, anyVariant)));
+  const unused = (await cached.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
+  await Promise.all(unused.map((each) => cached.delete(each, anyVariant)));
 }
 
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
@@ -57,7 +57,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
     return;
   }
   if (request.mode === 'navigate') {
-    if (students.test(pathname)) {
+    if (studentPaths.test(pathname)) {
       event.respondWith(newestPage(request));
     }
   } else if (/\.(js|css|svg|webmanifest)$/.test(pathname)) {
@@ -73,31 +73,34 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
  */
 async function file(request, clientId) {
   const client = await worker.clients.get(clientId);
-  const isForStudents = !client || students.test(new URL(client.url).pathname);
+  const isForStudents = !client || studentPaths.test(new URL(client.url).pathname);
   return (isForStudents && (await caches.match(request, anyVariant))) || fetch(request);
 }
 
 /** After this time without a response, the stored version is used. */
-const patienceMillis = 2_000;
+const networkTimeoutMillis = 2_000;
 
 /**
  * Returns the server's page if it arrives in time with all its files, and otherwise the stored one.
  * @param {Request} request
  */
 async function newestPage(request) {
-  const kept = await caches.match('/', anyVariant);
-  if (!kept) {
+  const cached = await caches.match('/', anyVariant);
+  if (!cached) {
     return fetch(request);
   }
   const stop = new AbortController(); // frees one of the few connections per host
-  const whole = fetch(request, { signal: stop.signal })
+  const completePage = fetch(request, { signal: stop.signal })
     .then(async (answer) => {
       await store(await filesOf(await answer.clone().text()));
-      return answer.status === 429 || answer.status >= 500 ? kept : answer;
+      return answer.status === 429 || answer.status >= 500 ? cached : answer;
     })
-    .catch(() => kept);
-  const chosen = await Promise.race([whole, new Promise((resolve) => setTimeout(resolve, patienceMillis, kept))]);
-  if (chosen === kept) {
+    .catch(() => cached);
+  const chosen = await Promise.race([
+    completePage,
+    new Promise((resolve) => setTimeout(resolve, networkTimeoutMillis, cached)),
+  ]);
+  if (chosen === cached) {
     stop.abort();
   }
   return chosen;
@@ -109,26 +112,26 @@ async function newestPage(request) {
  */
 async function filesOf(page) {
   const linked = page.match(/\/static\/[^"]+/g) ?? [];
-  const stored = await (await caches.open(cache)).keys();
+  const stored = await (await caches.open(cacheName)).keys();
   const chosen = stored.map((each) => each.url.match(/\/student\/([^/]+,)/)?.[1]).find(Boolean) ?? '';
   return [...new Set([...linked, ...linked.map((each) => each.replace('/student/', `$&${chosen}`))])];
 }
 
 /** @param {string[]} files */
 async function store(files) {
-  const kept = await caches.open(cache);
-  await Promise.all(files.map(async (file) => (await kept.match(file, anyVariant)) ?? kept.add(file)));
+  const cached = await caches.open(cacheName);
+  await Promise.all(files.map(async (file) => (await cached.match(file, anyVariant)) ?? cached.add(file)));
 }
 
 // Notifications -------------------------------------------------------------------------------------------------------
 
 /** Serialises notifications. A phone that comes online gets several at once, and the newest must be shown last. */
-let showing = Promise.resolve();
+let notificationQueue = Promise.resolve();
 
 worker.addEventListener('push', (/** @type {any} */ event) => {
   const show = () => notify(event.data.json());
-  showing = showing.then(show, show);
-  event.waitUntil(showing);
+  notificationQueue = notificationQueue.then(show, show);
+  event.waitUntil(notificationQueue);
 });
 
 /**
@@ -152,10 +155,10 @@ worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
  */
 async function open(page) {
   const windows = await worker.clients.matchAll({ type: 'window' });
-  const own = windows.find((/** @type {any} */ each) => students.test(new URL(each.url).pathname));
-  if (own) {
-    await own.focus();
-    await own.navigate(page.href);
+  const studentWindow = windows.find((/** @type {any} */ each) => studentPaths.test(new URL(each.url).pathname));
+  if (studentWindow) {
+    await studentWindow.focus();
+    await studentWindow.navigate(page.href);
   } else {
     await worker.clients.openWindow(page.href);
   }

@@ -82,10 +82,10 @@ export class Check {
     if (this.isRunning || this.failure) {
       return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || drawText('check.running')}</p>`;
     }
-    const agrees = this.findings.every((each) => !each.differences.length);
+    const matches = this.findings.every((each) => !each.differences.length);
     return this.findings.length
-      ? html`<p class=${agrees ? 'verdict agrees' : 'verdict differs'}>
-      ${drawText(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
+      ? html`<p class=${matches ? 'verdict agrees' : 'verdict differs'}>
+      ${drawText(!matches ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
       : nothing;
   }
 
@@ -110,9 +110,11 @@ export class Check {
     const source = decidingSource(allocation);
     const pasted = this.pasted[what];
     const value = canonicalNumber(pasted, what === 'hash' ? { ...source, count: 0 } : source);
-    const agrees = value === (what === 'hash' ? allocation.list_sha256 : allocation.number);
+    const matches = value === (what === 'hash' ? allocation.list_sha256 : allocation.number);
     const incomplete = what === 'number' && source.count ? 'compare.not-whole' : 'compare.not-hex';
-    const said = drawText(value ? `compare.${agrees ? 'same' : 'other'}-${what}` : incomplete, { count: source.count });
+    const message = drawText(value ? `compare.${matches ? 'same' : 'other'}-${what}` : incomplete, {
+      count: source.count,
+    });
     return html`
       <div class="comparison" id=${`compare-${what}`}>
         <label>${drawText(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -120,8 +122,8 @@ export class Check {
             this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
             this.show();
           }}></label>
-        <p role="status" class=${!value ? 'small' : agrees ? 'agrees' : 'differs'}>
-          ${pasted.trim() ? said : nothing}</p>
+        <p role="status" class=${!value ? 'small' : matches ? 'agrees' : 'differs'}>
+          ${pasted.trim() ? message : nothing}</p>
       </div>`;
   }
 

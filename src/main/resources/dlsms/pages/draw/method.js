@@ -77,14 +77,14 @@ export async function orderOf(number, tickets, progress) {
  */
 export async function placesOf(draw, order, places, progress) {
   const pause = pacer(progress);
-  const told = new Map(draw.tickets.map((ticket) => [ticket.code, ticket]));
+  const ticketsByCode = new Map(draw.tickets.map((ticket) => [ticket.code, ticket]));
   /** @type {Claim[]} */
   const claims = order.map((ticket) => ({
     ticket,
     place: 0,
     isKept: false,
-    keptAfter: told.get(ticket.code)?.kept_after ?? [],
-    leavesAfter: told.get(ticket.code)?.leaving?.after_round ?? Infinity,
+    keptAfter: ticketsByCode.get(ticket.code)?.kept_after ?? [],
+    leavesAfter: ticketsByCode.get(ticket.code)?.leaving?.after_round ?? Infinity,
   }));
   /** @type {Set<number>} */
   const out = new Set();
@@ -100,8 +100,8 @@ export async function placesOf(draw, order, places, progress) {
     if (done < draw.rounds) {
       const free = new Set(places.filter((place) => !out.has(place)));
       claims.forEach((claim) => free.delete(claim.place));
-      const inLine = claims.filter((claim) => claim.leavesAfter > done && !claim.isKept);
-      await runRound(inLine, free, () => pause(done / draw.rounds));
+      const activeClaims = claims.filter((claim) => claim.leavesAfter > done && !claim.isKept);
+      await runRound(activeClaims, free, () => pause(done / draw.rounds));
     }
     await pause(done / draw.rounds);
   }

@@ -52,7 +52,7 @@ function warning() {
  * @param {() => void} changed
  */
 export function addressField(changed) {
-  const flaw = warning();
+  const warningText = warning();
   const take = (/** @type {Event} */ event) => {
     localStorage.setItem(addressStorageKey, /** @type {HTMLInputElement} */ (event.target).value.trim());
     changed();
@@ -60,8 +60,8 @@ export function addressField(changed) {
   return html`
     <label class="field address">${say('codes-address')}
       <input type="url" name="address" .value=${enteredAddress()} aria-invalid=${!printedAddress()}
-        aria-describedby=${flaw ? 'address-flaw' : nothing} @change=${take}></label>
-    ${flaw ? html`<p id="address-flaw" class="alert address" role="alert">${say(flaw)}</p>` : nothing}`;
+        aria-describedby=${warningText ? 'address-flaw' : nothing} @change=${take}></label>
+    ${warningText ? html`<p id="address-flaw" class="alert address" role="alert">${say(warningText)}</p>` : nothing}`;
 }
 
 /** Renders a warning on each slip if the URL only works on this computer, so that staff don't hand the slip out. */

@@ -32,9 +32,9 @@ const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', '
  */
 export function areaCards(areas, seats, hours, times, address) {
   const isWall = matchMedia('(min-width: 700px) and (min-height: 500px)').matches;
-  const turns = isWall ? Math.ceil(areas.length / cardsMax) : 1;
-  const size = Math.ceil(areas.length / turns);
-  const turn = Math.floor(times.now.getTime() / rotationMillis) % turns;
+  const pageCount = isWall ? Math.ceil(areas.length / cardsMax) : 1;
+  const size = Math.ceil(areas.length / pageCount);
+  const turn = Math.floor(times.now.getTime() / rotationMillis) % pageCount;
   const shown = areas.slice(turn * size, (turn + 1) * size);
   const columns = Math.ceil(Math.sqrt(shown.length));
   return html`
@@ -49,7 +49,7 @@ export function areaCards(areas, seats, hours, times, address) {
         ),
       )}
     </main>
-    ${turns > 1 ? html`<aside class="turn">${turn + 1} / ${turns}</aside>` : nothing}`;
+    ${pageCount > 1 ? html`<aside class="turn">${turn + 1} / ${pageCount}</aside>` : nothing}`;
 }
 
 /** @param {Area} area @param {Seat[]} seats @param {Hours} hours @param {Times} times @param {Address} address */
@@ -57,7 +57,7 @@ function card(area, seats, hours, { now, known }, address) {
   const id = area.id ?? '';
   const closes = hours.closes(id, now);
   const { free, kind, all } = summary(seats, known, Boolean(closes));
-  const says = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
+  const headline = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
       <div><h2><a href=${address(id)}>${area.name}</a></h2>
@@ -67,7 +67,7 @@ function card(area, seats, hours, { now, known }, address) {
           class="features">${
             kind === 'full' ? nothing : commonFeatures(seats).map((each) => ` · ${each}`)
           }</span></p></div>
-      <strong>${says}</strong>
+      <strong>${headline}</strong>
       <progress aria-hidden="true" max=${Math.max(all, 1)} value=${kind === 'closed' ? 0 : all - free}></progress>
     </section>`;
 }

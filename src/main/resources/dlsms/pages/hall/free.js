@@ -12,7 +12,7 @@ const freeMillisMin = 15 * 60_000;
 const nearlyFullFraction = 0.1;
 
 /**
- * Returns the `context` for a text about an area, which is that of rooms if it has nothing else.
+ * Returns the `context` for a text about an area. It selects the room variant if the area has only group rooms.
  * @param {Seat[]} seats
  */
 export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every(isRoom));
@@ -52,7 +52,13 @@ export function nextFree(seats, now) {
  */
 export function summary(seats, now, isOpen) {
   const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
-  const few = Math.max(1, seats.length * nearlyFullFraction);
-  const kind = !isOpen ? 'closed' : free === 0 ? 'full' : free <= few && free < seats.length ? 'few' : 'free';
+  const nearlyFullCount = Math.max(1, seats.length * nearlyFullFraction);
+  const kind = !isOpen
+    ? 'closed'
+    : free === 0
+      ? 'full'
+      : free <= nearlyFullCount && free < seats.length
+        ? 'few'
+        : 'free';
   return { free, kind, all: seats.length };
 }

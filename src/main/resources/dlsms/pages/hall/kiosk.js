@@ -62,23 +62,23 @@ export class Kiosk {
       );
     }
     setInterval(() => this.tick(), 1000);
-    const told = new URLSearchParams(location.search);
+    const parameters = new URLSearchParams(location.search);
     const own = sessionStorage.getItem(queryStorageKey);
-    const isBack = told.has('signed-in') || told.has('refused');
-    if (isBack) {
-      // This page ends the session that the sign-in has created at a CAS server.
+    const isBackFromSignIn = parameters.has('signed-in') || parameters.has('refused');
+    if (isBackFromSignIn) {
+      // End the CAS server's session from this sign-in, by loading the sign-out page in a hidden frame.
       document.body.append(Object.assign(document.createElement('iframe'), { hidden: true, src: '/sign-out/kiosk' }));
     }
-    if (own && isBack) {
+    if (own && isBackFromSignIn) {
       history.replaceState(null, '', own);
       this.branch = new URLSearchParams(own).get('branch') ?? '';
     }
     sessionStorage.setItem(queryStorageKey, location.search);
-    this.notice = told.has('refused') ? sentence({ reason: told.get('refused') ?? '' }) : '';
+    this.notice = parameters.has('refused') ? sentence({ reason: parameters.get('refused') ?? '' }) : '';
     this.show();
     this.focus();
     this.hasCookie = true;
-    if (told.has('signed-in')) {
+    if (parameters.has('signed-in')) {
       await this.attempt(() => new Visit(undefined, this.branch).look());
     } else {
       // End any session that staff left behind when they set up the kiosk, so that students can't use it.
@@ -149,11 +149,11 @@ export class Kiosk {
   }
 
   start() {
-    const here = signInMethods(() => this.show());
+    const methods = signInMethods(() => this.show());
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
-        ${here?.university ? html`<p class="university">${universityLinks(here, '/hall?kiosk')}</p>` : nothing}
+        ${methods?.university ? html`<p class="university">${universityLinks(methods, '/hall?kiosk')}</p>` : nothing}
         <form novalidate autocomplete="off" @submit=${(/** @type {SubmitEvent} */ event) => this.signIn(event)}>
           <label>${say('kiosk-id')} <input name="student_id" autocomplete="off" autocapitalize="off" spellcheck="false"
             required></label>
@@ -211,20 +211,20 @@ export class Kiosk {
   async attempt(work) {
     const began = {};
     this.attempted = began;
-    const isGone = () => this.attempted !== began || !this.isBusy;
+    const isAbandoned = () => this.attempted !== began || !this.isBusy;
     this.isBusy = true;
     this.notice = '';
     this.show();
     try {
       const visit = await work();
-      if (!isGone()) {
+      if (!isAbandoned()) {
         this.visit = visit;
       }
     } catch (error) {
       if (!(error instanceof Problem)) {
         throw error;
       }
-      if (!isGone()) {
+      if (!isAbandoned()) {
         this.notice = error.message;
         error.afterOutage(() => {
           this.notice = this.notice === error.message ? '' : this.notice;
@@ -232,7 +232,7 @@ export class Kiosk {
         });
       }
     } finally {
-      if (!isGone()) {
+      if (!isAbandoned()) {
         this.isBusy = false;
         this.touchedAt = Date.now(); // waiting for a response is not idle time
         this.show();

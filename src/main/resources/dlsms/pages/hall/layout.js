@@ -103,9 +103,13 @@ function layoutOnPicture(seats, given, picture) {
   const area = { plan: { shapes: given }, picture };
   const { cell, seats: points } = onPicture(seats, area);
   const sheet = { x: 0, y: 0, ...extentOf(picture), picture };
-  const isWhole = Math.max(sheet.width, sheet.height) <= uncroppedCellsMax * cell;
-  const boxes = points.map((each) => squareAround(each, isWhole ? cell : cell * (1 + 2 * cropMarginCells)));
-  return scaledToSvg(seats, { cell, points, shapes: [sheet, ...shapesOf(area)] }, isWhole ? [sheet, ...boxes] : boxes);
+  const isUncropped = Math.max(sheet.width, sheet.height) <= uncroppedCellsMax * cell;
+  const boxes = points.map((each) => squareAround(each, isUncropped ? cell : cell * (1 + 2 * cropMarginCells)));
+  return scaledToSvg(
+    seats,
+    { cell, points, shapes: [sheet, ...shapesOf(area)] },
+    isUncropped ? [sheet, ...boxes] : boxes,
+  );
 }
 
 /** @param {Point} centre @param {number} size */

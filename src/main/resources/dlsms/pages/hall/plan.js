@@ -11,7 +11,7 @@ import { seatPitch } from './layout.js';
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('./layout.js').Layout} Layout */
 
-const edge = 7;
+const seatInset = 7;
 
 /** The approximate width of a character relative to its height. Chinese characters are square. */
 const charAspectRatio = 0.68;
@@ -97,10 +97,10 @@ const widthInEms = (text) => [...text].reduce((sum, letter) => sum + (letter > '
 function seatPicture(seat, name, x, y, free) {
   const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
   const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];
-  const size = seatPitch - 2 * edge;
+  const size = seatPitch - 2 * seatInset;
   return svg`<g class="seat ${free ? 'free' : 'taken'}" data-seat=${seat.id ?? 0}
       transform="translate(${x - seatPitch / 2} ${y - seatPitch / 2})">
-    <rect x=${edge} y=${edge} width=${size} height=${size} rx="14"></rect>
+    <rect x=${seatInset} y=${seatInset} width=${size} height=${size} rx="14"></rect>
     ${free ? nothing : svg`<line x1="30" x2="70" y1="79" y2="79"></line>`}
     ${lines.map(
       (line, at) => svg`<text x="50" y=${lines.length > 1 ? 29 + 28 * at : 50}

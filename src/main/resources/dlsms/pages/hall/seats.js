@@ -45,8 +45,8 @@ export class ScreenSeats extends LiveSeats {
    * @param {() => void} heard is called whenever data arrives
    */
   async watch(stop, heard) {
-    const over = new AbortController();
-    const end = () => over.abort();
+    const controller = new AbortController();
+    const end = () => controller.abort();
     stop.addEventListener('abort', end);
     let timer = setTimeout(end, silenceMillisMax);
     try {
@@ -55,7 +55,7 @@ export class ScreenSeats extends LiveSeats {
       const response = await fetch(`/v1/branches/${encodeURIComponent(this.branch)}/live`, {
         headers: { Authorization: `Bearer ${await token()}` },
         credentials: 'omit',
-        signal: over.signal,
+        signal: controller.signal,
       });
       if (!response.ok || !response.body) {
         discardToken();

@@ -1,6 +1,6 @@
 /** Reloads an unattended page when the nodes serve a new version of it. */
 
-let loaded = fetchETag().catch(() => '');
+let loadedETag = fetchETag().catch(() => '');
 
 /** Returns the page's ETag. The page names the versions of its files, so the tag changes with them. */
 async function fetchETag() {
@@ -20,8 +20,8 @@ export const isServerReachable = () =>
  * connections.
  */
 export async function reloadIfChanged() {
-  const [before, now] = [await loaded, await fetchETag().catch(() => '')];
-  loaded = Promise.resolve(before || now);
+  const [before, now] = [await loadedETag, await fetchETag().catch(() => '')];
+  loadedETag = Promise.resolve(before || now);
   if (before && now && before !== now) {
     location.reload(); // safe, because a node has just responded
   }

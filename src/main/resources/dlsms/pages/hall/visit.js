@@ -129,13 +129,13 @@ export class Visit {
 
   /** @param {Visit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
   card({ reservation, label, actions }, isBusy, attempt) {
-    const isThere = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
+    const isPresent = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
     const offered = (actions.actions ?? []).flatMap((each) =>
-      (each.kind === 'CHECK_IN' && !isThere) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : [],
+      (each.kind === 'CHECK_IN' && !isPresent) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : [],
     );
-    const areAboutThis = actions.reservation_id === reservation.id;
-    const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
-    const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
+    const actionsApply = actions.reservation_id === reservation.id;
+    const possible = offered.filter((each) => actionsApply && (each.allowed || each.reason === 'CODE_NEEDED'));
+    const refused = offered.find((each) => actionsApply && !possible.length && each.kind === 'CHECK_IN');
     const from = time(reservation.start_time);
     const times = { from: clock(from), until: formatEnd(time(reservation.end_time), from) };
     return html`

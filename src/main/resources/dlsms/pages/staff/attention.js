@@ -21,12 +21,12 @@ const pollMillis = 15_000;
 /** @type {Attention} */
 const noAttention = { branch: '', needsApproval: false, screensOff: [] };
 
-let known = noAttention;
+let latestAttention = noAttention;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 const requestNumbers = { asked: 0, answered: 0 };
 
-export const attention = () => (known.branch === desk.branch ? known : noAttention);
+export const attention = () => (latestAttention.branch === desk.branch ? latestAttention : noAttention);
 
 export async function loadAttention() {
   const { branch } = desk;
@@ -46,7 +46,7 @@ export async function loadAttention() {
     : [];
   if (number > requestNumbers.answered) {
     requestNumbers.answered = number;
-    known = {
+    latestAttention = {
       branch,
       approvals: reservations,
       needsApproval: reservations.length > 0 || rules.some((each) => each.approval_hours),
@@ -80,8 +80,8 @@ export async function loadLending() {
   ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
   if (number > lending.answered) {
     lending.answered = number;
-    const awaited = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
-    Object.assign(lending, { branch, awaited: may('manage') ? awaited : [], overdue: loans.length });
+    const awaitingNumber = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
+    Object.assign(lending, { branch, awaited: may('manage') ? awaitingNumber : [], overdue: loans.length });
   }
 }
 

@@ -9,7 +9,7 @@ import { desk, sayOfSeat, seatName } from './desk.js';
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Partial<Schemas['ChangePreview']>} Preview */
 
-/** The effects for which the API doesn't refuse a change. */
+/** The effects that don't cause the API to refuse a change. */
 const nonBlockingEffects = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
 
 const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...nonBlockingEffects]);
@@ -22,7 +22,7 @@ export const affectedCount = (previews) =>
   sum(previews, 'shortened') + sum(previews, 'moved') + sum(previews, 'cancelled');
 
 /**
- * Returns a text about a seat of which the preview gives only the name.
+ * Returns a text about a seat. The seat is looked up by name, because the preview doesn't include its id.
  * @param {'staff.will-move' | 'staff.seat-named'} text
  */
 const seatText = (text, seat = '') =>

@@ -66,9 +66,9 @@ export const desk = {
 
 let draw = () => {};
 
-/** @param {() => void} how */
-export function setRenderer(how) {
-  draw = how;
+/** @param {() => void} renderer */
+export function setRenderer(renderer) {
+  draw = renderer;
 }
 
 export const show = () => draw();
@@ -315,8 +315,10 @@ export function signedOut() {
 /** Loads the branches in which the user has rights. */
 export async function refreshBranches() {
   const { branches } = await ask('/v1/branches');
-  const own = worksEverywhere() ? undefined : desk.user?.staff_branches;
-  desk.branches = branches.filter((/** @type {Schemas['Branch']} */ each) => !own || own.includes(each.id ?? ''));
+  const ownBranches = worksEverywhere() ? undefined : desk.user?.staff_branches;
+  desk.branches = branches.filter(
+    (/** @type {Schemas['Branch']} */ each) => !ownBranches || ownBranches.includes(each.id ?? ''),
+  );
 }
 
 export async function refreshAreas() {
@@ -383,11 +385,11 @@ export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'sta
 
 /**
  * Returns a count such as "4 seats", "2 rooms" or "4 seats · 2 rooms".
- * @param {Seat[]} those
+ * @param {Seat[]} seatList
  */
-export function seatCount(those) {
-  const rooms = those.filter(isRoom).length;
-  const desks = those.length - rooms;
+export function seatCount(seatList) {
+  const rooms = seatList.filter(isRoom).length;
+  const desks = seatList.length - rooms;
   return [(desks || !rooms) && count('staff.seat-count', desks), rooms && count('staff.room-count', rooms)]
     .filter(Boolean)
     .join(' · ');

@@ -168,8 +168,8 @@ const isPermitted = (page) => page.needs.some(may);
 /** Returns the page in the address. Any other address, such as `#approvals`, leads to the user's start page. */
 function requestedPage() {
   const name = location.hash.slice(1).split('/')[0];
-  const isThere = name in pages && (isPermitted(pages[name]) || !desk.user);
-  return isThere ? name : (['today', 'reports', 'cluster'].find((each) => isPermitted(pages[each])) ?? 'today');
+  const isAvailable = name in pages && (isPermitted(pages[name]) || !desk.user);
+  return isAvailable ? name : (['today', 'reports', 'cluster'].find((each) => isPermitted(pages[each])) ?? 'today');
 }
 
 /** The name of the visible page. A newly selected page may still be loading. */

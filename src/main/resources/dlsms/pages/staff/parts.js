@@ -75,13 +75,13 @@ export const form = (title, content, does, others) => html`
  * @param {string} name
  * @param {string | number | undefined} [text]
  * @param {{type?: string, isNeeded?: boolean, max?: number, hint?: string, least?: number, most?: number,
- *     focus?: boolean}} [how]
+ *     focus?: boolean}} [options]
  */
-export const field = (label, name, text = '', how = {}) => html`
+export const field = (label, name, text = '', options = {}) => html`
   <label class="field">${label}
-    <input name=${name} type=${how.type ?? 'text'} .value=${String(text)} ?required=${how.isNeeded}
-      maxlength=${how.max ?? 200} placeholder=${how.hint ?? nothing} min=${how.least ?? nothing}
-      max=${how.most ?? nothing} autocomplete="off" ?autofocus=${how.focus}></label>`;
+    <input name=${name} type=${options.type ?? 'text'} .value=${String(text)} ?required=${options.isNeeded}
+      maxlength=${options.max ?? 200} placeholder=${options.hint ?? nothing} min=${options.least ?? nothing}
+      max=${options.most ?? nothing} autocomplete="off" ?autofocus=${options.focus}></label>`;
 
 const foundMax = 8;
 
@@ -127,8 +127,8 @@ export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', 
 export function unavailableReason(seat, from, until) {
   const closures = seat.taken.filter((each) => each.closed);
   const soon = new Date(+libraryNow() + 60_000);
-  const isClosedForGood = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), soon));
-  if (isClosedForGood || closures.some((each) => overlaps(each, from, until))) {
+  const isClosedIndefinitely = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), soon));
+  if (isClosedIndefinitely || closures.some((each) => overlaps(each, from, until))) {
     return say('today.key-closed');
   }
   return [...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until))
@@ -137,7 +137,7 @@ export function unavailableReason(seat, from, until) {
 }
 
 /**
- * Returns a warning if a period reaches beyond the reservations that a seat lists.
+ * Returns a warning if a period extends past the end of the seat's truncated list of reservations.
  * @param {import('./desk.js').Seat} seat @param {Date} until
  */
 export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>

@@ -1,6 +1,6 @@
 /**
- * Starts the reads of the staff pages. A page passes its first read to `load`, and renders everything that depends on
- * the response inside `loaded`.
+ * Loads the data of the staff pages. A page passes its initial request to `load`, and renders everything that depends
+ * on the response inside `loaded`.
  */
 
 import { nothing } from '../lib/lit-html.js';
@@ -14,7 +14,7 @@ export { loading };
 /** @type {{read: Read<void>, page: import('./desk.js').Page | undefined, branch: string, user?: number} | undefined} */
 let latestRead;
 
-/** Returns the latest read, if it belongs to what is shown. */
+/** Returns the latest read if it belongs to the current page, branch and user. */
 const currentRead = () =>
   latestRead && latestRead.page === desk.page && latestRead.branch === desk.branch && latestRead.user === desk.user?.id
     ? latestRead.read
@@ -38,7 +38,7 @@ export function load(work) {
   return read.start();
 }
 
-/** Repeats the open page's read after a change, and keeps its content on the screen meanwhile. */
+/** Reloads the open page's data after a change. The old content stays visible meanwhile. */
 export function reload() {
   const read = currentRead();
   if (read) {
@@ -61,7 +61,7 @@ export const hasFailedWith = (message) => !isLoaded() && currentRead()?.problem 
 export const isLoaded = () => Boolean(currentRead()?.isLoaded);
 
 /**
- * Renders the page's content in the state of its read.
+ * Renders the page's content once its data has loaded, and a loading or error message until then.
  * @param {() => Drawn} view
  * @param {string} [empty] replaces the view if it is not an empty string
  * @returns {Drawn}

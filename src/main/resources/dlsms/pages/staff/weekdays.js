@@ -7,10 +7,10 @@ export { weekdays } from '../times.js';
 /**
  * Returns the localised name of a weekday. The reference date, 21 December 2026, is a Monday.
  * @param {number} at 0 for Monday
- * @param {'long' | 'short'} [how]
+ * @param {'long' | 'short'} [length]
  */
-export const weekdayName = (at, how = 'long') =>
-  new Date(Date.UTC(2026, 11, 21 + at)).toLocaleDateString(locale, { weekday: how, timeZone: 'UTC' });
+export const weekdayName = (at, length = 'long') =>
+  new Date(Date.UTC(2026, 11, 21 + at)).toLocaleDateString(locale, { weekday: length, timeZone: 'UTC' });
 
 /** @param {string} time such as `08:30` or `24:00` */
 export const clockName = (time) =>

@@ -95,13 +95,15 @@ async function showReserved(all) {
     go('mine');
   }
   const [start, end] = [time(first.start_time), time(first.end_time)];
-  const yours = confirmSeat(seat, end);
-  const said = isAhead ? say('seats.said-reserved', { ...seatTextValues(seat), when: period(start, end) }) : yours;
+  const confirmation = confirmSeat(seat, end);
+  const message = isAhead
+    ? say('seats.said-reserved', { ...seatTextValues(seat), when: period(start, end) })
+    : confirmation;
   return isPending(first)
     ? say('party.said-held', seatTextValues(seat))
     : all.length > 1
       ? say('several.said', { count: all.length })
-      : said;
+      : message;
 }
 
 /**
@@ -128,7 +130,8 @@ async function createBatch(all, people) {
 }
 
 /**
- * Returns the handler for a refusal of new reservations. A batch can't be validated, so it is offered no earlier end.
+ * Returns a refusal handler that offers an earlier end time. Batches get no such offer, because the API can't validate
+ * them.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
 const shorterOfferHandler = ([first, ...more], people, retry) =>
@@ -173,7 +176,7 @@ export function reserveAny(wish, instead) {
 async function createAny(wish, instead) {
   const { area } = page;
   const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(instead[0].seat_id ?? 0)?.area];
-  // The wish itself also changes with the clock and with the free seats.
+  // Identify the request by the user's selection, because its body also changes with the clock and the free seats.
   const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
   const { reservations, waitlist_entry: entry } = await postPersistently(
@@ -189,7 +192,7 @@ async function createAny(wish, instead) {
   if (entry) {
     return showWaiting(entry, say('any.full'));
   }
-  const said = await showReserved(reservations);
+  const message = await showReserved(reservations);
   const [first] = reservations;
   if (first.area !== area) {
     const limits = seatArea === area ? areaQuotas(rules) : [];
@@ -198,9 +201,9 @@ async function createAny(wish, instead) {
       ...limits.map((limit) => `${areaName(area)}: ${limit}`),
     ].join(' ');
     page.outcome = { text, isTrue: () => page.mine.some(({ id }) => id === first.id) };
-    return `${text} ${said}`;
+    return `${text} ${message}`;
   }
-  return said;
+  return message;
 }
 
 /** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {People} [people] */
@@ -286,11 +289,11 @@ export const reportProblem = (old, kind) =>
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
 export function change(group, what) {
-  const left = [...group]; // a retry with a code skips completed ones
+  const remaining = [...group]; // a retry with a code skips completed ones
   return actWithProof(async (code) => {
     let changed;
-    for (; left.length; left.shift()) {
-      changed = await post(`/v1/reservations/${left[0].id}:${what}`, { code });
+    for (; remaining.length; remaining.shift()) {
+      changed = await post(`/v1/reservations/${remaining[0].id}:${what}`, { code });
     }
     rememberSeat(group[0].seat_id);
     if (what === 'stepAway' && !changed.away) {
@@ -314,8 +317,8 @@ export const cancelOrCheckOut = (all) =>
       try {
         await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
         freed.push(each);
-        const left = [...freed];
-        page.undo = { text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(left) };
+        const remaining = [...freed];
+        page.undo = { text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(remaining) };
       } catch (error) {
         if (!(error instanceof Problem) || error.isPassing) {
           throw error;
@@ -332,15 +335,15 @@ export const cancelOrCheckOut = (all) =>
 
 /**
  * Undoes cancellations or check-outs. If one seat is no longer free, the other reservations are still restored.
- * @param {Reservation[]} left the reservations to restore. Each is removed once handled, so that a retry skips it.
+ * @param {Reservation[]} remaining the reservations to restore. Each is removed once handled, so that a retry skips it.
  */
-const undoAll = (left) =>
+const undoAll = (remaining) =>
   actWithProof(async (code) => {
-    const [{ seat_id: seat, end_time: until }, ...more] = left;
+    const [{ seat_id: seat, end_time: until }, ...more] = remaining;
     let refusal;
-    for (; left.length; left.shift()) {
+    for (; remaining.length; remaining.shift()) {
       try {
-        await undoOne(left[0], code);
+        await undoOne(remaining[0], code);
       } catch (error) {
         if (!(error instanceof Problem) || error.allowsAnotherCode) {
           throw error;

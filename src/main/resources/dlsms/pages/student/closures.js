@@ -1,4 +1,4 @@
-/** Finds the cancellations that fall into a time at which the library is closed. A notice doesn't give the cause. */
+/** Finds the cancelled reservations that fall outside the opening hours. Notices don't state a cancellation's cause. */
 
 import { ask } from '../api.js';
 import { overlaps } from '../standing.js';
@@ -35,7 +35,7 @@ const readClosed = reader(async (ids) => {
 });
 
 /**
- * Returns the ids of the cancellations at whose time the library is closed, as far as that is known yet.
+ * Returns the ids of the cancellation notices for times when the library is closed. Empty while they are loading.
  * @param {Notice[]} notices
  */
 export function noticeIdsWhileClosed(notices) {

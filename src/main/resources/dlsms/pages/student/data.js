@@ -45,7 +45,7 @@ const rules = new Map();
 useZone(localStorage.getItem(zoneKey) ?? undefined);
 
 /**
- * Returns a place's rules for today. For a later reservation in the area on the page, returns those of its day.
+ * Returns a place's rules for today. For a future reservation in the current area, returns the rules for its day.
  * @param {{branch?: string, area?: string, start_time?: string}} place
  */
 export function rulesAt(place) {
@@ -58,7 +58,7 @@ export function rulesAt(place) {
 /** @param {{branch?: string, area?: string}} place */
 const placeOf = ({ branch, area }) => String([branch, area]);
 
-/** The number of running calls of `enter`, which loads the place too. */
+/** The number of `enter` calls in progress. Each also loads the current area's rules and opening hours. */
 let runningEnterCalls = 0;
 
 /** Loads the first view with one request, and opens the seat stream. */
@@ -160,7 +160,7 @@ function useOverview(overview) {
   if (overview.invitations) {
     useInvitations(overview.invitations);
   } else {
-    // an older node's overview has none
+    // older nodes omit invitations from the overview
     ask('/v1/users/me/invitations')
       .then((all) => page.overview === overview && useInvitations(all.reservations))
       .then(show, () => {});
@@ -209,7 +209,7 @@ function saveMine() {
  * @param {WaitlistEntry[]} entries
  */
 export async function addOwn(reservations, entries = []) {
-  // A reservation can end a wait, and a new entry can get an offer immediately.
+  // A reload may be needed: a reservation can end a waitlist entry, and a new entry can get an offer immediately.
   const isIncomplete =
     page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeOf(each)));
   requestOrder.added += 1;
@@ -242,7 +242,8 @@ function useNotices(notices) {
   const added = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
   page.told = notices;
   if (newestNoticeId !== undefined && newestNoticeId !== last) {
-    // Staff may have closed this area. The results of a draw don't suggest that, and reach thousands of pages at once.
+    // A new notice may mean that staff have closed this area, so reload it. Skip draw results, which imply no closure
+    // and reach thousands of pages at once.
     if (added.some((each) => !each.kind.startsWith('DRAW_'))) {
       refreshPlace();
     }
@@ -252,12 +253,12 @@ function useNotices(notices) {
   show();
 }
 
-/** Reads new notices to users of screen readers. @param {import('./page.js').Notice[]} added */
+/** Announces new notices to screen readers. @param {import('./page.js').Notice[]} added */
 function announce(added) {
   const current = currentNotices().map(({ id }) => id);
-  const told = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
-  if (told.length) {
-    page.heard = told.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
+  const toAnnounce = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
+  if (toAnnounce.length) {
+    page.heard = toAnnounce.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
     page.said = ''; // the last confirmation may be outdated
   }
 }
@@ -361,7 +362,7 @@ function refreshOwn() {
       .catch(() => {})
       .finally(show); // a failure is retried every minute
   } else if (page.live?.seats.size) {
-    // otherwise the data was just requested
+    // if no seats have arrived yet, the user's data has only just been requested
     refreshMine(true)
       .catch(() => {})
       .finally(show);
@@ -450,8 +451,8 @@ async function usePlace({ branch, area, areas, open_days: near, ...place }) {
   const beyond = daysAfter(date(libraryNow()), daysMax + 1);
   const drawn = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';
   const day = [page.start ? date(page.start) : '', drawn].find((each) => each >= beyond) ?? '';
-  const far = day ? (await openDays(branch, area, [beyond, daysAfter(day, -6)].sort()[1])).days : [];
+  const laterDays = day ? (await openDays(branch, area, [beyond, daysAfter(day, -6)].sort()[1])).days : [];
   if (page.rules === place.booking_rules) {
-    page.open = [...near.days, ...far].flatMap((each) => each.open_periods ?? []);
+    page.open = [...near.days, ...laterDays].flatMap((each) => each.open_periods ?? []);
   }
 }

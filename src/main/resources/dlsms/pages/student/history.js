@@ -28,17 +28,17 @@ export function recordView() {
   }
 }
 
-/** Handles a step back from a sheet's history entry. Returns false for other steps. */
+/** Handles Back navigation from a sheet's history entry. Returns false for any other navigation. */
 export function leaveSheet() {
-  const isLeft = isSheetEntry && !history.state?.isSheet && location.pathname + location.hash === '/';
+  const hasLeftSheet = isSheetEntry && !history.state?.isSheet && location.pathname + location.hash === '/';
   isSheetEntry = Boolean(history.state?.isSheet);
-  if (isLeft && isSheetOpen()) {
+  if (hasLeftSheet && isSheetOpen()) {
     closeSheet();
-    page.chosen = undefined; // browsers skip an entry that is added without a tap, so both sheets close at once
-  } else if (isLeft) {
+    page.chosen = undefined; // close both sheets: browsers skip history entries added without a user gesture
+  } else if (hasLeftSheet) {
     history.back();
   }
-  return isLeft;
+  return hasLeftSheet;
 }
 
 export function restoreTime() {

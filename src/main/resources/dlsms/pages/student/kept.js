@@ -4,18 +4,21 @@ import { textsAddress } from '../language.js';
 import { staysSignedIn } from '../session.js';
 import { areasByBranch, offlineDataKey, rememberSeatName, otherSeatNames, page, seatName } from './page.js';
 
-/** A cookie that ends with the browser, as a session does unless it stays signed in. */
+/** A cookie that expires when the browser closes, like the session of a user who didn't choose to stay signed in. */
 const browserSessionCookie = 'dlsms_kept=yes';
 
 export function saveForOffline() {
   document.cookie = `${browserSessionCookie}; Path=/; SameSite=Strict`;
-  const called = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
+  const seatNames = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
   const areas = [...areasByBranch].map(([branch, all]) => [
     branch,
     all.map(({ id, name, floor }) => ({ id, name, floor })),
   ]);
   const { user, mine, branches } = page;
-  localStorage.setItem(offlineDataKey, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
+  localStorage.setItem(
+    offlineDataKey,
+    JSON.stringify({ user, mine, called: seatNames, branches, areas, asOf: Date.now() }),
+  );
 }
 
 /**
@@ -43,7 +46,7 @@ export async function startWorker() {
   return navigator.serviceWorker.ready;
 }
 
-/** Has the service worker store this version of the pages. */
+/** Tells the service worker to cache this version of the pages. */
 export async function cachePages() {
   const linked = [...document.querySelectorAll('link, script[src]')].map(
     (each) => each.getAttribute('href') ?? each.getAttribute('src'),

@@ -1,4 +1,4 @@
-/** Decides which notices are still true, and which of those the user has not read. */
+/** Determines which notices still apply, and which of those are unread. */
 
 import { overlaps } from '../standing.js';
 import { date, dayMillis, libraryNow, time } from '../times.js';
@@ -68,11 +68,12 @@ function needsReplacement(notice) {
 const user = () => page.overview?.user;
 
 /**
- * What must hold for each kind of notice to be listed. Other kinds report a past event, and are listed while recent.
+ * The condition under which each kind of notice is listed. Other kinds describe past events and are listed while
+ * recent.
  * @type {[Notice['kind'][], Check][]}
  */
 const relevanceChecks = [
-  // These have a card with buttons for as long as they apply. Approvals are on the staff's pages.
+  // Never listed: these get their own card with buttons while they apply, and approvals appear on the staff pages.
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
@@ -140,7 +141,7 @@ const relevanceChecks = [
 const subjectOf = (notice) =>
   [notice.kind, notice.reservation_id, notice.seat_id, notice.loan_id, notice.allocation_id, notice.end_time].join();
 
-/** Returns the notices that are still true, newest first and without repetitions. */
+/** Returns the notices that still apply, newest first and without duplicates. */
 export const currentNotices = () =>
   page.told.filter((notice, at) => {
     const later = page.told.slice(0, at);

@@ -54,7 +54,7 @@ export const page = {
    */
   rules: {},
   /**
-   * The area's rules from each coming date on which they change.
+   * The area's future rules, keyed by the date on which they take effect.
    * @type {Record<string, BookingRules>}
    */
   laterRules: {},
@@ -96,7 +96,7 @@ export const page = {
   told: [],
   /** @type {Overview | undefined} the latest response with the user's data */
   overview: undefined,
-  /** Counts the reloads that no action of the user caused. Data outside the overview is reloaded when it changes. */
+  /** Counts the reloads not caused by a user action. Data outside the overview is reloaded when this changes. */
   refreshes: 0,
   /**
    * The time at which the cached data was fetched. Set only while the page is offline.
@@ -116,7 +116,7 @@ export const page = {
   /** An announcement of a change made by someone else, for screen readers. */
   heard: '',
   /**
-   * A result that the bar below the plan may not show otherwise. It is shown for as long as it is true.
+   * An action's result that the bar below the plan might not otherwise show. It stays visible while it applies.
    * @type {{text: string, isTrue: () => boolean} | undefined}
    */
   outcome: undefined,
@@ -208,7 +208,8 @@ export function seatAndArea(id = 0) {
 export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
 
 /**
- * Returns the day whose rules and draw apply to a start. After midnight, that is the day before until the area closes.
+ * Returns the date whose rules and draw apply to a start time. If the area stays open past midnight, this is the date
+ * on which it opened.
  * @param {Date} start
  */
 export function openingDay(start) {
@@ -234,9 +235,9 @@ export const rememberSeat = (seat) => localStorage.setItem(lastSeatKey, String(s
 let draw = () => {};
 let isRenderScheduled = false;
 
-/** @param {() => void} how */
-export function setRenderer(how) {
-  draw = how;
+/** @param {() => void} renderer */
+export function setRenderer(renderer) {
+  draw = renderer;
 }
 
 /** Schedules a render for the next frame, so that many changes cause only one render. */
@@ -311,7 +312,7 @@ async function run(work, card) {
   }
 }
 
-/** The notice of a temporary failure. The end of an outage removes it, but not a notice that has replaced it. */
+/** The message shown for a temporary failure. It is cleared when the outage ends, unless another has replaced it. */
 let outageNotice = '';
 
 /** @param {Problem} problem */
@@ -369,7 +370,7 @@ export function signedOut() {
   rememberSeat(undefined);
 }
 
-function leave() {
+function leaveCurrentPage() {
   page.visit += 1;
   page.isAsking = false;
   page.wayOut = undefined;
@@ -382,7 +383,7 @@ function leave() {
 
 /** @param {Tab} tab */
 export function go(tab) {
-  leave();
+  leaveCurrentPage();
   page.tab = tab;
   page.desk = undefined;
   page.notice = '';
@@ -394,12 +395,12 @@ export function go(tab) {
   show();
 }
 
-/** Returns the number of the stay that the link in a calendar event names, or 0. */
+/** Returns the stay id from the URL fragment, as used by links in calendar events, or 0. */
 export const linkedStayId = () => Number(location.hash.match(/^#mine\/(\d+)$/)?.[1] ?? 0);
 
 /** Opens the page for the current URL. */
 export function openFromUrl() {
-  leave();
+  leaveCurrentPage();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
   const tab = linkedStayId() ? 'mine' : location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;

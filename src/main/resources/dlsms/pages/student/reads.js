@@ -1,4 +1,4 @@
-/** Starts the reads of the student views. A view asks for its read on each render. */
+/** Loads the data of the student views. Each view calls its reader on every render. */
 
 import { nothing } from '../lib/lit-html.js';
 import { loaded, Read } from '../view-state.js';
@@ -17,8 +17,8 @@ function escalate(error) {
 }
 
 /**
- * Returns a function that gives a view its read, and starts the read if necessary. A new `subject` or user discards the
- * last response. A new `version` keeps it on the screen until the next one arrives.
+ * Returns a function that provides a view's `Read`, and starts the request if necessary. When `subject` or the user
+ * changes, the last response is discarded. When `version` changes, it stays visible until the next one arrives.
  * @template T
  * @param {(subject: string) => Promise<T>} work
  * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}
@@ -55,7 +55,8 @@ export function reader(work) {
 }
 
 /**
- * Renders one state for the reads behind a page's optional parts. Offline, the page leaves those parts out.
+ * Renders a single loading or error message for a page's optional parts. Renders nothing offline, where those parts are
+ * omitted.
  * @param {Read<any>[]} reads
  */
 export function stateOf(...reads) {

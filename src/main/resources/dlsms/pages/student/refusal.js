@@ -39,7 +39,9 @@ const refusal = () => html`
     ${page.wayOut ? html`<button class="main wide" @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}
   </div>`;
 
-/** Fills the best slot of the rendered page. A refusal beside the main button ends when the selection changes. */
+/**
+ * Shows the refusal in the most suitable slot. A refusal beside the main button is cleared when the selection changes.
+ */
 export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
   const best = ['main', page.actionCard, 'top']

@@ -181,7 +181,7 @@ function missingList({ users, total_count: total }, ticked) {
     return html`<p role="status"><b>${say('ends.nobody-missing')}</b></p>`;
   }
   const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
-  const untold = [...ticked].filter((each) => !each.email).length;
+  const withoutEmailCount = [...ticked].filter((each) => !each.email).length;
   return html`
     <p role="status"><b>${count('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
@@ -200,7 +200,7 @@ function missingList({ users, total_count: total }, ticked) {
         <td>${each.student_id}</td><td>${each.group}</td></tr>`,
       )}</tbody></table></div>
     ${truncationNote(users.length)}
-    ${untold ? html`<p>${count('ends.untold', untold)}</p>` : nothing}
+    ${withoutEmailCount ? html`<p>${count('ends.untold', withoutEmailCount)}</p>` : nothing}
     ${select(
       say('ends.when'),
       'days',

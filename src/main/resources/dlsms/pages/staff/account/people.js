@@ -26,10 +26,10 @@ const state = {
   /** @type {User[]} */
   users: [],
   more: '',
-  /** The search that `users` were found for. It is missing if typing has overtaken the first response. */
+  /** The search that produced `users`. Undefined if the user typed again before the first response arrived. */
   found: /** @type {Record<string, string> | undefined} */ (undefined),
   /**
-   * The users whose card another account has too.
+   * The users who share their card number with another account.
    * @type {User[]}
    */
   sharing: [],

@@ -340,13 +340,13 @@ const downloadPersonalData = (user) =>
 /** @param {User} user */
 const createSignInCode = (user) =>
   attempt(async () => {
-    const made = await post(user, 'createCode');
+    const created = await post(user, 'createCode');
     open(() =>
       form(
         say('staff.code'),
         html`
-    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(made.expire_time)) })}</p>
-    ${copyable(made.code, 'code')}`,
+    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(created.expire_time)) })}</p>
+    ${copyable(created.code, 'code')}`,
       ),
     );
   });

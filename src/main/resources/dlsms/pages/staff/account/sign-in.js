@@ -29,36 +29,42 @@ let isPolling = false;
 
 /** @param {Enter} enter */
 export function signIn(enter) {
-  const ways = signInMethods(show);
+  const methods = signInMethods(show);
   const submit = (/** @type {SubmitEvent} */ event) =>
     signInWith('/v1/sessions', submittedValues(event), attempt, enter);
   return html`
     <main class="sign-in">
       ${brand()}
       <h1>${say('staff.desk')}</h1>
-      ${ways?.needs_first_account && ways.passwords ? firstAccount(ways) : nothing}
+      ${methods?.needs_first_account && methods.passwords ? firstAccount(methods) : nothing}
       ${errorAlert()}
-      ${ways?.university ? universityLinks(ways) : nothing}
-      ${needsLink() ? linkForm(submit) : ways?.passwords ? (reset?.() ?? passwordForm(ways, submit, enter)) : nothing}
+      ${methods?.university ? universityLinks(methods) : nothing}
+      ${
+        needsLink()
+          ? linkForm(submit)
+          : methods?.passwords
+            ? (reset?.() ?? passwordForm(methods, submit, enter))
+            : nothing
+      }
       ${legalLinks()}</main>`;
 }
 
-/** @param {SignInWays} ways @param {(event: SubmitEvent) => unknown} submit @param {Enter} enter */
-const passwordForm = (ways, submit, enter) => html`
+/** @param {SignInWays} methods @param {(event: SubmitEvent) => unknown} submit @param {Enter} enter */
+const passwordForm = (methods, submit, enter) => html`
   <form @submit=${submit}>
     <label class="field">${say('staff.id')}
-      <input name="student_id" autocomplete="username" required ?autofocus=${!ways.needs_first_account}></label>
+      <input name="student_id" autocomplete="username" required ?autofocus=${!methods.needs_first_account}></label>
     <label class="field">${say('staff.password')}
       <input name="password" type="password" autocomplete="current-password" required></label>
     <button class="main">${say('staff.sign-in')}</button>
   </form>
-  <button class="quiet forgot" @click=${() => startPasswordReset(ways, enter)}>${say('enter.forgot')}</button>`;
+  <button class="quiet forgot" @click=${() => startPasswordReset(methods, enter)}>${say('enter.forgot')}</button>`;
 
-/** @param {SignInWays} ways @param {Enter} enter */
-const startPasswordReset = (ways, enter) =>
+/** @param {SignInWays} methods @param {Enter} enter */
+const startPasswordReset = (methods, enter) =>
   attempt(async () => {
     reset = await passwordReset({
-      ways,
+      ways: methods,
       idLabel: say('staff.id'),
       isForStaff: true,
       attempt,
@@ -69,11 +75,11 @@ const startPasswordReset = (ways, enter) =>
     });
   });
 
-/** @param {SignInWays} ways */
-function firstAccount(ways) {
+/** @param {SignInWays} methods */
+function firstAccount(methods) {
   if (!isPolling) {
     isPolling = true;
-    awaitFirstAccount(ways);
+    awaitFirstAccount(methods);
   }
   return html`
     <section class="card first-account">
@@ -85,11 +91,11 @@ function firstAccount(ways) {
     </section>`;
 }
 
-/** @param {SignInWays} ways */
-async function awaitFirstAccount(ways) {
-  while (ways.needs_first_account) {
+/** @param {SignInWays} methods */
+async function awaitFirstAccount(methods) {
+  while (methods.needs_first_account) {
     await new Promise((resolve) => setTimeout(resolve, pollMillis));
-    ways.needs_first_account = (await ask('/v1/sessions:ways').catch(() => ways)).needs_first_account;
+    methods.needs_first_account = (await ask('/v1/sessions:ways').catch(() => methods)).needs_first_account;
   }
   show();
 }

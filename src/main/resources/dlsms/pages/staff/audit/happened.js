@@ -288,9 +288,9 @@ function fieldsChanged(before, after, said, placeName) {
       if (name === 'week' || name === 'special_days') {
         return daysChanged(before[name], after[name]);
       }
-      const hasOld =
+      const showsOldValue =
         before[name] && typeof before[name] !== 'boolean' && !['terms_text', 'terms_translations'].includes(name);
-      const from = hasOld ? `${inWords(name, before)} → ` : '';
+      const from = showsOldValue ? `${inWords(name, before)} → ` : '';
       const value = opaqueFields.includes(name) ? say('did.changed') : from + inWords(name, after);
       return title ? [say('did.value', { name: title, value })] : [];
     });
@@ -354,8 +354,9 @@ export function tell(entry, placeName) {
     || optionalText(`did.${name}`)
     || optionalText(`did.some-${kind}`)
     || say('did.something');
-  const whole = entry.reason && !movingUpEvents.includes(event) ? say('did.because', { what: sentence }) : sentence;
-  const parts = whole
+  const fullSentence =
+    entry.reason && !movingUpEvents.includes(event) ? say('did.because', { what: sentence }) : sentence;
+  const parts = fullSentence
     .split(/\{\{(\w+)\}\}/)
     .map((text, at) =>
       at % 2

@@ -101,8 +101,10 @@ async function read(shown) {
   const entries = page.entries;
   await loadAreas(entries);
   if (search === state.search) {
-    const fresh = entries.filter((each, at) => !isSameMove(each, entries[at - 1] ?? shown[shown.length - 1]?.entry));
-    state.lines = [...shown, ...fresh.map((entry) => ({ entry, ...tell(entry, placeName) }))];
+    const newEntries = entries.filter(
+      (each, at) => !isSameMove(each, entries[at - 1] ?? shown[shown.length - 1]?.entry),
+    );
+    state.lines = [...shown, ...newEntries.map((entry) => ({ entry, ...tell(entry, placeName) }))];
     Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
   }
 }
@@ -242,9 +244,9 @@ function byDay(lines) {
       ?.push(line);
   }
   return [...days.values()].map(
-    (those) => html`
-    <section class="card happened"><h2>${day(time(those[0].entry.create_time))}</h2>
-      <ol>${those.map(row)}</ol></section>`,
+    (dayLines) => html`
+    <section class="card happened"><h2>${day(time(dayLines[0].entry.create_time))}</h2>
+      <ol>${dayLines.map(row)}</ol></section>`,
   );
 }
 
@@ -254,9 +256,10 @@ let renderCache = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
 /** @param {Line[]} lines */
 function list(lines) {
   renderCache = renderCache.lines === lines ? renderCache : { lines, days: byDay(lines) };
-  const isCut = state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
+  const isTruncated =
+    state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
   return html`${renderCache.days}
-    ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
+    ${isTruncated ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
     ${
       !state.next
         ? nothing

@@ -8,7 +8,7 @@ import { refreshInBackground, show } from '../desk.js';
 import { save, value } from '../parts.js';
 import { load, loaded } from '../view-state.js';
 
-const [few, many] = [200, 1000];
+const [smallPageSize, largePageSize] = [200, 1000];
 
 /** @typedef {{index?: string, create_time?: string, text?: string}} Entry */
 
@@ -18,7 +18,7 @@ const state = {
    * @type {Entry[]}
    */
   entries: [],
-  size: few,
+  size: smallPageSize,
   words: '',
 };
 
@@ -30,15 +30,15 @@ async function read(size) {
 
 const refresh = (size = state.size) => refreshInBackground(() => read(size));
 
-/** @param {Entry[]} those */
-const table = (those) => [
+/** @param {Entry[]} entries */
+const table = (entries) => [
   ['index', 'time', 'text'],
-  ...those.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
+  ...entries.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
 ];
 
 /** @type {import('../desk.js').Page} */
 export const serverLog = {
-  enter: () => load(() => read(few)),
+  enter: () => load(() => read(smallPageSize)),
   view() {
     const words = toSearchText(state.words).split(' ');
     const found = state.entries.filter((each) => words.every((word) => toSearchText(each.text ?? '').includes(word)));
@@ -64,9 +64,9 @@ export const serverLog = {
           )}</tbody></table></div>`,
       )}
       ${
-        state.entries.length === few && state.size === few
+        state.entries.length === smallPageSize && state.size === smallPageSize
           ? html`
-        <p><button @click=${() => refresh(many)}>${say('staff.more')}</button></p>`
+        <p><button @click=${() => refresh(largePageSize)}>${say('staff.more')}</button></p>`
           : nothing
       }`;
   },

@@ -95,22 +95,22 @@ export function whoSatHere(seat) {
 
 /** @param {import('../desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
 function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
-  const then = stays.filter((stay) => covers(stayPeriod(stay), at));
-  const others = stays.filter((stay) => !then.includes(stay));
+  const staysAtTime = stays.filter((stay) => covers(stayPeriod(stay), at));
+  const others = stays.filter((stay) => !staysAtTime.includes(stay));
   const before = others.filter((stay) => time(stay.start_time) < at).pop();
   const after = others.find((stay) => time(stay.start_time) >= at);
-  const around = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
+  const adjacentStay = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
     <section><h3>${title}</h3>
       ${stay ? stayDescription(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
   return html`
     ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
-    <section class="then ${then.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
+    <section class="then ${staysAtTime.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
       ${
-        then.length
-          ? then.map((stay) => stayDescription(stay, at))
+        staysAtTime.length
+          ? staysAtTime.map((stay) => stayDescription(stay, at))
           : html`<p>${say(loanPeriodAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`
       }</section>
-    <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
+    <div class="pair">${adjacentStay(say('sat.before'), before)}${adjacentStay(say('sat.after'), after)}</div>`;
 }
 
 /**
@@ -155,14 +155,14 @@ function dayTimeline(stays, at) {
   const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
   const share = (/** @type {Date} */ when) =>
     Math.min(100, Math.max(0, ((when.getTime() - start) / (end - start)) * 100));
-  const those = stays.filter(
+  const dayStays = stays.filter(
     (stay) => share(time(stay.start_time)) < 100 && share(time(stayPeriod(stay).end_time)) > 0,
   );
-  return those.length
+  return dayStays.length
     ? html`
     <svg class="sat-bar" aria-hidden="true" width="100%" height="44">
       <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
-      ${those.map(stayPeriod).map(
+      ${dayStays.map(stayPeriod).map(
         (each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
         x="${share(time(each.start_time))}%"
         width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`,
@@ -174,7 +174,7 @@ function dayTimeline(stays, at) {
           (hour) => svg`
         <text x="${share(hour)}%" y="41">${clock(hour)}</text>`,
         )}</svg>
-    <details class="sat-day"><summary>${say('sat.whole-day', { count: those.length })}</summary>
-      <ol>${those.map((stay) => html`<li>${stayDescription(stay, at)}</li>`)}</ol></details>`
+    <details class="sat-day"><summary>${say('sat.whole-day', { count: dayStays.length })}</summary>
+      <ol>${dayStays.map((stay) => html`<li>${stayDescription(stay, at)}</li>`)}</ol></details>`
     : nothing;
 }

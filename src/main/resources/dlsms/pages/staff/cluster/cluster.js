@@ -15,7 +15,8 @@ import { isLoaded, load, loaded } from '../view-state.js';
 const pollMillis = 5_000;
 
 /**
- * In a strict installation, asks for the password first, because a link would save the refusal as the backup.
+ * In a strict installation, asks for the password before the download. Otherwise the browser could save an error
+ * response as the backup file.
  * @param {MouseEvent} event
  */
 function beforeBackup(event) {
@@ -74,12 +75,12 @@ export const cluster = {
 /** @param {Schemas['Node']} node */
 function summary(node) {
   const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
-  const isGood = answering === total;
+  const allAnswer = answering === total;
   const values = { away: away.join(', '), answering, needed, total, count: answering >= needed ? total : needed };
   return html`
-    <ul class="states"><li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b>
+    <ul class="states"><li class="card ${allAnswer ? '' : 'bad'}"><b aria-hidden="true">${allAnswer ? '✓' : '!'}</b>
       ${
-        isGood
+        allAnswer
           ? count('staff.nodes-answer', total)
           : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)
       }</li></ul>`;

@@ -8,7 +8,7 @@ import { weekdayName, weekdays } from '../weekdays.js';
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {{column: string, word: string, meaning: string}} Word */
 /**
- * What staff have chosen. Each change creates a new object.
+ * The mapping that staff have chosen. Each change creates a new object.
  * @typedef {{columns: Record<string, string>, fixed: Record<string, string>, words: Word[]}} Mapping
  */
 /** @typedef {(edit: (mapping: Mapping) => Partial<Mapping>) => unknown} Change */
@@ -167,7 +167,8 @@ export const mappingFields = ({ columns, fixed, words }) => ({
 });
 
 /**
- * Renders a list that follows `chosen` even after staff have used it, because one choice can displace another.
+ * Renders a drop-down list that always shows `chosen`, even after user input, because a choice in one list can change
+ * another.
  * @param {string} label
  * @param {string} name
  * @param {{id: string, text: string}[]} choices
@@ -244,7 +245,7 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
       ? selectField(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
       : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', set);
   };
-  // Arrow keys pass through other columns, whose empty fields are removed again.
+  // Arrow keys select each column in passing, so drop the empty fields that earlier selections have added.
   const add = (/** @type {string} */ column) =>
     change(({ fixed }) => ({
       fixed: filterEntries({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) =>
@@ -263,7 +264,7 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
 }
 
 /**
- * Offers the words of status columns, and of other columns whose values were not understood.
+ * Renders the mapping controls for the values of status columns, and of other columns with unrecognised values.
  * @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change
  */
 function wordChoices(kind, { words: found = [], problems = [] }, mapping, change) {

@@ -13,7 +13,7 @@ import { summary } from './recent.js';
 
 const rowsShownMax = 200;
 
-/** The column of reasons in a file of skipped rows. */
+/** The title of the column that gives the reason in a file of skipped rows. */
 export const reasonTitle = 'import_problem';
 
 /** @param {ImportReport} report */

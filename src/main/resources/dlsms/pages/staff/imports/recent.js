@@ -59,14 +59,14 @@ export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: 
   say('staff.import-sum', { added, changed, unchanged }) + (skipped ? ` · ${count('transfer.skipped', skipped)}` : '');
 
 /**
- * Returns the view of the latest imports for the open dialog, and follows those that are still running.
+ * Returns the view of the latest imports for the open dialog, and polls those that are still running.
  * @param {string} kind
  * @param {(accounts: NewAccount[]) => void} showCodes
  */
 export function recentImports(kind, showCodes) {
   const imports = load(kind);
-  const unasked = new Set(imports.filter((each) => !each.counts));
-  unasked.forEach((each) => pollProgress(kind, each, () => unasked.delete(each)));
+  const unpolled = new Set(imports.filter((each) => !each.counts));
+  unpolled.forEach((each) => pollProgress(kind, each, () => unpolled.delete(each)));
   const fetchCodes = (/** @type {Recent} */ { id }) =>
     attempt(async () => {
       const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
@@ -91,7 +91,7 @@ export function recentImports(kind, showCodes) {
       ${imports.map(
         (each) => html`<div><b>${each.name}</b>
         <small>${new Date(each.time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}</small>
-        ${unasked.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`,
+        ${unpolled.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`,
       )}
     </section>`
       : nothing;

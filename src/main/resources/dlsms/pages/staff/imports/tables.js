@@ -148,26 +148,26 @@ export function importTable(kind, done) {
               }
               const previewed = report;
               recordStart(kind, importId, fileName, previewed?.skipped_count ? mapping : undefined);
-              const made = await send(false, importId);
-              if (!made?.done) {
-                report = made;
+              const result = await send(false, importId);
+              if (!result?.done) {
+                report = result;
                 show();
                 return;
               }
               // After a retry on another node, the report covers only the rows that were left.
-              const whole = previewed && made.unchanged > (previewed.unchanged ?? 0) ? previewed : made;
-              const withFile = made.skipped_rows_file ? made : previewed; // the answer to a retry has none
+              const fullReport = previewed && result.unchanged > (previewed.unchanged ?? 0) ? previewed : result;
+              const withFile = result.skipped_rows_file ? result : previewed; // a retry's response has no file
               if (withFile?.skipped_rows_file && JSON.stringify(withFile.skipped_rows) !== savedRows) {
                 saveSkipped(withFile);
               }
-              recordEnd(kind, importId, whole);
-              desk.said = summary(whole);
+              recordEnd(kind, importId, fullReport);
+              desk.said = summary(fullReport);
               if (kind === 'seats') {
                 await setUpNewBranches(values.time_zone);
               } else {
                 close();
               }
-              done(made);
+              done(result);
             },
           }
         : undefined,
@@ -176,7 +176,7 @@ export function importTable(kind, done) {
 }
 
 /**
- * Returns whether the import may change anything. A row that is left out deletes its outdated reservation.
+ * Returns whether the import may change anything. Omitted rows count, because their outdated reservations are deleted.
  * @param {ImportReport} report @param {Options} options
  */
 const hasWork = (report, options) =>

@@ -12,7 +12,7 @@ import { inBase64 } from '../parts.js';
 const fileBytesMax = 32 << 20;
 const pollMillis = 1_000;
 
-/** How often a file is sent before a lost connection is reported. */
+/** The number of upload attempts before a lost connection is reported. */
 const attemptsMax = 3;
 
 export const pause = () => new Promise((resolve) => setTimeout(resolve, pollMillis));
@@ -25,7 +25,7 @@ export function readTable(file) {
   return inBase64(file);
 }
 
-/** Replaces the progress while the server can't be reached. The import may well be running. */
+/** The progress shown while the server is unreachable. The import may still be running. */
 const offlineProgress = { step: 'OFFLINE' };
 
 /**
@@ -88,10 +88,10 @@ async function sendRepeatedly(path, body, id, signal) {
     if (!signal.aborted && (!problem.isPassing || attempt === attemptsMax)) {
       throw problem;
     }
-    // The first attempt may still be running. Afterwards, any node returns its codes and completes what is left.
+    // Wait for the first attempt to end. A retry on any node then returns its codes and imports the remaining rows.
     const ended = await awaitImportEnd(id, signal);
     if (status === 0 && ended?.error) {
-      // a slow response is aborted instead of reporting its error
+      // the server aborts a slow response on failure, so take the error from the import's status
       throw new Problem(400, { detail: ended.error });
     }
   }

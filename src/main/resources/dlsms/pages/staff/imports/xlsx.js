@@ -14,7 +14,10 @@ const escaped = (text) =>
     .replace(/>/g, '&gt;');
 
 /** @param {string} kind @param {string} target */
-const relation = (kind, target) => `${xmlDeclaration}<Relationships xmlns="${namespace}package/2006/relationships">
+const relationshipXml = (
+  kind,
+  target,
+) => `${xmlDeclaration}<Relationships xmlns="${namespace}package/2006/relationships">
   <Relationship Id="rId1" Type="${namespace}officeDocument/2006/relationships/${kind}" Target="${target}"/>
   </Relationships>`;
 
@@ -24,11 +27,11 @@ const parts = (rows) => ({
     <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
     <Override PartName="/xl/workbook.xml" ContentType="${sheetTypes}sheet.main+xml"/>
     <Override PartName="/xl/worksheets/sheet1.xml" ContentType="${sheetTypes}worksheet+xml"/></Types>`,
-  '_rels/.rels': relation('officeDocument', 'xl/workbook.xml'),
+  '_rels/.rels': relationshipXml('officeDocument', 'xl/workbook.xml'),
   'xl/workbook.xml': `${xmlDeclaration}<workbook xmlns="${namespace}spreadsheetml/2006/main"
     xmlns:r="${namespace}officeDocument/2006/relationships">
     <sheets><sheet name="DL-SMS" sheetId="1" r:id="rId1"/></sheets></workbook>`,
-  'xl/_rels/workbook.xml.rels': relation('worksheet', 'worksheets/sheet1.xml'),
+  'xl/_rels/workbook.xml.rels': relationshipXml('worksheet', 'worksheets/sheet1.xml'),
   'xl/worksheets/sheet1.xml': `${xmlDeclaration}<worksheet xmlns="${namespace}spreadsheetml/2006/main"><sheetData>${rows
     .map(
       (row) =>
@@ -79,7 +82,7 @@ export function xlsx(rows) {
      * The shared zip header fields: version 2.0, UTF-8 names, no compression, dated 1 January 1980.
      * @type {[number, number][]}
      */
-    const about = [
+    const headerFields = [
       [2, 20],
       [2, 0x800],
       [2, 0],
@@ -91,9 +94,9 @@ export function xlsx(rows) {
       [2, name.length],
       [2, 0],
     ];
-    files.push(littleEndian([[4, 0x04034b50], ...about]), name, content);
+    files.push(littleEndian([[4, 0x04034b50], ...headerFields]), name, content);
     directory.push(
-      littleEndian([[4, 0x02014b50], [2, 20], ...about, [2, 0], [2, 0], [2, 0], [4, 0], [4, offset]]),
+      littleEndian([[4, 0x02014b50], [2, 20], ...headerFields, [2, 0], [2, 0], [2, 0], [4, 0], [4, offset]]),
       name,
     );
     offset += 30 + name.length + content.length;

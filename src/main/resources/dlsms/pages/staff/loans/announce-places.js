@@ -56,13 +56,13 @@ export async function loadPlaces() {
 
 /** Whether a place is available for the whole period. The API refuses an allocation with an already committed place. */
 function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
-  const promised = [
+  const committed = [
     ...place.loan_ids.map((id) => state.loans.get(id)),
     ...place.allocation_ids.map((id) => state.allocations.get(id)),
   ];
   return (
     !place.out_of_order
-    && !promised.some(
+    && !committed.some(
       (each) => each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day),
     )
   );

@@ -163,8 +163,8 @@ function addWeight() {
 }
 
 function nobodyCanApply() {
-  const ways = signInMethods(show);
-  return ways?.university === false && !ways.directory
+  const methods = signInMethods(show);
+  return methods?.university === false && !methods.directory
     ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>`
     : nothing;
 }

@@ -83,7 +83,7 @@ function list() {
 
 /** @param {Group} group @param {Place[]} found */
 function card(group, found) {
-  const isWhole = state.whole.has(group.name);
+  const isExpanded = state.whole.has(group.name);
   const free = found.filter((place) => placeState(place) === 'free');
   const counts = states.map(
     (each) => `${enumLabel('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`,
@@ -97,18 +97,18 @@ function card(group, found) {
             )}<span class="unseen">: ${group.name}</span></button>`
           : nothing
       }</div>
-    <ul class="chips">${(isWhole ? found : found.slice(0, shownMax)).map(
+    <ul class="chips">${(isExpanded ? found : found.slice(0, shownMax)).map(
       (place) => html`<li>
       <button class="seat-chip ${placeState(place)}" data-place=${place.label} @click=${() => openPlace(place)}>
         ${place.label} <small>${enumLabel('place', placeState(place))}</small></button></li>`,
     )}</ul>
     ${
       found.length > shownMax
-        ? html`<button class="quiet" aria-expanded=${isWhole}
+        ? html`<button class="quiet" aria-expanded=${isExpanded}
       @click=${() => {
-        state.whole[isWhole ? 'delete' : 'add'](group.name);
+        state.whole[isExpanded ? 'delete' : 'add'](group.name);
         show();
-      }}>${isWhole ? say('lending.show-fewer') : say('lending.show-all', { count: found.length })}</button>`
+      }}>${isExpanded ? say('lending.show-fewer') : say('lending.show-all', { count: found.length })}</button>`
         : nothing
     }
   </section>`;
@@ -270,12 +270,12 @@ const labelFields = (areas) => html`
   <label class="field">${say('lending.labels')} <small>${say('lending.labels-how')}</small>
     <textarea name="labels" required rows="3" placeholder="L001-L900"></textarea></label>`;
 
-/** @param {import('../desk.js').Seat[]} those */
-const seatBoxes = (those) => html`
+/** @param {import('../desk.js').Seat[]} seatList */
+const seatBoxes = (seatList) => html`
   <p class="small">${say('lending.seats-how')}</p>
   <fieldset class="singles"><legend>${enumLabel('kinds', 'SEAT')}</legend>
     ${
-      those.length ? those.map((seat) => checkbox(seatName(seat), `seat-${seat.id}`)) : say('lending.no-seats')
+      seatList.length ? seatList.map((seat) => checkbox(seatName(seat), `seat-${seat.id}`)) : say('lending.no-seats')
     }</fieldset>`;
 
 /** @param {Record<string, string>} values */

@@ -76,7 +76,7 @@ const takeBack = (loan) => ({
 
 /** @param {Loan} loan @returns {Action[]} */
 function actions(loan) {
-  const lasts = loan.state !== 'OVER';
+  const isOngoing = loan.state !== 'OVER';
   const mayExtend = (loan.state === 'ACTIVE' || loan.overdue) && Boolean(loan.extend_until_day);
   const isOut = loan.key_state === 'OUT';
   const hasKey = isOut && !loan.is_code;
@@ -86,8 +86,8 @@ function actions(loan) {
     hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => reportLostKey(loan) },
     hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
     mayExtend && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
-    lasts && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
-    lasts && { name: 'end', text: say('lending.end'), act: () => end(loan) },
+    isOngoing && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
+    isOngoing && { name: 'end', text: say('lending.end'), act: () => end(loan) },
   ].flatMap((each) => each || []);
 }
 

@@ -155,22 +155,22 @@ function makeRoomKey(kind) {
 
 /** @param {{name: string, kind: string, days: number, area?: string, seat_id?: number}} device */
 async function createKey(device) {
-  const made = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
-  const { how, text } = instructions(device.kind, made);
+  const created = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
+  const { how, text } = instructions(device.kind, created);
   open(() =>
     form(
       say('staff.key-of', { name: device.name }),
       html`
     <p>${how}</p>
     ${copyable(text, 'device-key')}
-    <p>${say('staff.key-once', { day: lastDay(time(made.expire_time)) })}</p>
+    <p>${say('staff.key-once', { day: lastDay(time(created.expire_time)) })}</p>
     <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`,
     ),
   );
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
 }
 
-/** @param {string} kind @param {Schemas['DeviceKey']} made */
+/** @param {string} kind @param {Schemas['DeviceKey']} created */
 function instructions(kind, { key = '', calendar_path: calendar }) {
   if (calendar) {
     return { how: say('screens.calendar-how'), text: `${location.origin}${calendar}?language=${language}` };

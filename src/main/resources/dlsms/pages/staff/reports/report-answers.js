@@ -141,7 +141,7 @@ export const rankedAreas = (report) =>
   fullestFirst(report.areas.filter(wasOpen).map((each) => ({ ...each, name: areaName(each.area) })));
 
 /** @param {'areas' | 'libraries'} kind @param {Place[]} places the fullest first */
-function extremes(kind, places) {
+function fullestAndEmptiest(kind, places) {
   const [fullest, emptiest] = [places[0], places[places.length - 1]];
   const values = {
     fullest: fullest.name,
@@ -173,12 +173,12 @@ export function areasSection(report, branches) {
   return areas.length
     ? reportSection(
         'where',
-        extremes('areas', areas),
+        fullestAndEmptiest('areas', areas),
         html`
     ${ranking(say('report.areas'), say('staff.area'), areas)}
     ${
       libraries.length > 1
-        ? html`<h3>${say('report.libraries')}</h3><p>${extremes('libraries', libraries)}</p>
+        ? html`<h3>${say('report.libraries')}</h3><p>${fullestAndEmptiest('libraries', libraries)}</p>
       ${ranking(say('report.libraries'), say('staff.branch'), libraries)}`
         : nothing
     }`,
@@ -192,14 +192,14 @@ export function noShowsSection(report) {
   if (!all.no_shows) {
     return reportSection('away', say('report.away-none'), nothing);
   }
-  const mostFirst = (/** @type {Due} */ one, /** @type {Due} */ other) => noShowRate(other) - noShowRate(one);
-  const areas = report.areas.filter((each) => each.used + each.no_shows).sort(mostFirst);
+  const byNoShowRate = (/** @type {Due} */ one, /** @type {Due} */ other) => noShowRate(other) - noShowRate(one);
+  const areas = report.areas.filter((each) => each.used + each.no_shows).sort(byNoShowRate);
   const hasNames = !report.nameless_reservations;
-  const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
-  const most = Math.max(...[...areas, ...groups].map(noShowRate));
+  const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(byNoShowRate) : [];
+  const rateMax = Math.max(...[...areas, ...groups].map(noShowRate));
   /** @param {Due} each @returns {[import('../desk.js').Drawn, string, string]} */
   const cells = (each) => [
-    bar(noShowRate(each), percent(noShowRate(each)), most),
+    bar(noShowRate(each), percent(noShowRate(each)), rateMax),
     number(each.no_shows),
     number(each.used + each.no_shows),
   ];

@@ -26,12 +26,12 @@ export function whatIfSection(report) {
   const all = totals(report).used;
   const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
   // Report the most lenient check-in deadline that would have freed a seat.
-  const mildest = trials.filter((each) => Number(each.freed_minutes)).pop();
-  const answer = mildest
+  const mostLenient = trials.filter((each) => Number(each.freed_minutes)).pop();
+  const answer = mostLenient
     ? say('report.change-answer', {
-        minutes: mildest.minutes,
-        freed: seatHours(mildest.freed_minutes),
-        late: number(mildest.late_check_ins),
+        minutes: mostLenient.minutes,
+        freed: seatHours(mostLenient.freed_minutes),
+        late: number(mostLenient.late_check_ins),
         all: number(all),
         count: all,
       })
@@ -41,7 +41,7 @@ export function whatIfSection(report) {
     answer,
     html`
     ${
-      mildest
+      mostLenient
         ? html`
       ${barTable(
         say('report.limit'),
@@ -87,11 +87,11 @@ function seatCountTrial(areas) {
       say('report.seats'),
       [say('staff.area'), say('report.most-reserved'), say('report.spare'), say('report.hours-full')],
       areas.map((each) => {
-        const most = each.minutes_by_reserved_seats.length;
+        const peakSeats = each.minutes_by_reserved_seats.length;
         return [
           areaName(each.area),
-          bar(most, `${number(most)} / ${number(each.seats)}`, each.seats),
-          number(Math.max(each.seats - most, 0)),
+          bar(peakSeats, `${number(peakSeats)} / ${number(each.seats)}`, each.seats),
+          number(Math.max(each.seats - peakSeats, 0)),
           hours(minutesWith(each, each.seats)),
         ];
       }),
@@ -116,11 +116,11 @@ function effect(area, seats) {
     return say('report.seats-same');
   }
   if (seats < area.seats) {
-    const beyond = minutesBeyond(area, seats);
-    return beyond
+    const excessMinutes = minutesBeyond(area, seats);
+    return excessMinutes
       ? say('report.seats-fewer', {
-          beyond: seatHours(beyond),
-          share: percent(fraction(beyond, minutesBeyond(area, 0))),
+          beyond: seatHours(excessMinutes),
+          share: percent(fraction(excessMinutes, minutesBeyond(area, 0))),
         })
       : say('report.seats-enough');
   }

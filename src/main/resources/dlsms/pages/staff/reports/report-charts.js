@@ -49,12 +49,12 @@ export const barTable = (title, columns, rows) => html`
 export function weekGrid(week) {
   const first = Math.min(...week.map((each) => each.hour));
   const columns = Array.from({ length: Math.max(...week.map((each) => each.hour)) - first + 1 }, (_, at) => first + at);
-  const most = Math.max(...week.map(occupancyOf)) || 1;
+  const occupancyMax = Math.max(...week.map(occupancyOf)) || 1;
   const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
     weekday,
     cells: columns
       .map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
-      .map((each) => each && { share: occupancyOf(each), strength: occupancyOf(each) / most }),
+      .map((each) => each && { share: occupancyOf(each), strength: occupancyOf(each) / occupancyMax }),
   }));
   return { columns, rows };
 }
@@ -105,7 +105,7 @@ export function dayScale(days) {
 export function dayChart(days) {
   const { top, labelled } = dayScale(days);
   const [base, height, width] = [150, 140, 100 / days.length];
-  const most = Math.max(...days.map(occupancyOf));
+  const occupancyMax = Math.max(...days.map(occupancyOf));
   return html`
     <div class="chart by-day"><svg height="175" aria-hidden="true">
       ${[0, 0.5, 1].map(
@@ -116,7 +116,7 @@ export function dayChart(days) {
       ${days.map(
         (each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
         y=${base - (height * occupancyOf(each)) / top} height=${(height * occupancyOf(each)) / top}
-        class=${occupancyOf(each) === most ? 'fullest' : nothing}
+        class=${occupancyOf(each) === occupancyMax ? 'fullest' : nothing}
         ><title>${dayName(each.day)}: ${percent(occupancyOf(each))}</title></rect>`,
       )}
       ${labelled.map(

@@ -75,10 +75,10 @@ export function hourlyTotals(areas) {
  * @param {Report} report
  */
 export function everyDay(report) {
-  const known = new Map(report.days.map((each) => [each.day, each]));
+  const byDay = new Map(report.days.map((each) => [each.day, each]));
   return Array.from({ length: dayCount(report.first_day, report.last_day) }, (_, at) => {
     const day = addDays(report.first_day, at);
-    return known.get(day) ?? { day, past_open_minutes: 0, used_minutes: 0 };
+    return byDay.get(day) ?? { day, past_open_minutes: 0, used_minutes: 0 };
   });
 }
 
@@ -112,8 +112,8 @@ export const addDays = (day, days) => new Date(Date.parse(day) + days * dayMilli
  */
 export const dayCount = (first, last) => (Date.parse(last) - Date.parse(first)) / dayMillis + 1;
 
-/** @param {Intl.DateTimeFormatOptions} how */
-const dateFormat = (how) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...how });
+/** @param {Intl.DateTimeFormatOptions} options */
+const dateFormat = (options) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...options });
 
 const fullDateFormat = dateFormat({ day: 'numeric', month: 'long', year: 'numeric' });
 const weekdayFormat = dateFormat({ weekday: 'long', day: 'numeric', month: 'long' });

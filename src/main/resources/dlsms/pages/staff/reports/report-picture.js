@@ -18,7 +18,7 @@ const [pngWidth, pngHeight] = [3508, 2480];
 
 const areasMax = 8;
 const font = "Inter, 'Segoe UI', Helvetica, Arial, 'Noto Sans', sans-serif";
-const [ink, soft, faint, usualColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
+const [ink, soft, faint, defaultColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
 
 const measuringContext = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 
@@ -51,9 +51,9 @@ function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'sta
 
 /** @param {number[]} place left, top, width and height @param {string} fill @param {number} [opacity] */
 function box(place, fill, opacity = 1) {
-  const [x, y, wide, high] = place.map((each) => each.toFixed(1));
+  const [x, y, boxWidth, boxHeight] = place.map((each) => each.toFixed(1));
   return (
-    `<rect x="${x}" y="${y}" width="${wide}" height="${high}" rx="2" fill="${fill}" `
+    `<rect x="${x}" y="${y}" width="${boxWidth}" height="${boxHeight}" rx="2" fill="${fill}" `
     + `fill-opacity="${opacity.toFixed(2)}"/>`
   );
 }
@@ -62,7 +62,7 @@ function box(place, fill, opacity = 1) {
 const heading = (words, x, y, room) => text(words, x, y, { size: 17, weight: 700, fill: ink, room });
 
 /** @param {Report} report @param {Library} library @param {string} colour */
-function head(report, library, colour) {
+function header(report, library, colour) {
   const room = width - 2 * margin - (library.logo ? 190 : 0);
   const column = (width - 2 * margin) / 4;
   return [
@@ -86,27 +86,27 @@ function head(report, library, colour) {
 function dailyChart(report, colour) {
   const all = everyDay(report);
   const { top, labelled } = dayScale(all);
-  const [left, base, high] = [margin + 48, 470, 130];
-  const wide = (width - margin - left) / all.length;
+  const [left, base, chartHeight] = [margin + 48, 470, 130];
+  const columnWidth = (width - margin - left) / all.length;
   return [
     heading(say('report.by-day'), margin, 318, width - 2 * margin),
     ...[0, 0.5, 1].flatMap((part) => [
-      box([left, base - part * high, width - margin - left, 1], faint),
-      text(percent(part * top), left - 8, base - part * high + 5, { size: 13, anchor: 'end' }),
+      box([left, base - part * chartHeight, width - margin - left, 1], faint),
+      text(percent(part * top), left - 8, base - part * chartHeight + 5, { size: 13, anchor: 'end' }),
     ]),
     ...all.map((each, at) =>
       box(
         [
-          left + (at + 0.12) * wide,
-          base - (high * occupancyOf(each)) / top,
-          0.76 * wide,
-          (high * occupancyOf(each)) / top,
+          left + (at + 0.12) * columnWidth,
+          base - (chartHeight * occupancyOf(each)) / top,
+          0.76 * columnWidth,
+          (chartHeight * occupancyOf(each)) / top,
         ],
         colour,
       ),
     ),
     ...labelled.map((at) =>
-      text(shortDayName(all[at].day), left + (at + 0.5) * wide, base + 20, { size: 13, anchor: 'middle' }),
+      text(shortDayName(all[at].day), left + (at + 0.5) * columnWidth, base + 20, { size: 13, anchor: 'middle' }),
     ),
   ];
 }
@@ -114,24 +114,35 @@ function dailyChart(report, colour) {
 /** @param {Report} report @param {string} colour */
 function weekHeatMap(report, colour) {
   const { columns, rows } = weekGrid(hourlyTotals(report.areas));
-  const [left, top, high] = [margin + 48, 574, 28];
-  const wide = 510 / columns.length;
-  const size = Math.min(12, wide / 2.2);
+  const [left, top, rowHeight] = [margin + 48, 574, 28];
+  const columnWidth = 510 / columns.length;
+  const size = Math.min(12, columnWidth / 2.2);
   return [
     heading(say('report.by-hour'), margin, 540, 560),
-    ...columns.map((hour, at) => text(String(hour), left + (at + 0.5) * wide - 1, top - 7, { size, anchor: 'middle' })),
+    ...columns.map((hour, at) =>
+      text(String(hour), left + (at + 0.5) * columnWidth - 1, top - 7, { size, anchor: 'middle' }),
+    ),
     ...rows.flatMap(({ weekday, cells }, row) => [
-      text(weekdayName(weekday - 1, 'short'), margin, top + row * high + 18, { size: 13 }),
+      text(weekdayName(weekday - 1, 'short'), margin, top + row * rowHeight + 18, { size: 13 }),
       // Keep the cells light, so that dark digits are readable whatever the library's colour is.
       ...cells.flatMap((cell, at) =>
         cell
           ? [
-              box([left + at * wide, top + row * high, wide - 2, high - 2], colour, 0.04 + 0.46 * cell.strength),
-              text(String(Math.round(cell.share * 100)), left + (at + 0.5) * wide - 1, top + row * high + 17, {
-                size,
-                fill: ink,
-                anchor: 'middle',
-              }),
+              box(
+                [left + at * columnWidth, top + row * rowHeight, columnWidth - 2, rowHeight - 2],
+                colour,
+                0.04 + 0.46 * cell.strength,
+              ),
+              text(
+                String(Math.round(cell.share * 100)),
+                left + (at + 0.5) * columnWidth - 1,
+                top + row * rowHeight + 17,
+                {
+                  size,
+                  fill: ink,
+                  anchor: 'middle',
+                },
+              ),
             ]
           : [],
       ),
@@ -143,7 +154,7 @@ function weekHeatMap(report, colour) {
 function areaChart(report, colour) {
   const all = rankedAreas(report);
   const [left, right] = [664, width - margin];
-  const high = Math.min(40, 216 / Math.min(all.length, areasMax));
+  const rowHeight = Math.min(40, 216 / Math.min(all.length, areasMax));
   return [
     heading(
       all.length > areasMax ? say('report.fullest-areas', { count: areasMax, all: all.length }) : say('report.areas'),
@@ -154,10 +165,15 @@ function areaChart(report, colour) {
     ...all
       .slice(0, areasMax)
       .flatMap((each, at) => [
-        text(each.name, left, 578 + at * high, { size: 15, fill: ink, room: 210 }),
-        box([left + 220, 566 + at * high, 190, 14], faint),
-        box([left + 220, 566 + at * high, 190 * Math.min(occupancyOf(each), 1), 14], colour),
-        text(percent(occupancyOf(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' }),
+        text(each.name, left, 578 + at * rowHeight, { size: 15, fill: ink, room: 210 }),
+        box([left + 220, 566 + at * rowHeight, 190, 14], faint),
+        box([left + 220, 566 + at * rowHeight, 190 * Math.min(occupancyOf(each), 1), 14], colour),
+        text(percent(occupancyOf(each)), right, 578 + at * rowHeight, {
+          size: 15,
+          weight: 700,
+          fill: ink,
+          anchor: 'end',
+        }),
       ]),
   ];
 }
@@ -179,7 +195,7 @@ const altText = (report, library) =>
 
 /** @param {Report} report @param {Library} library */
 function drawing(report, library) {
-  const colour = escaped(library.colour || usualColour);
+  const colour = escaped(library.colour || defaultColour);
   const note =
     `${missingDataWarning(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
   return [
@@ -187,7 +203,7 @@ function drawing(report, library) {
       + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
     `<title>${escaped(altText(report, library))}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
-    ...head(report, library, colour),
+    ...header(report, library, colour),
     ...dailyChart(report, colour),
     ...weekHeatMap(report, colour),
     ...areaChart(report, colour),

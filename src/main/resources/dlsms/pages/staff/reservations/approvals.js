@@ -17,12 +17,12 @@ const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaNa
 
 /**
  * Groups the reservations by series. Each group is ordered by start.
- * @param {Reservation[]} those
+ * @param {Reservation[]} reservations
  */
-function groupBySeries(those) {
+function groupBySeries(reservations) {
   const keyOf = (/** @type {Reservation} */ each) => (each.series_id ? `series ${each.series_id}` : each.id);
-  return [...new Set(those.map(keyOf))].map((key) =>
-    those
+  return [...new Set(reservations.map(keyOf))].map((key) =>
+    reservations
       .filter((each) => keyOf(each) === key)
       .sort((one, other) => Date.parse(one.start_time ?? '') - Date.parse(other.start_time ?? '')),
   );

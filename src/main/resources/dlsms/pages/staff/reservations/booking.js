@@ -66,11 +66,17 @@ export function bookFor(wish) {
  */
 function wantedOrSimilarSeat(usable, id = 0) {
   const wanted = desk.live?.seats.get(id);
-  const alike = usable.filter((seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1));
+  const similar = usable.filter(
+    (seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1),
+  );
   return (
     wanted
-    && (alike.find((seat) => seat === wanted) ?? alike.find((seat) => seat.area === wanted.area) ?? alike[0] ?? wanted)
-      .id
+    && (
+      similar.find((seat) => seat === wanted)
+      ?? similar.find((seat) => seat.area === wanted.area)
+      ?? similar[0]
+      ?? wanted
+    ).id
   );
 }
 
@@ -105,8 +111,9 @@ function view() {
   const chosen = desk.live?.seats.get(state.seat);
   const isTaken = chosen && !choices.includes(chosen);
   const [from, until] = [start(), end()];
-  const isDoubtful = (/** @type {Seat} */ seat) => isReported(seat, from) || Boolean(unknownPeriodWarning(seat, until));
-  const sorted = [...choices].sort((one, other) => +isDoubtful(one) - +isDoubtful(other));
+  const mayBeUnavailable = (/** @type {Seat} */ seat) =>
+    isReported(seat, from) || Boolean(unknownPeriodWarning(seat, until));
+  const sorted = [...choices].sort((one, other) => +mayBeUnavailable(one) - +mayBeUnavailable(other));
   const shown = isTaken ? [chosen, ...sorted] : sorted;
   return form(
     say('staff.book-for'),

@@ -102,10 +102,10 @@ const blockPosition = (from, until) => `inset-inline-start: min(${percentOfPerio
   inline-size: calc(${percentOfPeriod(until) - percentOfPeriod(from)}% - 3px)`;
 
 /** @param {string | undefined} area */
-const foldName = (area) => `${desk.branch}/${area}`;
+const collapseKey = (area) => `${desk.branch}/${area}`;
 
 /** @param {string | undefined} area */
-const isFolded = (area) => storedList('folded').includes(foldName(area));
+const isCollapsed = (area) => storedList('folded').includes(collapseKey(area));
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 export function dayGrid(day, reservations) {
@@ -136,9 +136,9 @@ export function dayGrid(day, reservations) {
         <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
       ${desk.areas.map(
         ({ id }) => html`
-        <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
+        <section class="area ${isCollapsed(id) ? 'folded' : ''}">${heading(id, day, reservations)}
           ${
-            isFolded(id)
+            isCollapsed(id)
               ? nothing
               : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
             <ul>${seats(id).map((seat) => seatRow(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
@@ -177,11 +177,11 @@ function heading(area, day, reservations) {
   const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   const all = seats(area).length;
   const fold = () => {
-    setInStoredList('folded', foldName(area), !isFolded(area));
+    setInStoredList('folded', collapseKey(area), !isCollapsed(area));
     show();
   };
   return html`
-    <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
+    <h2><button aria-expanded=${!isCollapsed(area)} @click=${fold}><span>${areaName(area)}</span>
       <small>${
         !openPeriodsOn(day, area).length
           ? say('staff.closed')
@@ -231,8 +231,8 @@ function closureBlocks(seat) {
     reason: each.reason,
   }));
   const now = libraryNow().getTime();
-  const isForGood = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
-  return (isForGood ? [{ from: shownPeriod.from, until: shownPeriod.until, reason: '' }] : closures)
+  const isIndefinite = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
+  return (isIndefinite ? [{ from: shownPeriod.from, until: shownPeriod.until, reason: '' }] : closures)
     .filter(({ from, until }) => from < shownPeriod.until && until > shownPeriod.from)
     .map(
       ({ from, until, reason }) => html`<span class="block blocked" .style=${blockPosition(from, until)}>
@@ -261,7 +261,7 @@ const kinds = /** @type {const} */ ({
 function block(each, others, seat) {
   const from = time(each.start_time).getTime();
   const isMoved = pendingMove?.reservation.id === each.id && pendingMove?.seat === seat.id;
-  const isLeft = pendingMove?.reservation.id === each.id && !isMoved;
+  const isMoveOrigin = pendingMove?.reservation.id === each.id && !isMoved;
   const end = isMoved && pendingMove ? pendingMove.until : time(each.end_time).getTime();
   // End a no-show's block where the seat's next reservation starts.
   const next =
@@ -273,15 +273,15 @@ function block(each, others, seat) {
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away'])
     : kinds[/** @type {keyof kinds} */ (each.status)];
   const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
-  const said = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
+  const stateText = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
   const times = `${clock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
   const where = sayOfSeat('staff.seat-named', seat.id);
   return html`
-    <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
+    <button class="block ${kind} ${isMoved ? 'moved' : isMoveOrigin ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
-      title="${userName(each)}, ${times}, ${said}" aria-label="${userName(each)}, ${where}, ${times}, ${said}"
+      title="${userName(each)}, ${times}, ${stateText}" aria-label="${userName(each)}, ${where}, ${times}, ${stateText}"
       .style=${blockPosition(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
-        each.away ? ` · ${said}` : ''
+        each.away ? ` · ${stateText}` : ''
       }</span></button>`;
 }
 
@@ -435,7 +435,7 @@ function onKeyDown(event) {
     return;
   }
   const to = beginMove(reservation);
-  const all = desk.areas.filter((area) => !isFolded(area.id)).flatMap((area) => seats(area.id));
+  const all = desk.areas.filter((area) => !isCollapsed(area.id)).flatMap((area) => seats(area.id));
   const at = all.findIndex((seat) => seat.id === to.seat);
   const isFromRight = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
   const later = isFromRight ? 'ArrowLeft' : 'ArrowRight';

@@ -53,7 +53,7 @@ async function search() {
   }
 }
 
-/** Repeats a search that has no answer yet. */
+/** Repeats the search if the current query has no results yet. */
 export const searchAgain = () => (state.text === state.searched ? undefined : search());
 
 const resetSearch = () => Object.assign(state, { text: '', searched: '', people: [], seats: [], at: -1 });
@@ -130,7 +130,7 @@ const openBestMatch = () =>
     const holder = match ? undefined : await holderOf(text);
     const one = match ?? (all.length === 1 ? all[0] : undefined);
     if (text !== state.text) {
-      return; // staff have typed on
+      return; // the query has changed meanwhile
     } else if (holder) {
       clear();
       openPerson(holder, say('staff.reservation-number', { number: text }));
@@ -171,11 +171,12 @@ function onInput(event) {
   desk.problem = '';
   state.at = -1;
   show();
-  // Not an action, or Enter during the search would count as a second press and be ignored.
+  // Search in the background. If this ran as an action, Enter during the search would be ignored as a second press.
   state.next = setTimeout(() => refreshInBackground(search), debounceMillis);
 }
 
-// A scanner types wherever the focus is. Its number would be lost, and its Enter would press the focused button.
+// Redirect typing to the search box. Otherwise a scanner's input would be lost, and its Enter would press the focused
+// button.
 addEventListener('keydown', (event) => {
   if (
     /^\S$/.test(event.key)
@@ -192,7 +193,7 @@ addEventListener('keydown', (event) => {
 /** @param {import('../desk.js').Reservation[]} current the current reservations */
 export function searchBox(current) {
   if (!document.getElementById('find')) {
-    resetSearch(); // the box is new, and so it is empty
+    resetSearch(); // a newly rendered search box is empty
   }
   state.current = current;
   const all = searchResults();

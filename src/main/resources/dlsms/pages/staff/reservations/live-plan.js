@@ -1,4 +1,4 @@
-/** Shows who is at an area's seats right now. A seat opens its reservation, or the form for a new one. */
+/** Shows who is at an area's seats right now. Clicking a seat opens its reservation, or the form for a new one. */
 
 import { html } from '../../lib/lit-html.js';
 import { arrange, centreSeats, room, seatStateText } from '../../room.js';
@@ -16,7 +16,7 @@ import { isOpen, openReservation, userName } from './reservation.js';
 
 const minute = 60_000;
 
-/** A larger plan scrolls, because its seats would be too small to read and press. */
+/** The minimum scale at which seats can be read and clicked. A plan that doesn't fit at this scale scrolls. */
 const scaleMin = 0.6;
 const scaleMax = 1.2;
 
@@ -92,14 +92,14 @@ function shownSeat(seat, holder, isAreaOpen) {
   const now = holder
     ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
     : availability(seat, { from, until, closing: isAreaOpen ? until : from }, []);
-  const by = holder?.check_in_deadline;
-  const isExpected = by && (holder.away || holder.status === 'CONFIRMED');
+  const checkInBy = holder?.check_in_deadline;
+  const isExpected = checkInBy && (holder.away || holder.status === 'CONFIRMED');
   const hasReport = isReported(seat, from);
   const label = [
     sayOfSeat('staff.seat-named', seat.id),
     holder && userName(holder),
     isExpected
-      ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(by))) })
+      ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(checkInBy))) })
       : seatStateText(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
     hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
   ]
@@ -119,8 +119,8 @@ function moveFocus(event) {
   const item = itemAt(event);
   if (item && event.key.startsWith('Arrow')) {
     event.preventDefault();
-    const isBack = event.key === 'ArrowLeft' || event.key === 'ArrowUp';
-    (isBack ? item.previousElementSibling : item.nextElementSibling)?.querySelector('button')?.focus();
+    const isBackward = event.key === 'ArrowLeft' || event.key === 'ArrowUp';
+    (isBackward ? item.previousElementSibling : item.nextElementSibling)?.querySelector('button')?.focus();
   }
 }
 

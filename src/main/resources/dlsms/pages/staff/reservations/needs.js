@@ -1,4 +1,4 @@
-/** The list of what needs a person at the desk: seat reports, approvals, screens that are offline, and loans. */
+/** Lists the items that need the desk staff's attention: seat reports, approvals, offline screens and loans. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -98,8 +98,8 @@ const endReport = (seat, closes) =>
   );
 
 /**
- * Returns the items for users who still hold a seat that they reported, although the seat has no open report. Below
- * level 4 no seat has one.
+ * Returns list items for users who still hold a seat that they reported, but whose seat has no open report. Below level
+ * 4, seats never have open reports.
  * @param {Seat[]} reported
  * @param {Reservation[]} reservations
  */

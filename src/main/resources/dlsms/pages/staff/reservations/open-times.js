@@ -31,8 +31,8 @@ export function forgetOpenTimes() {
 /** @param {Schemas['OpenDay']} day @returns {Promise<typeof cachedHours>} for `useOpenTimes` */
 export async function loadOpenTimes(day) {
   const { branch } = desk;
-  const of = [branch, day.date].join();
-  if (cachedHours.of === of && Date.now() - cachedHours.at < cacheMillis) {
+  const cacheKey = [branch, day.date].join();
+  if (cachedHours.of === cacheKey && Date.now() - cachedHours.at < cacheMillis) {
     return cachedHours;
   }
   // Start a day earlier, because that day's opening period may last past midnight.
@@ -53,7 +53,11 @@ export async function loadOpenTimes(day) {
   const own = desk.areas.filter(({ id }) =>
     all.opening_hours.some((each) => each.branch === branch && each.area === id),
   );
-  return { of, at: Date.now(), periods: new Map([whole, ...(await Promise.all(own.map(({ id = '' }) => load(id))))]) };
+  return {
+    of: cacheKey,
+    at: Date.now(),
+    periods: new Map([whole, ...(await Promise.all(own.map(({ id = '' }) => load(id))))]),
+  };
 }
 
 /** @param {typeof cachedHours} loaded */

@@ -99,7 +99,7 @@ export const roomAnswer = ({ room_answer: answer }) =>
 export const proofMethods = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
 /** @param {Reservation} each */
-function particulars(each) {
+function extraDetails(each) {
   const proof = proofMethods.find((kind) => kind === each.proof);
   return each.party || each.room_answer || proof
     ? html`<div class="particulars">
@@ -117,7 +117,7 @@ export function statusText(each) {
   if (each.status === 'CONFIRMED' && !each.check_in_deadline) {
     return say('staff.needs-no-check-in');
   }
-  const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
+  const checkInBy = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
   const text =
     each.reported_empty && isOpen(each)
       ? 'staff.is-reported'
@@ -131,7 +131,7 @@ export function statusText(each) {
             NO_SHOW: 'staff.did-not-come',
             STATUS_UNSPECIFIED: 'staff.is-over',
           })[each.status ?? 'STATUS_UNSPECIFIED'];
-  return say(text, { time: by });
+  return say(text, { time: checkInBy });
 }
 
 /** @param {Reservation} each */
@@ -198,7 +198,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
       ${periodText(each)}<br><span class="small">${[statusText(each), each.student_id]
         .filter(Boolean)
         .join(' · ')}</span></p>
-    ${particulars(each)}
+    ${extraDetails(each)}
     ${
       isOpen(each)
         ? html`<div class="pair">

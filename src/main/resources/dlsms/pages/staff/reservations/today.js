@@ -1,4 +1,6 @@
-/** The desk's main page: what needs a person, who is expected or waiting, and the seats as a plan or a timeline. */
+/**
+ * The desk's main page: items that need attention, expected and waiting users, and the seats as a plan or a timeline.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -96,7 +98,7 @@ async function read() {
   state.tookMillis = performance.now() - began;
 }
 
-// A refresh that succeeds clears the message of a failed search, so it must include that search.
+// Also retry a failed search, because a successful refresh clears its error message.
 const refresh = () =>
   refreshInBackground(async () => {
     await Promise.all([read(), searchAgain()]);
@@ -157,7 +159,7 @@ function dayView() {
     </div>`;
 }
 
-/** The storage key for the view and the unfolded lists that staff have chosen. */
+/** The storage key for the view and the expanded lists that staff have chosen. */
 const viewStorageKey = 'today';
 
 /** The plan shows the present, so other days have only the timeline. */
@@ -239,21 +241,21 @@ function dayChoice() {
 // Lists --------------------------------------------------------------------------------------------------------------
 
 /**
- * Renders a count that unfolds to its rows.
+ * Renders a heading with the row count. Clicking it expands or collapses the rows.
  * @param {'due' | 'away' | 'waiting'} name
  * @param {unknown[]} rows
  */
 function collapsibleList(name, rows) {
-  const isUnfolded = storedList(viewStorageKey).includes(name);
+  const isExpanded = storedList(viewStorageKey).includes(name);
   return html`
-    <h3><button class="count" data-list=${name} aria-expanded=${isUnfolded}
+    <h3><button class="count" data-list=${name} aria-expanded=${isExpanded}
       @click=${() => {
-        setInStoredList(viewStorageKey, name, !isUnfolded);
+        setInStoredList(viewStorageKey, name, !isExpanded);
         show();
       }}>${say(`staff.${name}`)} <b>${rows.length}</b>
     </button></h3>
     ${
-      !isUnfolded
+      !isExpanded
         ? nothing
         : rows.length
           ? html`<ul>${rows}</ul>`
@@ -263,13 +265,13 @@ function collapsibleList(name, rows) {
 
 /** @param {Reservation} each @param {import('../../words.js').Text} action */
 function person(each, action) {
-  const by = time(each.check_in_deadline ?? each.start_time);
-  const isLate = by.getTime() < libraryNow().getTime() + 5 * minute;
+  const checkInBy = time(each.check_in_deadline ?? each.start_time);
+  const isLate = checkInBy.getTime() < libraryNow().getTime() + 5 * minute;
   const label = each.away ? 'staff.back-by' : 'staff.here-by';
   return html`<li>
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     <small id="row-${each.id}">${seatOf(each.seat_id)}
-      <time class=${isLate ? 'late' : ''}>${`${say(label)} ${clock(deadline(by))}`}</time></small>
+      <time class=${isLate ? 'late' : ''}>${`${say(label)} ${clock(deadline(checkInBy))}`}</time></small>
     <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
       @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }
@@ -284,20 +286,20 @@ const byDeadline = (one, other) =>
 
 function dueList() {
   const until = libraryNow().getTime() + dueAheadMillis;
-  const those = state.current
+  const reservations = state.current
     .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
     .sort(byDeadline);
   return collapsibleList(
     'due',
-    those.map((each) => person(each, 'staff.check-in')),
+    reservations.map((each) => person(each, 'staff.check-in')),
   );
 }
 
 function breakList() {
-  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
+  const reservations = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
   return collapsibleList(
     'away',
-    those.map((each) => person(each, 'staff.is-back')),
+    reservations.map((each) => person(each, 'staff.is-back')),
   );
 }
 

@@ -108,15 +108,16 @@ export class Draft {
   }
 
   /**
-   * Converts every version of the items, which is not an undo step. Seats get the current size around their centres.
-   * @param {(item: Item) => Item} how
+   * Transforms the items, including the saved version and the undo history, without recording an undo step. Seats are
+   * resized to the current seat size around their centres.
+   * @param {(item: Item) => Item} transform
    */
-  convert(how) {
+  convert(transform) {
     const { cell } = this;
     const versions = new Map(
       [this.items, this.saved, ...this.before, ...this.after].map((items) => [
         items,
-        items.map(how).map((each) =>
+        items.map(transform).map((each) =>
           each.kind !== 'SEAT'
             ? each
             : {
@@ -186,11 +187,11 @@ export class Draft {
     const right = Math.max(...all.map((each) => each.x + each.width));
     const bottom = Math.max(...all.map((each) => each.y + each.height));
     const gap = this.cell / 2;
-    const roof = this.cell; // space for the room's name
-    return { x: x - gap, y: y - roof, width: right - x + 2 * gap, height: bottom - y + gap + roof };
+    const titleHeight = this.cell; // space for the room's name
+    return { x: x - gap, y: y - titleHeight, width: right - x + 2 * gap, height: bottom - y + gap + titleHeight };
   }
 
-  /** Returns a free position for each seat that covers another. Of two such seats, the selected one has to move. */
+  /** Returns a free position for each seat that overlaps another. If one of the two is selected, that one is moved. */
   overlaps() {
     const seats = this.items
       .filter((each) => each.kind === 'SEAT')
@@ -263,19 +264,19 @@ export class Draft {
 
   /**
    * Changes the selected items.
-   * @param {(item: Item, at: number) => Partial<Item>} how
+   * @param {(item: Item, at: number) => Partial<Item>} transform
    */
-  changeThose(how) {
+  changeThose(transform) {
     const { those } = this;
-    const changed = new Map(those.map((each, at) => [each.key, this.inside({ ...each, ...how(each, at) })]));
+    const changed = new Map(those.map((each, at) => [each.key, this.inside({ ...each, ...transform(each, at) })]));
     this.change(this.items.map((each) => changed.get(each.key) ?? each));
   }
 
   /** @param {Item} item @returns {Item} */
   inside(item) {
-    const least = item.kind === 'SEAT' ? this.cell : this.cell / 2;
-    const width = Math.min(Math.max(Math.round(item.width), least), this.extent.width);
-    const height = Math.min(Math.max(Math.round(item.height), least), this.extent.height);
+    const sizeMin = item.kind === 'SEAT' ? this.cell : this.cell / 2;
+    const width = Math.min(Math.max(Math.round(item.width), sizeMin), this.extent.width);
+    const height = Math.min(Math.max(Math.round(item.height), sizeMin), this.extent.height);
     return {
       ...item,
       width,

@@ -26,12 +26,12 @@ export async function createSeats(place, labels, details) {
   await ask('/v1/seats:import', { verb: 'POST', body: table });
   const { seats } = await ask(`${branchPath(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
   const byLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
-  const made = labels.map((label) => byLabel.get(label));
+  const created = labels.map((label) => byLabel.get(label));
   await Promise.all(
-    made.map((seat, at) => {
+    created.map((seat, at) => {
       const body = details(at);
       return Object.keys(body).length ? ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body }) : undefined;
     }),
   );
-  return made;
+  return created;
 }

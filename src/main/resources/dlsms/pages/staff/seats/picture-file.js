@@ -13,7 +13,7 @@ export const fileMegabytesMax = 60;
 /** Some phones can't draw a canvas with a longer side. */
 const sidePixelsMax = 4_096;
 
-/** People zoom into a plan and read its labels, but only glance at a photo. */
+/** The size limits by kind of picture. Plans get more, because users zoom in to read their labels. */
 export const budgets = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
 
 /** The scales and qualities that are tried in turn, until a picture is within its budget. */
@@ -37,7 +37,7 @@ export class Unusable extends Error {
 }
 
 /**
- * Returns a small SVG file as it is. Everything else is drawn anew, which also drops a photo's location data.
+ * Returns a small SVG file unchanged. Other files are re-encoded, which also removes a photo's location data.
  * @param {Blob} file
  * @param {Budget} budget
  * @returns {Promise<Blob>}
@@ -145,10 +145,10 @@ async function encoded(image, scale, quality) {
   context.imageSmoothingQuality = 'high';
   context.drawImage(image, 0, 0, width, height);
   /** @type {(type: string) => Promise<Blob>} */
-  const as = (type) =>
+  const encodeAs = (type) =>
     new Promise((resolve, reject) => {
       canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('not encoded'))), type, quality);
     });
-  const webp = await as('image/webp');
-  return webp.type === 'image/webp' ? webp : as('image/jpeg'); // Safari returns a PNG file instead
+  const webp = await encodeAs('image/webp');
+  return webp.type === 'image/webp' ? webp : encodeAs('image/jpeg'); // Safari returns a PNG file instead
 }

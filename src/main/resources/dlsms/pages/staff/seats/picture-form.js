@@ -172,7 +172,8 @@ class PictureForm {
   }
 
   /**
-   * Uploads the changes. An SVG file that the server refuses, for example for its scripts, is sent as pixels instead.
+   * Uploads the changes. An SVG file that the server refuses, for example for its scripts, is rasterised and sent
+   * again.
    * @param {Blob | undefined} file
    * @param {Record<string, string>} descriptions
    * @returns {Promise<void>}

@@ -33,14 +33,15 @@ let draft;
 /** @param {string} id */
 export function openPlan(id) {
   const place = JSON.stringify([desk.branch, id]);
-  const known = drafts.get(place);
+  const existing = drafts.get(place);
   area = id;
   // An unchanged draft is outdated if seats have been added since it was created.
-  const isOld = known && !known.isChanged && seats(id).some((seat) => !known.items.some((each) => each.id === seat.id));
+  const isOutdated =
+    existing && !existing.isChanged && seats(id).some((seat) => !existing.items.some((each) => each.id === seat.id));
   const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
-  const hasNewPicture = known && (known.picture?.hash ?? '') !== (picture?.hash ?? '');
-  if (known && !isOld && (!hasNewPicture || known.before.length)) {
-    draft = known;
+  const hasNewPicture = existing && (existing.picture?.hash ?? '') !== (picture?.hash ?? '');
+  if (existing && !isOutdated && (!hasNewPicture || existing.before.length)) {
+    draft = existing;
     if (hasNewPicture) {
       draft.usePicture(picture);
     }
@@ -159,15 +160,15 @@ const save = () =>
     await Promise.all(
       seats.map((each) => {
         const old = before.get(each.key);
-        const isAsBefore = old?.x === each.x && old.y === each.y && old.text === each.text;
-        return each.id && !isAsBefore
+        const isUnchanged = old?.x === each.x && old.y === each.y && old.text === each.text;
+        return each.id && !isUnchanged
           ? change(each, { label: each.text, position: positionOf(each, plan) })
           : undefined;
       }),
     );
     const added = seats.filter((each) => !each.id);
     const labels = added.map((each) => each.text);
-    const made = added.length
+    const created = added.length
       ? await createSeats(place, labels, (at) => ({
           ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
           people: added[at].people,
@@ -175,7 +176,7 @@ const save = () =>
         }))
       : [];
     await saveShapes(items, plan, place);
-    plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
+    plan.isSaved(items, new Map(added.map((each, at) => [each.key, created[at].id ?? 0])));
     await refreshAreas();
   }, say('staff.said-plan'));
 
@@ -198,7 +199,7 @@ const toolButton = (text, work, isOff = false) => html`
 export function planEditor() {
   const { those } = draft;
   const one = those.length === 1 ? those[0] : undefined;
-  const few = those.length < 2;
+  const tooFewSelected = those.length < 2;
   const overlapping = [...draft.overlaps().keys()];
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
@@ -218,10 +219,10 @@ export function planEditor() {
       ${toolButton('staff.add-room', () => add('WALL'))}${toolButton('staff.add-table', () => add('TABLE'))}
       ${toolButton('staff.add-text', () => add('LABEL'))}<i></i>
       ${toolButton('staff.copy', () => draft.copy(), !those.length)}
-      ${toolButton('staff.one-row', () => draft.align('y'), few)}${toolButton(
+      ${toolButton('staff.one-row', () => draft.align('y'), tooFewSelected)}${toolButton(
         'staff.one-column',
         () => draft.align('x'),
-        few,
+        tooFewSelected,
       )}
       ${toolButton('staff.spread', () => draft.spread(), those.length < 3)}
       <button @click=${openNumbering}>${say('staff.number')}</button>

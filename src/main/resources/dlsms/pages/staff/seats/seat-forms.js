@@ -117,7 +117,7 @@ export const addBranch = () =>
     const { page } = desk;
     const zone = await proposedZone();
     if (desk.page !== page) {
-      // the user has moved on
+      // the user has navigated to another page
       return;
     }
     open(() =>
@@ -173,17 +173,17 @@ export function addSeats(areRooms) {
   );
 }
 
-/** @param {Seat[]} those @param {() => void} done */
-export function editSeats(those, done) {
-  const one = those.length === 1 ? those[0] : undefined;
-  const had = features.filter((each) => those.every((seat) => seat.features?.includes(each)));
-  const people = String(those[0].people ?? 1);
-  const area = areaName(those[0].area);
+/** @param {Seat[]} seatList @param {() => void} done */
+export function editSeats(seatList, done) {
+  const one = seatList.length === 1 ? seatList[0] : undefined;
+  const had = features.filter((each) => seatList.every((seat) => seat.features?.includes(each)));
+  const people = String(seatList[0].people ?? 1);
+  const area = areaName(seatList[0].area);
   let previewedArea = area;
-  const preview = changePreview(those, () => ({ area: areaId(previewedArea) }));
+  const preview = changePreview(seatList, () => ({ area: areaId(previewedArea) }));
   open(() =>
     form(
-      titleOf(those),
+      titleOf(seatList),
       html`
     ${one ? field(say('staff.label'), 'label', one.label, { max: labelCharsMax, focus: true }) : nothing}
     ${featureBoxes(had)}
@@ -221,7 +221,7 @@ export function editSeats(those, done) {
             { reason: values.reason },
             preview.fate(),
           );
-          for (const seat of those) {
+          for (const seat of seatList) {
             await change(seat, body);
           }
           desk.said = say('staff.said-seats-changed');
@@ -234,29 +234,30 @@ export function editSeats(those, done) {
   );
 }
 
-/** @param {Seat[]} those */
-const titleOf = (those) => (those.length === 1 ? sayOfSeat('staff.seat-named', those[0].id) : seatCount(those));
+/** @param {Seat[]} seatList */
+const titleOf = (seatList) =>
+  seatList.length === 1 ? sayOfSeat('staff.seat-named', seatList[0].id) : seatCount(seatList);
 
 /**
- * Keeps the preview of a change of seats, and the staff's choice of whether reservations may move.
- * @param {Seat[]} those
+ * Holds the preview of a seat change, and whether staff want the affected reservations to be moved.
+ * @param {Seat[]} seatList
  * @param {() => object} body returns the change
  */
-function changePreview(those, body) {
+function changePreview(seatList, body) {
   /** @type {import('../change-preview.js').Preview[]} */
   let previews = [];
   let moves = true;
-  let asked = 0;
+  let requestCount = 0;
   const affected = () => affectedCount(previews);
-  const fate = () => (affected() ? { move_reservations: moves, cancel_reservations: !moves } : {});
+  const reservationOptions = () => (affected() ? { move_reservations: moves, cancel_reservations: !moves } : {});
   const refresh = async () => {
     const request = { verb: 'POST', body: { ...body(), move_reservations: moves } };
-    const mine = ++asked;
+    const mine = ++requestCount;
     const next = [];
-    for (const seat of those) {
+    for (const seat of seatList) {
       next.push(await ask(`/v1/seats/${seat.id}:preview`, request));
     }
-    previews = mine === asked ? next : previews;
+    previews = mine === requestCount ? next : previews;
   };
   const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
@@ -271,15 +272,15 @@ function changePreview(those, body) {
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
     </fieldset>`
       : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`;
-  return { affected, fate, refresh, view };
+  return { affected, fate: reservationOptions, refresh, view };
 }
 
 /**
  * Opens the dialog that closes seats for a period or indefinitely. It shows the effects on reservations and loans.
- * @param {Seat[]} those
+ * @param {Seat[]} seatList
  * @param {() => void} done
  */
-export const closeSeats = (those, done) =>
+export const closeSeats = (seatList, done) =>
   attempt(async () => {
     const now = libraryNow();
     const later = new Date(now.getTime() + 24 * hour);
@@ -308,7 +309,7 @@ export const closeSeats = (those, done) =>
               reason: why,
             },
           };
-    const preview = changePreview(those, what);
+    const preview = changePreview(seatList, what);
     // A period is incomplete or reversed while it is being typed.
     const update = () =>
       times.isForGood
@@ -320,11 +321,11 @@ export const closeSeats = (those, done) =>
     const replaced = () =>
       times.isForGood || times.day < '2000' || !times.from
         ? []
-        : closuresOf(those).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
+        : closuresOf(seatList).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
     await preview.refresh();
     open(() =>
       form(
-        `${say('staff.close-seats')} · ${titleOf(those)}`,
+        `${say('staff.close-seats')} · ${titleOf(seatList)}`,
         html`
     ${
       times.isForGood
@@ -342,7 +343,7 @@ export const closeSeats = (those, done) =>
       ${say('staff.until-opened')}</label>
     ${reasonField()}
     ${preview.view()}
-    ${closureList(those)}
+    ${closureList(seatList)}
     ${replaced().map(
       ({ closure, closed }) => html`<p class="warning replaces" role="status">
       ${say('staff.closure-replaces', { closure: `${namesOf(closed)} · ${periodOf(closure)}` })}</p>`,
@@ -351,7 +352,7 @@ export const closeSeats = (those, done) =>
           text: say(replaced().length ? 'staff.replace-closure' : 'staff.close-seats'),
           said: say('staff.said-closed'),
           send: async (values) => {
-            for (const seat of those) {
+            for (const seat of seatList) {
               await change(seat, { ...what(values.reason), reason: values.reason, ...preview.fate() });
             }
             done();
@@ -364,12 +365,12 @@ export const closeSeats = (those, done) =>
 
 /**
  * Returns the seats' current and planned closures by start. A closure that several seats share is listed once.
- * @param {Seat[]} those
+ * @param {Seat[]} seatList
  */
-function closuresOf(those) {
+function closuresOf(seatList) {
   /** @type {Map<string, {closure: Closure, closed: Seat[]}>} */
   const found = new Map();
-  for (const seat of those) {
+  for (const seat of seatList) {
     for (const closure of (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow())) {
       const key = [closure.start_time, closure.end_time, closure.reason].join();
       found.set(key, { closure, closed: [...(found.get(key)?.closed ?? []), seat] });
@@ -382,16 +383,16 @@ function closuresOf(those) {
 const periodOf = (closure) =>
   [closure.start_time, closure.end_time].map((text) => `${shortDay(time(text))}, ${clock(time(text))}`).join(' – ');
 
-/** @param {Seat[]} those */
-export const namesOf = (those) =>
-  those.slice(0, namesMax).map(seatName).join(', ') + (those.length > namesMax ? ' …' : '');
+/** @param {Seat[]} seatList */
+export const namesOf = (seatList) =>
+  seatList.slice(0, namesMax).map(seatName).join(', ') + (seatList.length > namesMax ? ' …' : '');
 
 /**
  * Lists the seats' current and planned closures, each with a button that removes it.
- * @param {Seat[]} those
+ * @param {Seat[]} seatList
  */
-function closureList(those) {
-  const closures = closuresOf(those);
+function closureList(seatList) {
+  const closures = closuresOf(seatList);
   const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closed) =>
     attempt(async () => {
       for (const seat of closed) {
@@ -403,7 +404,7 @@ function closureList(those) {
     ? html`
     <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(
       ({ closure, closed }) => html`
-      <div class="row"><span class="grow">${those.length > 1 ? html`<b>${namesOf(closed)}</b><br>` : nothing}
+      <div class="row"><span class="grow">${seatList.length > 1 ? html`<b>${namesOf(closed)}</b><br>` : nothing}
         ${periodOf(closure)} <small>${closure.reason}</small></span>
         <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closed)}, ${periodOf(closure)}"
           @click=${() => remove(closure, closed)}>${say('staff.remove')}</button></div>`,
@@ -420,12 +421,12 @@ export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).lengt
 
 /**
  * Ends the closures that are in effect. Planned closures stay.
- * @param {Seat[]} those
+ * @param {Seat[]} seatList
  * @param {() => void} done
  */
-export const reopenSeats = (those, done) =>
+export const reopenSeats = (seatList, done) =>
   attempt(async () => {
-    for (const seat of those.filter(canReopen)) {
+    for (const seat of seatList.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
         // Below level 3 a seat has only one closure, and it can't be removed by its start.
         await change(seat, { remove_closing_time: start }).catch((error) =>
@@ -437,21 +438,21 @@ export const reopenSeats = (those, done) =>
     done();
   }, say('staff.said-opened'));
 
-/** @param {Seat[]} those @param {() => void} done */
-export const retireSeats = (those, done) =>
+/** @param {Seat[]} seatList @param {() => void} done */
+export const retireSeats = (seatList, done) =>
   attempt(async () => {
-    const preview = changePreview(those, () => ({ retired: true }));
+    const preview = changePreview(seatList, () => ({ retired: true }));
     await preview.refresh();
     open(() =>
       form(
-        `${say('staff.retire')} · ${titleOf(those)}`,
+        `${say('staff.retire')} · ${titleOf(seatList)}`,
         html`
     <p>${say('staff.retire-what')}</p>${reasonField()}${preview.view()}`,
         {
           text: say('staff.retire'),
           said: say('staff.said-retired'),
           send: async (values) => {
-            for (const seat of those) {
+            for (const seat of seatList) {
               await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
             }
             await refreshAreas();

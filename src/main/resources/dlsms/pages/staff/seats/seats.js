@@ -52,7 +52,7 @@ export const seatsPage = {
     watchNotificationCounts();
     selectedIds.clear();
     if (!desk.branch && location.hash === '#seats/new') {
-      // the link in the setup checklist
+      // opened from the link in the setup checklist
       history.replaceState(null, '', '#seats');
       addBranch();
     }
@@ -157,28 +157,34 @@ const seatDescription = (seat) =>
 const seatClass = (seat) => (isClosed(seat) ? 'shut' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '');
 
 function actions() {
-  const those = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
-  const isAnyShut = those.some(canReopen);
+  const selected = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
+  const isAnyClosed = selected.some(canReopen);
   const done = () => {
     selectedIds.clear();
     show();
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${seatCount(those)}: ${namesOf(those)}</b>
-      ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
-      <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
+      <b class="grow">${seatCount(selected)}: ${namesOf(selected)}</b>
       ${
-        those.length === 1 && (isRoom(those[0]) || those[0].picture)
-          ? html`
-        <button @click=${() => editRoomPhoto(those[0])}>${say('picture.title-photo')}</button>`
+        selected.length === 1
+          ? html`<button @click=${() => whoSatHere(selected[0])}>${say('sat.ask')}</button>`
           : nothing
       }
-      <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
+      <button @click=${() => editSeats(selected, done)}>${say('staff.edit')}</button>
       ${
-        isAnyShut ? html`<button @click=${() => reopenSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing
+        selected.length === 1 && (isRoom(selected[0]) || selected[0].picture)
+          ? html`
+        <button @click=${() => editRoomPhoto(selected[0])}>${say('picture.title-photo')}</button>`
+          : nothing
       }
-      <button class="danger" @click=${() => retireSeats(those, done)}>${say('staff.retire')}</button>
+      <button @click=${() => closeSeats(selected, done)}>${say('staff.close-seats')}</button>
+      ${
+        isAnyClosed
+          ? html`<button @click=${() => reopenSeats(selected, done)}>${say('staff.open-seats')}</button>`
+          : nothing
+      }
+      <button class="danger" @click=${() => retireSeats(selected, done)}>${say('staff.retire')}</button>
       <button class="quiet" aria-label=${say('staff.choose-none')} @click=${done}>✕</button>
     </section>`;
 }

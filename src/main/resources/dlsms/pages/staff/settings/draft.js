@@ -3,8 +3,8 @@
 import { desk } from '../desk.js';
 
 /**
- * Takes freshly read settings. The draft keeps only the fields that this user has edited, so that saving it doesn't
- * undo a colleague's change of another field.
+ * Merges newly loaded settings into the draft. Only the fields that this user has edited are kept, so that saving
+ * doesn't undo a colleague's change to another field.
  * @template {object} T
  * @param {{saved: T | undefined, draft: Partial<T>, editor: number | undefined}} state @param {T} saved
  */

@@ -34,7 +34,7 @@ let detectedSteps;
 let detectedBranch = '';
 
 /** @type {Partial<Schemas['SignInWays']>} */
-let ways = {};
+let methods = {};
 let isMailOff = false;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
@@ -64,7 +64,7 @@ const nextStep = () => steps.find((step) => !isDone(step));
 const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
 
 /** @param {import('../desk.js').User} user */
-const isReader = (user) =>
+const isStudent = (user) =>
   user.role === 'STUDENT'
   && Boolean(user.name)
   && !user.staff_role
@@ -74,15 +74,16 @@ const isReader = (user) =>
 async function read() {
   const { branch } = desk;
   const number = ++lastRequest;
-  const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
-  const lately = `start_time=${around(-inUseWithinDays)}&end_time=${around(inUseWithinDays)}&over=true&page_size=1`;
+  const daysFromNow = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
+  const [recentStart, recentEnd] = [daysFromNow(-inUseWithinDays), daysFromNow(inUseWithinDays)];
+  const recentQuery = `start_time=${recentStart}&end_time=${recentEnd}&over=true&page_size=1`;
   const [hours, rules, people, screens, signIn, used, told] = await Promise.all([
     ask('/v1/openingHours'),
     allRules(),
     ask('/v1/users'),
     ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'),
-    branch ? ask(`${branchPath(branch)}/reservations?${lately}`) : { reservations: [] },
+    branch ? ask(`${branchPath(branch)}/reservations?${recentQuery}`) : { reservations: [] },
     ask('/v1/announcements'),
   ]);
   if (number < lastResponse) {
@@ -90,19 +91,19 @@ async function read() {
   }
   lastResponse = number;
   const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
-  ways = signIn;
+  methods = signIn;
   isMailOff = told.mail_off;
   detectedBranch = branch;
   detectedSteps = {
     hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
     rules: rules.some(applies),
-    people: people.users.some(isReader),
+    people: people.users.some(isStudent),
     screen: screens.users.some(isScreen),
     'sign-in': signIn.university,
   };
   const isInUse = detectedSteps.people && used.reservations.length > 0;
   if (!branch || !detectedSteps.people) {
-    // Whoever sets up the library keeps the list after a trial reservation.
+    // Record that setup began in this browser, so that a test reservation doesn't dismiss the checklist.
     setInStoredList(checkedStepsKey, 'begun', true);
   }
   if (!nextStep() || (isInUse && !storedList(checkedStepsKey).includes('begun'))) {
@@ -189,7 +190,7 @@ function item(step, at) {
     <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
       <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
-        </h2><p>${stepStatus(step)} ${step === 'people' && ways.registration ? say('steps.people-register') : ''}</p>
+        </h2><p>${stepStatus(step)} ${step === 'people' && methods.registration ? say('steps.people-register') : ''}</p>
         ${mayTick ? checkbox(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
       ${waits ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
@@ -206,18 +207,18 @@ function stepStatus(step) {
 
 /** @param {Step} step */
 function stepButton(step) {
-  const look = `button ${step === nextStep() ? 'first' : ''}`;
+  const className = `button ${step === nextStep() ? 'first' : ''}`;
   const text = say(`steps.${step}-go`);
   if (step === 'sign-in') {
-    return html`<button class=${look} @click=${explainSignIn}>${text}</button>`;
+    return html`<button class=${className} @click=${explainSignIn}>${text}</button>`;
   }
   if (step === 'seats' && !desk.branch) {
-    return html`<a class=${look} href="#seats/new">${say('staff.add-branch')}</a>`;
+    return html`<a class=${className} href="#seats/new">${say('staff.add-branch')}</a>`;
   }
   return step === 'codes'
-    ? html`<a class=${look} href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}"
+    ? html`<a class=${className} href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}"
     target="_blank" rel="noopener">${text}<span class="unseen"> ${say('steps.new-tab')}</span></a>`
-    : html`<a class=${look} href="#${step === 'screen' ? 'screens' : step}">${text}</a>`;
+    : html`<a class=${className} href="#${step === 'screen' ? 'screens' : step}">${text}</a>`;
 }
 
 // Shows the enabled sign-in methods. They are server options, so they can't be changed here.
@@ -229,7 +230,7 @@ function explainSignIn() {
     <ul class="ways">${
       /** @type {const} */ (['university', 'passwords', 'registration']).map(
         (each) => html`
-      <li>${say(`steps.way-${each}`)} <b>${say(ways[each] ? 'steps.on' : 'steps.off')}</b></li>`,
+      <li>${say(`steps.way-${each}`)} <b>${say(methods[each] ? 'steps.on' : 'steps.off')}</b></li>`,
       )
     }</ul>
     <p>${say('steps.ways-how')}</p>

@@ -17,21 +17,21 @@ import { locale, toSearchText, say, texts } from '../../words.js';
  * @property {Value[]} [choices]
  * @property {string} [example]
  * @property {string} [needs] the rule without which this one has no effect
- * @property {Record<string, string | number>} [brings] the values that turning it on proposes if `needs` is not set
+ * @property {Record<string, string | number>} [brings] the values to suggest if it is enabled while `needs` is unset
  * @property {Value} [byDefault] the value that applies if no scope sets one
  */
 
 const unitMinutes = { minute: 1, hour: 60, day: 1_440 };
 
 /** @param {Unit[]} [units] @param {Unit} [unit] @returns {(min: number, max: number) => Rule} */
-const measured = (units, unit) => (min, max) => ({ kind: 'number', min, max, units, unit });
+const numberIn = (units, unit) => (min, max) => ({ kind: 'number', min, max, units, unit });
 
-const number = measured();
-const brief = measured(['minute', 'hour'], 'minute');
-const seatTime = measured(['minute', 'hour'], 'hour');
-const notice = measured(['minute', 'hour', 'day'], 'minute');
-const hours = measured(['hour', 'day'], 'hour');
-const days = measured(['day'], 'day');
+const number = numberIn();
+const shortDuration = numberIn(['minute', 'hour'], 'minute');
+const seatTime = numberIn(['minute', 'hour'], 'hour');
+const leadTime = numberIn(['minute', 'hour', 'day'], 'minute');
+const hours = numberIn(['hour', 'day'], 'hour');
+const days = numberIn(['day'], 'day');
 
 /** @param {Value[]} choices @returns {Rule} */
 const oneOf = (...choices) => ({ kind: 'choice', choices });
@@ -43,12 +43,12 @@ const list = (example) => ({ kind: 'list', example });
 /** @type {Record<string, Record<string, Rule>>} */
 export const topics = {
   length: {
-    minutes_min: brief(0, 1_440),
+    minutes_min: shortDuration(0, 1_440),
     minutes_max: seatTime(1, 1_440),
     slots: list('08:00-13:00, 13:00-18:00'),
-    start_step_minutes: brief(1, 1_440),
-    length_step_minutes: brief(1, 1_440),
-    extend_within_minutes: brief(0, 1_440),
+    start_step_minutes: shortDuration(1, 1_440),
+    length_step_minutes: shortDuration(1, 1_440),
+    extend_within_minutes: shortDuration(0, 1_440),
     extensions_max: number(0, 100),
     extra_minutes: { ...seatTime(0, 1_440), needs: 'minutes_max' },
   },
@@ -65,7 +65,7 @@ export const topics = {
     term_starts: list('04-01, 10-01'),
     open_reservations_max: number(1, 1_000),
     seats_at_a_time_max: number(1, 1_000),
-    gap_minutes: brief(0, 1_440),
+    gap_minutes: shortDuration(0, 1_440),
     sitting_down_is_free: flag,
     no_shows_use_quota: flag,
   },
@@ -74,23 +74,23 @@ export const topics = {
     ahead_from: { kind: 'time', needs: 'ahead_days_max', byDefault: '00:00' },
     daily_draw: { ...flag, needs: 'ahead_days_max', brings: { ahead_days_max: 1, ahead_from: '18:00' } },
     ahead_hours_max: hours(1, 8_784),
-    reserve_before_minutes: notice(0, 10_080),
+    reserve_before_minutes: leadTime(0, 10_080),
     reserve_before_days: days(0, 366),
-    cancel_before_minutes: notice(0, 10_080),
+    cancel_before_minutes: leadTime(0, 10_080),
     only_for_now: flag,
     reservation_needed: flag,
   },
   'check-in': {
-    check_in_late_minutes: { ...brief(0, 1_440), byDefault: 15 },
-    check_in_early_minutes: brief(0, 120),
+    check_in_late_minutes: { ...shortDuration(0, 1_440), byDefault: 15 },
+    check_in_early_minutes: shortDuration(0, 120),
     no_check_in: flag,
     presence: oneOf('none', 'network', 'code', 'desk'),
     networks: { ...list('192.0.2.0/24, 2001:db8:7::/48'), needs: 'presence' },
     presence_on_return: { ...flag, needs: 'presence', byDefault: false },
   },
   breaks: {
-    away_minutes: brief(1, 240),
-    meal_away_minutes: brief(1, 240),
+    away_minutes: shortDuration(1, 240),
+    meal_away_minutes: shortDuration(1, 240),
     meal_from: { kind: 'time', needs: 'meal_away_minutes', byDefault: '00:00' },
     meal_until: { kind: 'time', needs: 'meal_away_minutes', byDefault: '24:00' },
     mealtimes: { ...list('11:00-13:00, 17:00-19:00'), needs: 'meal_away_minutes' },
@@ -106,8 +106,8 @@ export const topics = {
     pause_only_here: { ...flag, needs: 'no_shows_max' },
   },
   waitlist: {
-    hold_minutes: brief(0, 240),
-    offer_minutes: brief(1, 1_440),
+    hold_minutes: shortDuration(0, 240),
+    offer_minutes: shortDuration(1, 1_440),
   },
   groups: {
     groups_only: list('doctoral, staff'),
@@ -117,7 +117,7 @@ export const topics = {
   rooms: {
     people_min: number(1, 1_000),
     confirmations_min: number(0, 20),
-    confirm_minutes: { ...notice(1, 10_080), needs: 'confirmations_min' },
+    confirm_minutes: { ...leadTime(1, 10_080), needs: 'confirmations_min' },
     approval_hours: hours(0, 720),
     limits_for_guests: flag,
     room_question: { kind: 'text', max: 100 },

@@ -27,15 +27,21 @@ export function checkDays({ first_day: first, last_day: last }) {
  */
 function editRequests({ scope, title, values }) {
   const rules = edited(scope);
-  const wrong = ruleNames.find((name) => valueError(name, rules[name]));
+  const invalidRule = ruleNames.find((name) => valueError(name, rules[name]));
   const isMoved = !isSameScope(rules, scope);
   const takesSameDays = (/** @type {Edits} */ other) =>
     other.scope !== scope && isSameScope(edited(other.scope), rules);
   if (scope.first_day) {
     checkDays(rules);
   }
-  if (wrong) {
-    throw invalid(say('rules.wrong', { rule: ruleLabel(wrong), scope: title, error: valueError(wrong, rules[wrong]) }));
+  if (invalidRule) {
+    throw invalid(
+      say('rules.wrong', {
+        rule: ruleLabel(invalidRule),
+        scope: title,
+        error: valueError(invalidRule, rules[invalidRule]),
+      }),
+    );
   } else if (isMoved && (saved(rules) || unsaved().some(takesSameDays))) {
     throw invalid(say('staff.period-taken'));
   } else if (isEmpty(rules) && ((isMoved && !saved(scope)) || values.explanation)) {
@@ -55,7 +61,7 @@ const post = (method, body) =>
   });
 
 /**
- * Tries all edits on the reservations of the last four weeks.
+ * Tests all edits against the reservations of the last four weeks.
  * @returns {Promise<import('../desk.js').Schemas['BookingRulesTrial']>}
  */
 export async function tryChanges() {

@@ -47,7 +47,7 @@ export const keyOf = (scope) => [...scopeFields.map((name) => scope[name]), scop
 export const isSameScope = (one, other) => keyOf(one) === keyOf(other);
 
 /**
- * Returns only the scope. It has no `weekdays` if it is for all of them, because older nodes don't know that field.
+ * Extracts the scope of a rule set. `weekdays` is omitted if it covers all days, because older nodes lack that field.
  * @param {Scope} rules @returns {Scope}
  */
 export const scopeOf = (rules) => ({

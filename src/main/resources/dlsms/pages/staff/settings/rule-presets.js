@@ -115,7 +115,7 @@ const showPreset = ({ title, parts }, turnTo) =>
   );
 
 /**
- * Returns the fields of a part's scope that hold made-up values.
+ * Returns the fields of a part's scope that hold placeholder values.
  * @param {Rules} part
  */
 const placeholders = (part) => ['area', 'group', 'first_day', 'last_day'].filter((name) => part[name]);

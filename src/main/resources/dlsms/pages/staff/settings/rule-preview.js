@@ -124,7 +124,7 @@ export function studentText() {
     const source = sourceOf(name, from);
     if (source && !valueError(name, source[name])) {
       const since = changedFields(source).includes(name) ? undefined : setTime(name, source);
-      rules[name] = catalogue[name].kind === 'list' ? tidyList(name, source[name]) : source[name];
+      rules[name] = catalogue[name].kind === 'list' ? normaliseList(name, source[name]) : source[name];
       rules.sources?.push(
         /** @type {import('../desk.js').Schemas['RuleSource']} */ ({
           ...scopeOf(source),
@@ -139,7 +139,7 @@ export function studentText() {
 }
 
 /** @param {string} name @param {string} text */
-const tidyList = (name, text) =>
+const normaliseList = (name, text) =>
   text
     .split(/[,;]/)
     .map((item) => item.trim())

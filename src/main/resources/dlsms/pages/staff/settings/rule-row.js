@@ -114,7 +114,7 @@ function change(name, next, typed) {
 }
 
 /** @param {string} name */
-const descriptions = (name) => `unit-${name} hint-${name} origin-${name} warning-${name}`;
+const describedByIds = (name) => `unit-${name} hint-${name} origin-${name} warning-${name}`;
 
 /** @param {string} name @param {Value} own @param {Value} inherited @param {Rules[]} layers */
 function choice(name, own, inherited, layers) {
@@ -129,7 +129,7 @@ function choice(name, own, inherited, layers) {
     change(name, next);
   };
   return html`
-    <select id="rule-${name}" name=${name} aria-describedby=${descriptions(name)} @input=${choose}>
+    <select id="rule-${name}" name=${name} aria-describedby=${describedByIds(name)} @input=${choose}>
       <option value="" .selected=${own === undefined}>${
         inherited === undefined ? '–' : `(${valueText(name, inherited)})`
       }</option>
@@ -144,16 +144,16 @@ function input(name, own, inherited) {
   const { kind, max, units = [] } = catalogue[name];
   const typed = editsOf()?.typed[name];
   const unit = typed?.unit ?? bestUnit(name, own ?? inherited);
-  const inField = (/** @type {Value} */ each) =>
+  const toFieldValue = (/** @type {Value} */ each) =>
     String(typeof each === 'number' ? Number((each / unitSize(name, unit)).toFixed(2)) : (each ?? ''));
-  const text = typed?.text ?? inField(own);
-  const amount = Number(text || inField(inherited)) || undefined;
+  const text = typed?.text ?? toFieldValue(own);
+  const amount = Number(text || toFieldValue(inherited)) || undefined;
   const enter = (/** @type {Typed} */ next) => change(name, parse(name, next), next);
   return html`
     <input id="rule-${name}" name=${name} inputmode=${kind === 'number' ? 'decimal' : nothing} autocomplete="off"
       dir=${isText(name) ? 'auto' : nothing} maxlength=${kind === 'text' ? max : nothing}
-      aria-describedby=${descriptions(name)} aria-invalid=${Boolean(valueError(name, own))} .value=${text}
-      placeholder=${(own ?? inherited) === '' ? say('rules.off') : inField(inherited)}
+      aria-describedby=${describedByIds(name)} aria-invalid=${Boolean(valueError(name, own))} .value=${text}
+      placeholder=${(own ?? inherited) === '' ? say('rules.off') : toFieldValue(inherited)}
       @input=${(/** @type {Event} */ event) => enter({ text: value(event), unit })}>
     ${
       units.length > 1

@@ -53,7 +53,7 @@ export const textsPage = {
 const isOwn = (entry) => Boolean(entry.problem) || entry.forms.some((each) => each.own_text);
 
 /** @param {Form} each */
-const wording = (each) => each.own_text || each.default_text;
+const effectiveText = (each) => each.own_text || each.default_text;
 
 function languageCard() {
   const missing = state.texts.filter((each) => each.untranslated).length;
@@ -82,7 +82,7 @@ function paragraphCard() {
   const entry = /** @type {Entry} */ (state.texts.find((each) => each.key === paragraphKey));
   return html`
     <section class="card paragraph"><h2>${say('texts.paragraph')}</h2>
-      <p class="wording" dir="auto">${wording(entry.forms[0]) || say('texts.paragraph-how')}</p>
+      <p class="wording" dir="auto">${effectiveText(entry.forms[0]) || say('texts.paragraph-how')}</p>
       <div><button @click=${() => edit(entry)}>${say('texts.edit-paragraph')}</button></div></section>`;
 }
 
@@ -95,7 +95,7 @@ function matchingTexts() {
     );
     return words.every((word) => all.includes(word));
   };
-  const length = (/** @type {Entry} */ entry) => (words.length ? wording(entry.forms[0]).length : 0);
+  const length = (/** @type {Entry} */ entry) => (words.length ? effectiveText(entry.forms[0]).length : 0);
   return state.texts
     .filter((each) => (state.showsUntranslated ? each.untranslated : words.length || isOwn(each)))
     .filter((each) => each.key !== paragraphKey && matches(each))
@@ -133,7 +133,7 @@ function searchCard() {
 /** @param {Entry} entry */
 const row = (entry) => html`
   <li><button data-key=${entry.key} @click=${() => edit(entry)}>
-    <bdi lang=${entry.untranslated ? 'en' : state.language}>${wording(entry.forms[entry.forms.length - 1])}</bdi>
+    <bdi lang=${entry.untranslated ? 'en' : state.language}>${effectiveText(entry.forms[entry.forms.length - 1])}</bdi>
     <small><bdi translate="no">${entry.key}</bdi>
       ${isOwn(entry) ? html` · <b>${say(entry.problem ? 'texts.unused' : 'texts.changed')}</b>` : nothing}</small>
   </button></li>`;
@@ -152,7 +152,7 @@ function pluralFormLabel(entry, each) {
 
 /** @param {Entry} entry */
 function edit(entry) {
-  const usual = entry.forms[entry.forms.length - 1].default_text;
+  const defaultText = entry.forms[entry.forms.length - 1].default_text;
   const save = (/** @type {Record<string, string>} */ texts) => change(path(), 'PATCH', { texts });
   open(() =>
     form(
@@ -163,10 +163,10 @@ function edit(entry) {
       (each, at) => html`
       <label class="field">${pluralFormLabel(entry, each)}
         <textarea name=${each.key} rows="3" lang=${state.language} dir="auto" maxlength=${textCharsMax}
-          ?autofocus=${!at} .value=${wording(each)}></textarea></label>`,
+          ?autofocus=${!at} .value=${effectiveText(each)}></textarea></label>`,
     )}
-    ${usual ? html`<p class="small original">${say('texts.default', { text: usual })}</p>` : nothing}
-    ${usual.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
+    ${defaultText ? html`<p class="small original">${say('texts.default', { text: defaultText })}</p>` : nothing}
+    ${defaultText.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
       { text: say('staff.save'), send: save, said: say('texts.saved') },
       isOwn(entry)
         ? html`

@@ -21,10 +21,10 @@ export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...defaultHou
 /**
  * @param {{branch: string, area: string, time_zone: string}} place
  * @param {Partial<OpeningHours> | undefined} set the hours to start from
- * @param {string} wider a description of the inherited hours
+ * @param {string} inheritedText a description of the inherited hours
  * @param {() => Promise<void>} done reloads the page, so that the form never reopens with the old hours
  */
-export function editWeek(place, set, wider, done) {
+export function editWeek(place, set, inheritedText, done) {
   /**
    * The opening periods of each weekday.
    * @type {Span[][]}
@@ -36,7 +36,7 @@ export function editWeek(place, set, wider, done) {
    * Whether an empty week means "closed" or "inherited". Staff must choose explicitly, to prevent accidental closing or
    * opening.
    */
-  let without = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
+  let emptyWeekMeaning = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
   const isEmpty = () => week.every((spans) => !spans.length);
   /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
   const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
@@ -47,13 +47,13 @@ export function editWeek(place, set, wider, done) {
         spans.length
           ? nothing
           : html`
-        <span class="small">${isEmpty() && without !== 'closed' ? '–' : say('staff.closed')}</span>`
+        <span class="small">${isEmpty() && emptyWeekMeaning !== 'closed' ? '–' : say('staff.closed')}</span>`
       }</td>
       <td>${addButton(weekdayName(day), () => spans.push(next(spans, day)))}</td></tr>`;
   const choice = (/** @type {string} */ id, /** @type {string} */ text) => html`
-    <label class="box"><input type="radio" name="without" value=${id} required .checked=${without === id}
+    <label class="box"><input type="radio" name="without" value=${id} required .checked=${emptyWeekMeaning === id}
       @change=${() => {
-        without = id;
+        emptyWeekMeaning = id;
         show();
       }}> ${text}</label>`;
   const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
@@ -65,7 +65,7 @@ export function editWeek(place, set, wider, done) {
     ${
       isEmpty()
         ? html`<fieldset><legend>${say('staff.no-times')}</legend>
-      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', wider)}</fieldset>`
+      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', inheritedText)}</fieldset>`
         : nothing
     }
     <div><button type="button" @click=${() => {
@@ -83,7 +83,7 @@ export function editWeek(place, set, wider, done) {
             time_zone: values.time_zone,
             reason: values.reason,
             cancel_reservations: Boolean(values.cancel_reservations),
-            closed_all_week: isEmpty() && without === 'closed',
+            closed_all_week: isEmpty() && emptyWeekMeaning === 'closed',
             week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
           };
           await change.send(body);

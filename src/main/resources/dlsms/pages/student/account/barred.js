@@ -1,4 +1,4 @@
-/** Says why the user can't reserve, where the page knows it without asking. */
+/** Explains why the user can't reserve, in the cases that the page can detect without a request. */
 
 import { currentSuspensions } from '../../suspensions.js';
 import { clock, day, libraryNow, time } from '../../times.js';
@@ -7,7 +7,7 @@ import { page } from '../page.js';
 import { splitList } from '../reservations/slots.js';
 
 /**
- * Returns a sentence for a block and for each current suspension.
+ * Returns one sentence if the user is blocked, and one for each current suspension.
  * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
  */
 export function suspensionTexts(isOfInterest = () => true) {
@@ -41,17 +41,19 @@ export function exclusionReason({ groups_only: only, groups_excluded: excluded }
 }
 
 /**
- * Returns why a student can't make another reservation in the area on the page now, or undefined.
+ * Returns why a student can't make another reservation in the current area now, or undefined.
  * @param {import('../page.js').BookingRules} rules
  */
 export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
     branch === page.branch && (!area || area === page.area);
-  const most = rules.open_reservations_max;
-  const isFull = most && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= most;
+  const reservationsMax = rules.open_reservations_max;
+  const isFull =
+    reservationsMax
+    && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= reservationsMax;
   return page.user?.role !== 'STUDENT'
     ? undefined
     : (exclusionReason(rules)
         ?? suspensionTexts(isHere)[0]
-        ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: most }) : undefined));
+        ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: reservationsMax }) : undefined));
 }

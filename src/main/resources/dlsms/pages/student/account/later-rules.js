@@ -34,11 +34,11 @@ const readPeriods = reader(async () => {
   );
 });
 
-/** The periods are reloaded whenever today's rules are. */
+/** Loads the periods. They are reloaded together with today's rules. */
 export const periodsRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
 
 /**
- * Returns the rules without the one for desk staff, unless it concerns the user.
+ * Returns the rules, omitting `limits_for_desk_staff` unless the user is desk staff.
  * @param {BookingRules} rules @returns {BookingRules}
  */
 function rulesForUser(rules) {

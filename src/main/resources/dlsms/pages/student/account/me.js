@@ -137,9 +137,9 @@ export function meTab() {
     loadLibrary(show);
   }
   const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
-  const ways = page.asOf ? undefined : signInMethods(show);
-  const password = newPasswordOptions(ways);
-  const hasNoPassword = isFromUniversity() || (ways?.directory && user.linked_services?.length);
+  const methods = page.asOf ? undefined : signInMethods(show);
+  const password = newPasswordOptions(methods);
+  const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
   const misses = user.no_show_times?.length ?? 0;
   const branch = page.branches.find((each) => each.id === page.branch);
   const area = areaOf();

@@ -144,8 +144,8 @@ function presenceSentences(rules) {
   const proof = /** @type {import('../../words.js').Text | undefined} */ (
     proofs[/** @type {'code'} */ (rules.presence)]
   );
-  const meal = rules.meal_away_minutes;
-  const hasBreaks = rules.away_minutes || meal;
+  const mealMinutes = rules.meal_away_minutes;
+  const hasBreaks = rules.away_minutes || mealMinutes;
   const checksIn = !rules.no_check_in && !isWalkInOnly(rules); // sitting down includes the check-in
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
@@ -158,11 +158,11 @@ function presenceSentences(rules) {
     presence: proof && say(proof),
     away_minutes: durationSentence('rule.away', rules.away_minutes),
     meal_away_minutes:
-      meal
+      mealMinutes
       && (rules.mealtimes
-        ? say('rule.mealtimes', { span: formatMinutes(meal), ...periods(rules.mealtimes) })
+        ? say('rule.mealtimes', { span: formatMinutes(mealMinutes), ...periods(rules.mealtimes) })
         : say('rule.meal', {
-            span: formatMinutes(meal),
+            span: formatMinutes(mealMinutes),
             from: rules.meal_from ?? '00:00',
             until: rules.meal_until ?? '24:00',
           })),
@@ -217,13 +217,14 @@ function origin(source) {
  * Returns the rules' sentences, each with the name of its rule.
  * @param {BookingRules} all
  * @param {string} group the user's group
- * @param {boolean} [evenWidest] whether to include values that restrict nothing
+ * @param {boolean} [includesUnrestricted] whether to include values that restrict nothing
  */
-function sentencesOf(all, group, evenWidest) {
+function sentencesOf(all, group, includesUnrestricted) {
   /** @type {BookingRules} */
   const rules = Object.fromEntries(
     Object.entries(all).filter(
-      ([name, value]) => evenWidest || value !== leastRestrictive[/** @type {keyof typeof leastRestrictive} */ (name)],
+      ([name, value]) =>
+        includesUnrestricted || value !== leastRestrictive[/** @type {keyof typeof leastRestrictive} */ (name)],
     ),
   );
   return [
@@ -257,19 +258,19 @@ export const areaQuotas = (rules) =>
  */
 export function ruleLists(rules, group, from, weekdays = []) {
   const sourceOf = (/** @type {string} */ name) => rules.sources?.find((each) => each.rule === name);
-  const begin =
+  const startingRules =
     rules.sources?.filter((each) => from && each.first_day === from && String(each.weekdays ?? '') === String(weekdays))
     ?? [];
-  // A sentence can mention several rules, so a period's sentences are those that change without its rules.
+  // A sentence can mention several rules. To find a period's sentences, remove its rules and see which ones change.
   const others = Object.fromEntries(
-    Object.entries(rules).filter(([name]) => !begin.some((each) => each.rule === name)),
+    Object.entries(rules).filter(([name]) => !startingRules.some((each) => each.rule === name)),
   );
   const unchanged = from ? sentencesOf(others, group, true).map(([, each]) => each) : [];
   const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchanged.includes(each));
   /** @type {Map<string, unknown[]>} */
   const lists = new Map();
   for (const [name, sentence] of sentences) {
-    const note = origin(from ? (begin.find((each) => each.rule === name) ?? begin[0]) : sourceOf(name));
+    const note = origin(from ? (startingRules.find((each) => each.rule === name) ?? startingRules[0]) : sourceOf(name));
     lists.set(note, [...(lists.get(note) ?? []), sentence]);
   }
   return [...lists].map(

@@ -68,11 +68,11 @@ const methodButton = (other, text) => html`
     show();
   }}>${text}</button>`;
 
-/** @param {import('../../session.js').SignInWays} here */
-const startPasswordReset = (here) =>
+/** @param {import('../../session.js').SignInWays} methods */
+const startPasswordReset = (methods) =>
   attempt(async () => {
     reset = await passwordReset({
-      ways: here,
+      ways: methods,
       idLabel: say('me.student-id'),
       attempt,
       enter: enterAfterSignIn,
@@ -88,9 +88,9 @@ function chooseToStay(event) {
   show();
 }
 
-/** @param {import('../../session.js').SignInWays} here */
-const stayBox = (here) =>
-  here.stay_signed_in_days
+/** @param {import('../../session.js').SignInWays} methods */
+const stayBox = (methods) =>
+  methods.stay_signed_in_days
     ? html`
   <label class="tick stay"><input type="checkbox" .checked=${wantsToStaySignedIn} @change=${chooseToStay}>
     <span>${say('enter.stay')} <small>${say('enter.stay-where')}</small></span></label>`
@@ -98,7 +98,7 @@ const stayBox = (here) =>
 
 /** @param {unknown} notice */
 export function signIn(notice) {
-  const here = signInMethods(show);
+  const methods = signInMethods(show);
   return html`
   <main class="sign-in">
     ${brand()}
@@ -107,14 +107,14 @@ export function signIn(notice) {
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
     ${
-      here?.university
+      methods?.university
         ? html`
-      ${stayBox(here)}
+      ${stayBox(methods)}
       <p class="university" @click=${() =>
         saveReturnFragment(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
-        ${universityLinks(here, location.pathname, wantsToStaySignedIn)}</p>
+        ${universityLinks(methods, location.pathname, wantsToStaySignedIn)}</p>
       ${
-        here.passwords && !isPasswordFormOpen
+        methods.passwords && !isPasswordFormOpen
           ? html`
         <button class="quiet" @click=${() => {
           isPasswordFormOpen = true;
@@ -124,16 +124,18 @@ export function signIn(notice) {
       }`
         : nothing
     }
-    ${here?.passwords && (isPasswordFormOpen || !here.university) ? (reset?.() ?? passwordForm(here)) : nothing}
+    ${
+      methods?.passwords && (isPasswordFormOpen || !methods.university) ? (reset?.() ?? passwordForm(methods)) : nothing
+    }
     ${freeByArea()}
-    ${here?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
+    ${methods?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
     ${languageButtons()}
     ${legalLinks()}
   </main>`;
 }
 
-/** @param {import('../../session.js').SignInWays} here */
-const passwordForm = (here) => html`
+/** @param {import('../../session.js').SignInWays} methods */
+const passwordForm = (methods) => html`
     <form @submit=${submit}>
       <label>${say('me.student-id')}
         <input name="student_id" autocomplete="username" autocapitalize="none" required></label>
@@ -149,19 +151,19 @@ const passwordForm = (here) => html`
         <label>${say('enter.code')} <input name="code" autocomplete="one-time-code" required></label>`
           : nothing
       }
-      <label>${selectedMethod === 'password' ? say('enter.password') : newPasswordOptions(here).label}
+      <label>${selectedMethod === 'password' ? say('enter.password') : newPasswordOptions(methods).label}
         <input name="password" type="password" required minlength=${
-          selectedMethod === 'password' ? 1 : newPasswordOptions(here).min
+          selectedMethod === 'password' ? 1 : newPasswordOptions(methods).min
         }
           autocomplete=${selectedMethod === 'password' ? 'current-password' : 'new-password'}></label>
-      ${here.university ? nothing : stayBox(here)}
+      ${methods.university ? nothing : stayBox(methods)}
       <button class="main wide">${say(methodForms[selectedMethod].button)}</button>
     </form>
     ${
       selectedMethod === 'password'
         ? html`
-      <button class="quiet forgot" @click=${() => startPasswordReset(here)}>${say('enter.forgot')}</button>
-      ${here.registration ? methodButton('new', say('enter.is-new')) : nothing}
+      <button class="quiet forgot" @click=${() => startPasswordReset(methods)}>${say('enter.forgot')}</button>
+      ${methods.registration ? methodButton('new', say('enter.is-new')) : nothing}
       ${methodButton('code', say('enter.has-code'))}`
         : methodButton('password', say('enter.back'))
     }`;

@@ -7,9 +7,9 @@ import { page, show } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */
 
-const freshMillis = 15_000;
+const cacheMillis = 15_000;
 
-const known = {
+const cached = {
   at: -Infinity,
   /** @type {Place[]} */
   branches: [],
@@ -20,12 +20,12 @@ const known = {
 
 /** Refreshes the free-seat counts. If that fails, the old counts are removed because they would mislead. */
 function refreshFreeCounts() {
-  if (performance.now() - known.at > freshMillis) {
-    known.at = performance.now();
+  if (performance.now() - cached.at > cacheMillis) {
+    cached.at = performance.now();
     ask('/v1/free', { token: '' })
       .catch(() => ({ branches: [] }))
       .then(({ branches }) => {
-        known.branches = branches;
+        cached.branches = branches;
         show();
       });
   }
@@ -33,29 +33,29 @@ function refreshFreeCounts() {
 
 export function title() {
   const { desk } = page;
-  if (desk !== known.desk) {
-    Object.assign(known, { desk, label: '' });
+  if (desk !== cached.desk) {
+    Object.assign(cached, { desk, label: '' });
     if (desk) {
       // an unknown seat is reported after sign-in
       ask(`/v1/seats/${desk}/label`, { token: '' }).then(
         ({ label }) => {
-          known.label = label;
+          cached.label = label;
           show();
         },
         () => {},
       );
     }
   }
-  return known.label ? say('welcome.sit', { seat: known.label }) : say('seats.title');
+  return cached.label ? say('welcome.sit', { seat: cached.label }) : say('seats.title');
 }
 
 /** Returns a sentence with the number of free seats in the whole library. */
 export function totalFreeText() {
   refreshFreeCounts();
-  const free = known.branches.reduce((sum, each) => sum + each.free, 0);
-  return !known.branches.length
+  const free = cached.branches.reduce((sum, each) => sum + each.free, 0);
+  return !cached.branches.length
     ? ''
-    : known.branches.some((each) => each.open)
+    : cached.branches.some((each) => each.open)
       ? count('welcome.free', free)
       : say('welcome.closed');
 }
@@ -70,9 +70,9 @@ const row = ({ name, free, seats, open }) => html`
     <progress max=${seats || 1} value=${free} aria-hidden="true"></progress></li>`;
 
 export const freeByArea = () =>
-  known.branches.length
+  cached.branches.length
     ? html`
-  <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(known.branches).map(
+  <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(cached.branches).map(
     (branch) => html`
     <div class="card"><h2>${branch.name}</h2><ul>${sortedByName(branch.areas).map(row)}</ul></div>`,
   )}

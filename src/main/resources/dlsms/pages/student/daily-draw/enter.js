@@ -34,7 +34,7 @@ const readDraw = reader(
     /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })),
 );
 
-/** Returns the read of the requested day's draw. It is repeated whenever the overview is. @param {Wish} wish */
+/** Loads the requested day's draw. It is reloaded together with the overview. @param {Wish} wish */
 const drawOf = ({ from }) =>
   readDraw({
     subject: `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,

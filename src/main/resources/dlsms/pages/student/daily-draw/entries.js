@@ -11,7 +11,7 @@ import { refusalSlot } from '../refusal.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
 
-/** The entries are reloaded after one to three times this delay, so that not all phones ask at the same moment. */
+/** The minimum reload delay. The actual delay is up to three times as long, to spread the requests of many phones. */
 const reloadMillis = 10_000;
 
 const drawEntries = () => page.overview?.draw_entries ?? [];
@@ -21,7 +21,10 @@ const isDue = (entry) => time(entry.draw_time) <= libraryNow();
 
 let isReloadScheduled = false;
 
-/** Reloads entries that are due. The stream delivers a result, but not an entry's move to another area's draw. */
+/**
+ * Polls entries whose draw is due. The event stream reports results, but not that an entry has moved to another area's
+ * draw.
+ */
 export function awaitResults() {
   if (!isReloadScheduled && !page.asOf && drawEntries().some(isDue)) {
     isReloadScheduled = true;

@@ -34,16 +34,17 @@ export function loansPage() {
 
 /** @param {import('./loan-data.js').Overview} all */
 function sections({ allocations, applications, loans, lacksMail }) {
-  const own = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
-  const card = (/** @type {Allocation} */ each) => allocationCard(each, own(each));
-  const part = (/** @type {ReturnType<typeof partOf>} */ name) =>
-    allocations.filter((each) => partOf(each, own(each)) === name);
+  const applicationFor = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
+  const card = (/** @type {Allocation} */ each) => allocationCard(each, applicationFor(each));
+  const part = (/** @type {ReturnType<typeof sectionOf>} */ name) =>
+    allocations.filter((each) => sectionOf(each, applicationFor(each)) === name);
   const held = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
   const past = loans.filter((each) => !held.includes(each));
   const mayGetOffer = allocations.some(
     (each) =>
       each.stage === 'OPEN'
-      || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)),
+      || (['LISTED', 'WAITING'].includes(applicationFor(each)?.status ?? '')
+        && !['OVER', 'CANCELLED'].includes(each.stage)),
   );
   return html`
     ${section('offers', part('offers').map(card))}
@@ -69,7 +70,7 @@ function sections({ allocations, applications, loans, lacksMail }) {
 }
 
 /** @param {Allocation} allocation @param {import('./loan-data.js').Application | undefined} application */
-function partOf({ stage }, application) {
+function sectionOf({ stage }, application) {
   if (!application) {
     return stage === 'OPEN' ? 'current' : 'others';
   }

@@ -42,7 +42,7 @@ async function change(body) {
  */
 export const setEmailLanguage = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
 
-/** Makes messages use the page's language. Below level 4 it can be stored only as the user's choice. */
+/** Makes messages use the page's language. Below level 4, it has to be stored as if the user had chosen it. */
 export const keepLanguage = () =>
   page.user?.language
   || change({ page_language: language }).catch(

@@ -58,9 +58,9 @@ export function deskPage() {
       <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button></main>`;
   }
   const wish = requestedPeriod();
-  const soon = new Date(libraryNow().getTime() + 3.6e6);
+  const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
   const isHere = (/** @type {import('../page.js').Reservation} */ each) =>
-    each.seat_id === id && overlaps(each, libraryNow(), soon);
+    each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
   const own = page.mine.find(isHere);
   return html`
     <main class="reads desk">

@@ -63,7 +63,7 @@ function findSeat({ ticket }) {
 export function herePage() {
   const scan = proof.scan ?? {};
   if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) {
-    // if busy, the next render does it
+    // if the page is busy, the next render starts the check-in
     checkInDue(scan);
   }
   return html`<main class="reads here">${result(scan)}</main>`;

@@ -36,13 +36,13 @@ export const proof = {
 /** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
 export function takeScan() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
-  const kept = sessionStorage.getItem(pendingScanKey);
+  const stored = sessionStorage.getItem(pendingScanKey);
   if (code) {
     history.replaceState(null, '', '/#here');
     exchangeCode(code);
-  } else if (!proof.scan && kept && location.pathname === '/' && ['', '#here'].includes(location.hash)) {
+  } else if (!proof.scan && stored && location.pathname === '/' && ['', '#here'].includes(location.hash)) {
     history.replaceState(null, '', '/#here');
-    proof.scan = { ticket: JSON.parse(kept) };
+    proof.scan = { ticket: JSON.parse(stored) };
   } else if (!proof.scan && location.hash === '#here') {
     history.replaceState(null, '', '/#mine');
   }
@@ -84,8 +84,8 @@ export function scanNote() {
  * @returns {string | undefined}
  */
 export function validScanProof() {
-  const kept = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
-  return time(kept.expire_time) > libraryNow() ? kept.ticket : undefined;
+  const stored = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
+  return time(stored.expire_time) > libraryNow() ? stored.ticket : undefined;
 }
 
 /** Whether the form for the screen's digits is shown. Navigating to another page closes it. */
@@ -104,9 +104,9 @@ export async function withProof(work, digits, send) {
   const scanned = validScanProof();
   for (const code of digits ? [digits] : scanned ? [undefined, scanned] : [undefined]) {
     try {
-      const said = await work(code);
+      const message = await work(code);
       proof.asked = undefined;
-      return said;
+      return message;
     } catch (error) {
       if (digits && error instanceof Problem && error.allowsAnotherCode) {
         throw error;

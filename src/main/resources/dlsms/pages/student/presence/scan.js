@@ -74,9 +74,11 @@ function openTypedSeat(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
-    const isIt = (/** @type {import('../page.js').Seat} */ each) => toSearchText(nameOf(each)) === toSearchText(name);
+    const matchesName = (/** @type {import('../page.js').Seat} */ each) =>
+      toSearchText(nameOf(each)) === toSearchText(name);
     const seat =
-      [...(page.live?.seats.values() ?? [])].find(isIt) ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
+      [...(page.live?.seats.values() ?? [])].find(matchesName)
+      ?? (await ask('/v1/branches/-/seats')).seats.find(matchesName);
     if (seat) {
       openScanned(`/s/${seat.id}`);
     } else {

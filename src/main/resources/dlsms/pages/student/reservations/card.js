@@ -217,8 +217,12 @@ function status(reservation) {
   if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('mine.no-check-in');
   }
-  const by = time(reservation.check_in_deadline);
-  const due = { ...seatTextValues(reservation.seat_id), time: clock(deadline(by)), left: formatTimeLeft(by) };
+  const checkInBy = time(reservation.check_in_deadline);
+  const due = {
+    ...seatTextValues(reservation.seat_id),
+    time: clock(deadline(checkInBy)),
+    left: formatTimeLeft(checkInBy),
+  };
   if (reservation.away) {
     return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', due);
   }
@@ -279,7 +283,7 @@ export const laterDates = (dates, about) =>
     : nothing;
 
 /** @param {Reservation} date */
-function aboutDate(date) {
+function dateSummary(date) {
   const group = groupOf(date);
   return [say(group.length > 1 ? 'several.title' : 'seats.seat', groupTextValues(group)), ...pendingText(date)].join(
     ' · ',
@@ -300,10 +304,10 @@ export function card(reservation, later = []) {
   const [next, ...others] = [...availableActions(group), ...reportActions(group)];
   const checkOut = others.find((each) => each.isCheckOut);
   const isOpen = expanded.id === reservation.id && !page.asOf;
-  // A group that has not begun has this button among its options.
-  const isLocated = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
-  const passed = libraryNow().getTime() - start.getTime();
-  const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
+  // For a group of seats whose reservation has not begun, the button that shows the plan is under "Options" instead.
+  const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
+  const elapsedMillis = libraryNow().getTime() - start.getTime();
+  const progress = Math.min(Math.max(elapsedMillis / (end.getTime() - start.getTime()), 0), 1);
   return html`
     <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}
         ${checkOut ? 'with-check-out' : ''}"
@@ -333,7 +337,7 @@ export function card(reservation, later = []) {
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
         ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>···</button>
       ${
-        page.asOf || isLocated
+        page.asOf || hidesPlanButton
           ? nothing
           : html`
         <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`
@@ -348,7 +352,7 @@ export function card(reservation, later = []) {
       ${refusalSlot(`reservation-${reservation.id}`)}
       ${laterDates(
         later.filter((each) => groupOf(each)[0] === each),
-        aboutDate,
+        dateSummary,
       )}
     </section>`;
 }

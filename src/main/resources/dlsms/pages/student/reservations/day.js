@@ -20,7 +20,7 @@ const ticksMax = 5;
 const tapPixels = 6;
 
 /** @param {Date} at */
-const fullHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
+const startOfHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
 
 /** Returns the period that the bar covers: from opening to closing or, if that is too long, from now or the morning. */
 function barPeriod(/** @type {Date} */ from) {
@@ -32,9 +32,9 @@ function barPeriod(/** @type {Date} */ from) {
   }
   const first =
     date(from) === date(libraryNow())
-      ? fullHour(libraryNow())
+      ? startOfHour(libraryNow())
       : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
-  const start = Math.max(first, opens, fullHour(from) - (hoursMax - 4) * hour);
+  const start = Math.max(first, opens, startOfHour(from) - (hoursMax - 4) * hour);
   return { start, end: Math.min(start + hoursMax * hour, end) };
 }
 
@@ -81,8 +81,8 @@ function drag(event) {
     .map((at) => day.start + Math.min(Math.max((at - box.left) / box.width, 0), 1) * (day.end - day.start));
   currentDrag.hasMoved ||= Math.abs(event.clientX - x) > tapPixels;
   if (currentDrag.hasMoved || event.type === 'pointerup') {
-    const off = (/** @type {Date} */ each) => Math.abs(each.getTime() - first);
-    const start = starts.reduce((one, other) => (off(other) < off(one) ? other : one));
+    const distance = (/** @type {Date} */ each) => Math.abs(each.getTime() - first);
+    const start = starts.reduce((one, other) => (distance(other) < distance(one) ? other : one));
     page.start = start > libraryNow() ? start : undefined;
     page.minutes = currentDrag.hasMoved ? Math.max(Math.round((last - start.getTime()) / minute), 1) : page.minutes;
     show();
@@ -93,9 +93,10 @@ function drag(event) {
 function ticks(/** @type {Day} */ { start, end }) {
   const step = Math.ceil((end - start) / hour / ticksMax) * hour;
   const margin = (end - start) / 14;
-  return Array.from({ length: ticksMax + 1 }, (_, at) => fullHour(new Date(start + margin)) + hour + at * step).filter(
-    (at) => at < end - margin,
-  );
+  return Array.from(
+    { length: ticksMax + 1 },
+    (_, at) => startOfHour(new Date(start + margin)) + hour + at * step,
+  ).filter((at) => at < end - margin);
 }
 
 /** Returns a time's position in per cent. @param {Day} day @param {number} at */

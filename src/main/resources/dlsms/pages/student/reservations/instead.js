@@ -21,24 +21,24 @@ import { endsToChoose, laterStart } from './wish.js';
 
 const minute = 60_000;
 
-/** The refusals that an earlier end may overcome. */
+/** The refusals that an earlier end time may avoid. */
 const endDependentRefusals = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEAT_CLOSED_THEN|LONGER_THAN_ALLOWED)$/;
 
-/** The refusals by a quota, which name the start of its next period. */
+/** The quota refusals. Their details include the start of the next quota period. */
 const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
 
 /** @param {Problem} refusal */
 export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'OFFERED'].includes(reason);
 
 /**
- * Returns a handler that passes a refusal on, and looks for an alternative once the action is over.
+ * Returns a handler that rethrows a refusal, and looks for an alternative once the action has finished.
  * @param {Request} request
  * @returns {(refusal: Problem) => never}
  */
 export function alternativeOfferHandler(request) {
   const selection = currentSelection();
   return (refusal) => {
-    afterAction(() => offerAlternative(refusal, request, selection).catch(() => {})); // the refusal is enough
+    afterAction(() => offerAlternative(refusal, request, selection).catch(() => {})); // the offer is optional
     throw refusal;
   };
 }
@@ -57,11 +57,11 @@ async function offerAlternative(refusal, request, selection) {
   }
   if (end) {
     const details = { ...refusal.details };
-    delete details.possible_from_time; // the offer is sooner
+    delete details.possible_from_time; // the offered alternative starts before that time
     page.wayOut = request.until(end);
     page.notice = quotaRefusals.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
   } else {
-    page.wayOut ??= (request.otherwise ?? afterRenewal)(refusal);
+    page.wayOut ??= (request.otherwise ?? nextQuotaPeriodOffer)(refusal);
   }
   show();
   // The offer replaces the button that has the focus.
@@ -69,7 +69,7 @@ async function offerAlternative(refusal, request, selection) {
 }
 
 /** @param {Problem} refusal */
-const afterRenewal = ({ reason, details }) =>
+const nextQuotaPeriodOffer = ({ reason, details }) =>
   quotaRefusals.test(reason) && page.tab === 'seats' && !page.desk
     ? laterStart(time(details.possible_from_time))
     : undefined;
@@ -97,8 +97,8 @@ async function latestEnd(refusal, { wanted, old, ends: given }) {
 }
 
 /**
- * Whether a shorter change avoids the refusal. The API can't validate a change, so for a quota this validates the added
- * time as a reservation of its own.
+ * Whether the change would be accepted with an earlier end. The API can't validate changes, so quotas are checked by
+ * validating the added time as a separate reservation.
  * @param {import('../page.js').Reservation} old @param {Wanted} wanted @param {Problem} refusal
  */
 function mayChange(old, wanted, { reason, details }) {

@@ -46,27 +46,30 @@ const titleOf = (invitation) =>
 
 /** @param {Reservation} invitation */
 function status({ party }) {
-  const given = party?.guests[0]?.answer;
-  return given === 'CONFIRMED'
+  const ownAnswer = party?.guests[0]?.answer;
+  return ownAnswer === 'CONFIRMED'
     ? say('invitation.accepted')
-    : given === 'DECLINED'
+    : ownAnswer === 'DECLINED'
       ? say('invitation.declined')
       : party?.confirm_deadline
         ? say('invitation.answer-by', { time: formatDeadline(party.confirm_deadline) })
         : nothing;
 }
 
-/** The buttons answer for all dates while none has an answer, and otherwise for the next date. */
+/**
+ * Renders an invitation's card. Its buttons apply to the whole series if no date has been answered yet, and otherwise
+ * to the next date.
+ */
 function card(/** @type {Reservation[]} */ series) {
   const [invitation, ...later] = series;
-  const given = invitation.party?.guests[0]?.answer;
-  const isWhole = later.length > 0 && series.every(isUnanswered);
+  const ownAnswer = invitation.party?.guests[0]?.answer;
+  const answersWholeSeries = later.length > 0 && series.every(isUnanswered);
   const from = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = titleOf(invitation);
-  const isThere = invitation.status === 'CHECKED_IN' && !invitation.away;
+  const isPresent = invitation.status === 'CHECKED_IN' && !invitation.away;
   const mayCheckIn =
-    given === 'CONFIRMED'
-    && !isThere
+    ownAnswer === 'CONFIRMED'
+    && !isPresent
     && !isPending(invitation)
     && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;
   return html`
@@ -74,13 +77,13 @@ function card(/** @type {Reservation[]} */ series) {
       <div class="grow"><h2>${title}</h2>
         <p>${from}</p>
         <small>${locationText(invitation)}</small>
-        <p class=${given === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
+        <p class=${ownAnswer === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
         ${
-          isThere
+          isPresent
             ? html`<small>${say('invitation.checked-in')}</small>`
             : isPending(invitation)
               ? html`<small>${say('invitation.pending')}</small>`
-              : given === 'CONFIRMED'
+              : ownAnswer === 'CONFIRMED'
                 ? html`<small>${say('invitation.one-checks-in')}</small>`
                 : nothing
         }</div>
@@ -92,18 +95,18 @@ function card(/** @type {Reservation[]} */ series) {
           : nothing
       }
       ${
-        given === 'CONFIRMED'
+        ownAnswer === 'CONFIRMED'
           ? nothing
           : html`
-        <button class="main" @click=${() => answer(invitation, true, isWhole)}>
-          ${say(isWhole ? 'invitation.accept-all' : 'invitation.accept')}</button>`
+        <button class="main" @click=${() => answer(invitation, true, answersWholeSeries)}>
+          ${say(answersWholeSeries ? 'invitation.accept-all' : 'invitation.accept')}</button>`
       }
       ${
-        given === 'DECLINED'
+        ownAnswer === 'DECLINED'
           ? nothing
           : html`
-        <button class="decline" @click=${() => answer(invitation, false, isWhole)}>
-          ${say(isWhole ? 'invitation.decline-all' : 'invitation.decline')}</button>`
+        <button class="decline" @click=${() => answer(invitation, false, answersWholeSeries)}>
+          ${say(answersWholeSeries ? 'invitation.decline-all' : 'invitation.decline')}</button>`
       }
       ${refusalSlot(`invitation-${invitation.id}`)}
       ${laterDates(later, status)}

@@ -25,8 +25,8 @@ const statusTextKeys = /** @type {const} */ ({
 });
 
 /**
- * The notices that explain why a reservation ended without the user's doing. Only recent notices are known, so the
- * texts in `statusTextKeys` must not say who ended it.
+ * The notices that explain why a reservation ended without user action. Only recent notices are known, so the texts in
+ * `statusTextKeys` must not say who ended it.
  * @type {Record<string, import('../../words.js').Text>}
  */
 const causeTextKeys = {
@@ -37,13 +37,13 @@ const causeTextKeys = {
   STAYED_AWAY: 'mine.was-released',
 };
 
-/** What the user had read on opening the page. Later notices stay at the top until they leave it. */
+/** The read marker at the time the page was opened. Newer notices stay at the top until the user leaves the page. */
 let readOnOpening = { visit: '', until: 0 };
 
 const readPast = reader(async () => {
-  const over = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
+  const pastFilter = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   /** @type {{reservations: Reservation[]}} */
-  const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
+  const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${pastFilter}`);
   reservations.forEach(rememberSeatName);
   loadAreaNames(reservations);
   return reservations;
@@ -77,9 +77,9 @@ function allStaysView() {
   const visit = [page.user?.id, page.visit].join();
   readOnOpening = readOnOpening.visit === visit ? readOnOpening : { visit, until: lastReadTime() };
   markRead();
-  const fresh = unread(readOnOpening.until);
+  const unreadNotices = unread(readOnOpening.until);
   const current = currentNotices();
-  const older = current.filter((each) => !fresh.includes(each));
+  const older = current.filter((each) => !unreadNotices.includes(each));
   const closed = noticeIdsWhileClosed(current.slice(0, noticesMax));
   const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
@@ -87,9 +87,9 @@ function allStaysView() {
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
       ${
-        fresh.length
+        unreadNotices.length
           ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(fresh, closed)}</section>`
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(unreadNotices, closed)}</section>`
           : nothing
       }
       ${waitlistCards(page.waiting.filter((each) => each.held))}

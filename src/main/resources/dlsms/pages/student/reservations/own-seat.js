@@ -22,15 +22,16 @@ export const tooSmallNote = (seat) =>
   html`<p>${sentence({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
 
 /**
- * Without a party, a desk's reservation doesn't move to a room, and no reservation moves to where guests are required.
+ * Whether a reservation can move to this kind of seat. A party needs enough space. A single user can't move from a desk
+ * to a room, or to a seat that requires guests.
  * @param {Reservation} own @param {Seat} seat
  */
 const canMoveToKind = (own, seat) =>
   own.party ? hasSpace(seat, own) : peopleMin(rulesAtRequestedStart()) === 1 && (own.group_room || !isRoom(seat));
 
 /**
- * Returns the end of a further reservation that is possible, or else the reservation that would have to move. A current
- * stay always moves. A later one is in the way only if the rules allow no further seat.
+ * Returns the possible end time of an additional reservation, or else the existing reservation that must move. A
+ * current stay always has to move. A future one conflicts only if the rules allow no additional seat.
  * @param {Seat} seat @param {Date} from @param {Date} until
  * @returns {{until: Date, old?: Reservation}}
  */
@@ -42,10 +43,10 @@ export function resolveOverlap(seat, from, until) {
   if (current && !page.start) {
     return { until, old: current };
   }
-  const most = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
+  const seatsMax = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
   const old = own.find(({ start_time: start }) => {
     const at = Math.max(+time(start), +from);
-    return own.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= most;
+    return own.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= seatsMax;
   });
   const start = time(old?.start_time);
   const before = old && endsToChoose({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
@@ -62,7 +63,7 @@ export function canMove(old, seat) {
 }
 
 /**
- * Names the user's reservation, and offers to move it to the seat if that is possible. It keeps its times.
+ * Describes the user's existing reservation and, if possible, offers to move it to this seat with the same times.
  * @param {Reservation} old @param {Seat} seat @param {string} text
  */
 export function moveOffer(old, seat, text = say('seats.move', seatTextValues(seat.id))) {

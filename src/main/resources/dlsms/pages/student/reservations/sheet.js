@@ -44,7 +44,7 @@ export function sheet(group, wish, area, restriction) {
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
   const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
-  const about = [...shared.map(featureName), seatStateText(now)].join(' · ');
+  const details = [...shared.map(featureName), seatStateText(now)].join(' · ');
   const isFree = canReserve({ now }, wish);
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesAtRequestedStart()) === 1) {
     return roomBar(seat, wish.from, endAt(wish, now));
@@ -56,7 +56,7 @@ export function sheet(group, wish, area, restriction) {
   return html`
     <section class="sheet" aria-label=${title}>
       <div class="row">
-        <div class="grow"><h2>${title}</h2><small>${about}</small>
+        <div class="grow"><h2>${title}</h2><small>${details}</small>
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
         ${
           isOpen
@@ -193,12 +193,12 @@ export const offlineSheet = () => html`
 
 /** @param {number} seat */
 function favouriteButton(seat) {
-  const isLiked = isFavourite(seat);
-  return html`<button class="quiet star" aria-pressed=${isLiked} @click=${() => {
+  const isFavouriteSeat = isFavourite(seat);
+  return html`<button class="quiet star" aria-pressed=${isFavouriteSeat} @click=${() => {
     toggleFavourite(seat);
     show();
   }}>
-    <span aria-hidden="true">${isLiked ? '★' : '☆'}</span> ${say('seats.favourite')}</button>`;
+    <span aria-hidden="true">${isFavouriteSeat ? '★' : '☆'}</span> ${say('seats.favourite')}</button>`;
 }
 
 /** @param {import('../page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
@@ -243,7 +243,7 @@ function reserveButton(seats, from, { until, old }, isOpen) {
     return html`<button class="main wide" @click=${() => openSheet(seat)}>
       ${say('party.begin')}</button>`;
   }
-  const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
+  const checkInBy = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = page.start
     ? say('seats.reserve', { when: period(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
@@ -257,5 +257,5 @@ function reserveButton(seats, from, { until, old }, isOpen) {
         ? peopleForm({ seat, rules }, text, send)
         : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
     }
-    <p class="small">${say('seats.check-in-by', { ...seatTextValues(seat.id), time: clock(deadline(by)) })}</p>`;
+    <p class="small">${say('seats.check-in-by', { ...seatTextValues(seat.id), time: clock(deadline(checkInBy)) })}</p>`;
 }

@@ -28,9 +28,9 @@ export const stepOf = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step
  */
 export function timesOfDay(day, step) {
   const midnight = moment(day, '00:00').getTime();
-  const isUsual = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
+  const has24Hours = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
   const all = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
-  if (isUsual) {
+  if (has24Hours) {
     return all.map((minutes) => new Date(midnight + minutes * minute));
   }
   return all.flatMap((minutes) => {
@@ -51,8 +51,8 @@ function slotStarts(day, rules, openings) {
 }
 
 /**
- * Returns whether the rules allow starts on a date now.
- * @param {string} opened the day on which the place opens, whose release applies
+ * Returns whether the rules currently allow reservations that start on `day`.
+ * @param {string} opened the date on which the opening period begins, which determines when it becomes reservable
  * @param {string} day
  * @param {BookingRules} rules
  * @param {Date} now
@@ -89,11 +89,11 @@ export function startsByDate(open, rules, now) {
   for (const period of open) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
     const openings = open.some((each) => each.end_time === period.start_time) ? [] : [opens];
-    const then = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
+    const dayRules = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
     const dates = new Set([date(opens), date(new Date(closes.getTime() - 1))]);
-    for (const day of [...dates].filter((each) => isReservable(date(opens), each, then, now))) {
-      const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), beforeClosingMinutesMin) * minute;
-      const fits = allowedStartsOn(day, then, now, openings).filter(
+    for (const day of [...dates].filter((each) => isReservable(date(opens), each, dayRules, now))) {
+      const last = closes.getTime() - Math.min(stepOf(dayRules.start_step_minutes), beforeClosingMinutesMin) * minute;
+      const fits = allowedStartsOn(day, dayRules, now, openings).filter(
         (start) => start >= opens && start.getTime() < last,
       );
       if (fits.length) {

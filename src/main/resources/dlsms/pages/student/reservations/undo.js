@@ -15,12 +15,12 @@ export function undoBar() {
   if (!undo || undo.freed.some((each) => time(each.end_time) <= libraryNow())) {
     return nothing;
   }
-  const isGone = undo.freed.some(isOffered);
+  const isSeatOffered = undo.freed.some(isOffered);
   return html`
     <section class="undo row" aria-label=${say('undo.title')}>
-      <p class="grow" id="undone">${undo.text}${isGone ? html`<br>${say('undo.offered')}` : nothing}</p>
+      <p class="grow" id="undone">${undo.text}${isSeatOffered ? html`<br>${say('undo.offered')}` : nothing}</p>
       ${
-        isGone
+        isSeatOffered
           ? nothing
           : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.asOf}
         @click=${undo.act}>${say('undo.act')}</button>`

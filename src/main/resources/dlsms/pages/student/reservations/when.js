@@ -48,7 +48,7 @@ export function timeChoice(wish, close, chosen) {
   const days = possibleStarts();
   const quota = rulesAtRequestedStart().day_minutes_max;
   const today = date(libraryNow());
-  const quick = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
+  const dayButton = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
       @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
   return html`
@@ -58,7 +58,7 @@ export function timeChoice(wish, close, chosen) {
       <div class="days-near">
         <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
           @click=${() => startAt(undefined)}>${say('when.now')}</button>
-        ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
+        ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
       </div>
       ${timeSelects({ ...wish, until }, days)}
       ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}

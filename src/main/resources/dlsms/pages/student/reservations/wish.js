@@ -20,7 +20,7 @@ const durationMinutesMin = 15;
 const longStayMillis = 16 * 60 * minute;
 
 /**
- * Returns the area's booking rules for a date. They are known for two weeks, and those for weekdays repeat after that.
+ * Returns the area's booking rules for a date. Two weeks are loaded; beyond that, weekday rules repeat weekly.
  * @param {string} day
  */
 export function rulesOn(day) {
@@ -43,7 +43,7 @@ export const rulesFrom = (start) => rulesOn(openingDay(start));
 /** Returns the booking rules for the requested start. */
 export const rulesAtRequestedStart = () => (page.start ? rulesFrom(page.start) : page.rules);
 
-/** How long before a draw users can enter. */
+/** How long before a draw it opens for entries. */
 const drawOpenMillis = 7 * dayMinutes * minute;
 
 /**
@@ -75,7 +75,7 @@ function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()
  */
 function allowedEnds(from, rules = rulesAtRequestedStart()) {
   const [first, last] = [from.getTime() + shortestMillis(rules), from.getTime() + longestMillis(from, rules)];
-  // Closing cuts a slot short.
+  // A slot ends early if the area closes during it.
   const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
   const all = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
   return all && [...new Set(all)].filter((end) => end >= first && end <= last);
@@ -113,8 +113,8 @@ function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
 function nearestEnd(from, desired, limit) {
   const fitting = endsUpTo(from, limit.getTime());
   const all = fitting.length ? fitting : offeredEnds(from);
-  const off = (/** @type {number} */ end) => Math.abs(end - desired);
-  return new Date(all.reduce((one, other) => (off(other) < off(one) ? other : one), all[0] ?? desired));
+  const distance = (/** @type {number} */ end) => Math.abs(end - desired);
+  return new Date(all.reduce((one, other) => (distance(other) < distance(one) ? other : one), all[0] ?? desired));
 }
 
 /**

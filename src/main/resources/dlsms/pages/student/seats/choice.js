@@ -13,16 +13,16 @@ import { areaOf, lastSeat, page } from '../page.js';
  * room for a seat in between.
  */
 const adjacencyFactor = 1.95;
-const samples = 15;
+const sampleSize = 15;
 
 /**
  * Returns a free favourite if there is one, otherwise the free seat closest to the user's last seat.
  * @param {Shown[]} free
  */
 export function bestSeat(free) {
-  const liked = favourites();
+  const favouriteIds = favourites();
   const last = page.live?.seats.get(lastSeat());
-  return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
+  return free.find((each) => favouriteIds.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
 }
 
 /** A request has at most five preferences, and the area and the branch need one each. */
@@ -36,10 +36,10 @@ const favouritesMax = 3;
 export function preferences(free, count) {
   const { branch, area } = page;
   const features = [...page.features];
-  const liked = favourites().filter((id) => free.some(({ seat }) => seat.id === id && !isRoom(seat)));
-  const near = [...(count > 1 ? liked : []), lastSeat()].find((id) => page.live?.seats.get(id)?.area === area);
+  const favouriteIds = favourites().filter((id) => free.some(({ seat }) => seat.id === id && !isRoom(seat)));
+  const near = [...(count > 1 ? favouriteIds : []), lastSeat()].find((id) => page.live?.seats.get(id)?.area === area);
   return [
-    ...liked.slice(0, count > 1 ? 0 : favouritesMax).map((id) => ({ seat_id: id })),
+    ...favouriteIds.slice(0, count > 1 ? 0 : favouritesMax).map((id) => ({ seat_id: id })),
     { branch, area, features, near_seat_id: near },
     { branch, features },
   ];
@@ -52,8 +52,8 @@ export function preferences(free, count) {
 function ordinarySeats(free) {
   const last = lastSeat();
   const desks = free.filter(({ seat }) => !isRoom(seat));
-  const usual = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
-  return usual.length ? usual : desks.length ? desks : free;
+  const ordinary = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
+  return ordinary.length ? ordinary : desks.length ? desks : free;
 }
 
 /** @param {Seat} one @param {Seat} other */
@@ -78,8 +78,8 @@ export function nearestTo(seat, free) {
  * @param {Seat[]} seats
  */
 function medianDistance(seats) {
-  const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
-  const distances = some.map((one) =>
+  const sample = seats.filter((_, at) => at % Math.ceil(seats.length / sampleSize) === 0);
+  const distances = sample.map((one) =>
     seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity),
   );
   return distances.sort((one, other) => one - other)[Math.floor(distances.length / 2)];
@@ -92,8 +92,8 @@ function medianDistance(seats) {
  */
 export function adjacencyTest(area) {
   if (area.every(({ seat }) => seat.position)) {
-    const most = adjacencyFactor * medianDistance(area.map(({ seat }) => seat));
-    return (one, other) => distance(one, other) <= most;
+    const distanceMax = adjacencyFactor * medianDistance(area.map(({ seat }) => seat));
+    return (one, other) => distance(one, other) <= distanceMax;
   }
   const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));
   return (one, other) => Math.abs((numbers.get(one.id) ?? 0) - (numbers.get(other.id) ?? 0)) === 1;
@@ -109,9 +109,11 @@ export function adjacentFreeSeats(count, { area, free, chosen }) {
   const isBeside = adjacencyTest(area);
   const desks = free.filter(({ seat }) => !isRoom(seat));
   for (const among of [ordinarySeats(desks), desks]) {
-    const around = chosen ?? bestSeat(among);
-    const off = (/** @type {Shown} */ { seat }) => (around ? distance(around.seat, seat) : 0);
-    for (const first of [...new Set([around ?? [], ...among].flat())].sort((one, other) => off(one) - off(other))) {
+    const anchor = chosen ?? bestSeat(among);
+    const distanceToAnchor = (/** @type {Shown} */ { seat }) => (anchor ? distance(anchor.seat, seat) : 0);
+    for (const first of [...new Set([anchor ?? [], ...among].flat())].sort(
+      (one, other) => distanceToAnchor(one) - distanceToAnchor(other),
+    )) {
       const group = [first];
       while (group.length < count) {
         const next = nearestTo(

@@ -34,7 +34,7 @@ export function closeSheet() {
  * @param {unknown} reserving the controls for reserving, which are shown unless something else comes first
  */
 export function dock(wish, area, reserving) {
-  const isOffline = page.asOf || page.live?.isOld(); // a seat has no sheet then
+  const isOffline = page.asOf || page.live?.isOld(); // seat sheets are not shown offline
   const chosen = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
   const own = page.changing || chosen ? undefined : ownCard(wish, area);
   const held =

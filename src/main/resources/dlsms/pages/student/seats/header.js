@@ -48,9 +48,9 @@ export function header(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
   const useful = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
-  const there = features.filter((each) => useful.includes(each) || page.features.has(each));
-  const liked = favourites();
-  const hasLiked = page.features.has('favourite') || seats.some((seat) => liked.includes(seat.id ?? 0));
+  const shownFeatures = features.filter((each) => useful.includes(each) || page.features.has(each));
+  const favouriteIds = favourites();
+  const hasFavourites = page.features.has('favourite') || seats.some((seat) => favouriteIds.includes(seat.id ?? 0));
   return html`
     <header>
       <h1 class="unseen">${say('seats.title')}</h1>
@@ -87,7 +87,7 @@ export function header(wish, kind, showsSeats = true) {
           ${page.start ? formatTimeOrDate(wish.from) : say('when.now')} –
           ${formatEnd(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
-        ${[...there, ...(hasLiked ? ['favourite'] : [])].map(
+        ${[...shownFeatures, ...(hasFavourites ? ['favourite'] : [])].map(
           (each) => html`
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`,

@@ -61,7 +61,7 @@ const row = ({ seat, now }, isChosen) => html`
 
 /** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
 function roomRow({ seat, now }, isChosen, wish) {
-  const about = [
+  const details = [
     count('room.up-to', seat.people),
     ...featuresOf(seat).map(featureName),
     ...(rulesAtRequestedStart().approval_hours ? [say('room.needs-approval')] : []),
@@ -70,7 +70,7 @@ function roomRow({ seat, now }, isChosen, wish) {
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
       ${photo(seat)}
-      <span class="grow"><b>${say('seats.seat', seatTextValues(seat.id))}</b><small>${about.join(' · ')}</small>
+      <span class="grow"><b>${say('seats.seat', seatTextValues(seat.id))}</b><small>${details.join(' · ')}</small>
         ${description(seat.picture)}</span>
       <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : seatStateText(now)}</small>
       ${now.kind === 'closed' && !now.until ? nothing : dayBar(seat, wish.from, until)}

@@ -50,12 +50,14 @@ export class Moves {
     this.width = this.hall.offsetWidth;
     if (this.size && this.isFitted) {
       const width = this.hall.clientWidth - 2 * paddingPixels;
-      // If a picture is too wide to fit, the part with the seats may still do.
+      // If the whole picture is too wide, try to fit only the part that contains the seats.
       const part = width / this.size.width < fitZoomMin ? (this.size.seats ?? this.size) : this.size;
-      const wide = width / part.width;
-      const high = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
+      const widthZoom = width / part.width;
+      const heightZoom = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
       this.apply(
-        wide < fitZoomMin ? wideInitialZoom : Math.min(wide, high >= fitZoomMin ? high : zoomStep, initialZoomMax),
+        widthZoom < fitZoomMin
+          ? wideInitialZoom
+          : Math.min(widthZoom, heightZoom >= fitZoomMin ? heightZoom : zoomStep, initialZoomMax),
       );
       centreSeats(this.hall, this.size, this.zoom);
     } else if (!this.size) {
@@ -108,9 +110,9 @@ export class Moves {
     const { clientWidth, clientHeight } = this.hall;
     const least = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
     const next = Math.min(Math.max(zoom, least), zoomMax);
-    const grows = next / this.zoom;
-    const left = (this.hall.scrollLeft + x) * grows - x;
-    const top = (this.hall.scrollTop + y) * grows - y;
+    const zoomRatio = next / this.zoom;
+    const left = (this.hall.scrollLeft + x) * zoomRatio - x;
+    const top = (this.hall.scrollTop + y) * zoomRatio - y;
     this.isFitted = false;
     this.hold();
     this.apply(next);
@@ -186,11 +188,11 @@ export class Moves {
 
   /** @param {KeyboardEvent} event */
   key(event) {
-    const ways = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
+    const directions = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
     if (event.key === '+' || event.key === '-') {
       this.to(event.key === '+' ? this.zoom * zoomStep : this.zoom / zoomStep);
-    } else if (event.key in ways) {
-      const [x, y] = ways[/** @type {keyof typeof ways} */ (event.key)];
+    } else if (event.key in directions) {
+      const [x, y] = directions[/** @type {keyof typeof directions} */ (event.key)];
       const next = this.next(x, y);
       next?.focus();
       event.preventDefault();
@@ -214,8 +216,8 @@ export class Moves {
     for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.hall.querySelectorAll('.seat'))) {
       const [atX, atY] = middle(each);
       const ahead = (atX - fromX) * x + (atY - fromY) * y;
-      const aside = Math.abs((atX - fromX) * y) + Math.abs((atY - fromY) * x);
-      const distance = ahead + 3 * aside;
+      const sideOffset = Math.abs((atX - fromX) * y) + Math.abs((atY - fromY) * x);
+      const distance = ahead + 3 * sideOffset;
       if (ahead > 1 && distance < least) {
         least = distance;
         best = each;

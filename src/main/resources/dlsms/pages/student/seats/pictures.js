@@ -9,7 +9,7 @@ import { areaOf, show } from '../page.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 
-/** A longer description of an area is folded, so that it leaves room for the plan. */
+/** An area description longer than this is collapsed, to leave room for the plan. */
 const unfoldedCharsMax = 110;
 
 /**
@@ -35,7 +35,7 @@ export function photo(seat) {
 }
 
 /**
- * Renders a description in the page's language, else in its base language, else in any.
+ * Renders a description in the page's language, falling back to its base language and then to any language.
  * @param {Seat['picture']} picture
  */
 export function description(picture) {

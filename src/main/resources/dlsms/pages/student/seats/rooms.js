@@ -58,7 +58,7 @@ export function sizeFilter(seats) {
     : roomsButton();
 }
 
-/** Leads from an area without group rooms to one that has some. */
+/** Renders a button that switches from an area without group rooms to one that has them. */
 function roomsButton() {
   const room = [...(page.live?.seats.values() ?? [])].find(isRoom);
   const showRooms = () => {

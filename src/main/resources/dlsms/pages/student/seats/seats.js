@@ -31,8 +31,8 @@ import { requestedDayDrawTime, fitStart, rulesAtRequestedStart, requestedPeriod 
 const unchangedReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
- * Returns the seat with the reservation being changed removed, so that the reservation can't conflict with itself, even
- * if it lies beyond the seat's listed times.
+ * Returns the seat without the reservation that is being changed, so that this reservation can't conflict with itself,
+ * even if it lies beyond the seat's listed times.
  * @param {import('../page.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
@@ -51,7 +51,7 @@ const withoutChangedReservation = (seat) =>
  */
 function areaSeats(wish) {
   const features = [...page.features];
-  const liked = features.includes('favourite') ? new Set(favourites()) : undefined;
+  const favouriteIds = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = sizeWanted(seats);
   const mine = unchangedReservations();
@@ -63,7 +63,9 @@ function areaSeats(wish) {
       now: availability(seat, wish, mine),
       fits:
         (seat.people ?? 1) >= size
-        && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
+        && features.every((each) =>
+          each === 'favourite' ? favouriteIds?.has(seat.id ?? 0) : seat.features?.includes(each),
+        ),
     }));
 }
 
@@ -181,7 +183,10 @@ export function seatsTab() {
     ${isDrawn ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
 }
 
-/** Returns `rooms` if the area, or what the filters leave of it, has only group rooms. @param {Shown[]} seats */
+/**
+ * Returns `rooms` if all seats that match the filters are group rooms. If none match, all seats are considered.
+ * @param {Shown[]} seats
+ */
 function kindOf(seats) {
   const fitting = seats.filter((each) => each.fits);
   return (fitting.length ? fitting : seats).every(({ seat }) => isRoom(seat)) ? 'rooms' : 'desks';
@@ -193,22 +198,22 @@ function seatsPage(wish, seats, isOld) {
   const free = allFree.filter(
     ({ seat }) => !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id),
   );
-  const isSitting = isWalkInOnly(rulesAtRequestedStart()); // then users choose the seat by sitting down
-  const found = isSitting ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
-  const any = isSitting ? [] : anySeats(wish, seats, found ?? []);
-  const group = any.length ? [] : (found ?? []);
+  const isWalkIn = isWalkInOnly(rulesAtRequestedStart()); // then users choose the seat by sitting down
+  const found = isWalkIn ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
+  const candidates = isWalkIn ? [] : anySeats(wish, seats, found ?? []);
+  const group = candidates.length ? [] : (found ?? []);
   seatToReveal = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   const restriction = page.changing ? undefined : reasonCannotReserve(rulesAtRequestedStart());
   const barred = hasSeatOrClaim(wish) || page.chosen ? undefined : restriction;
   const alternatives =
     isOld || barred || group.length
       ? nothing
-      : isSitting
+      : isWalkIn
         ? walkInOnlySheet()
         : !found
           ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
           : seats.length && !free.length && !hasOverlappingReservation(wish)
-            ? noneFree(wish, seats, !any.length)
+            ? noneFree(wish, seats, !candidates.length)
             : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
@@ -218,8 +223,8 @@ function seatsPage(wish, seats, isOld) {
       ? offlineSheet()
       : barred
         ? barredSheet(barred)
-        : any.length
-          ? anySeatSheet(any, wish, free)
+        : candidates.length
+          ? anySeatSheet(candidates, wish, free)
           : group.length
             ? sheet(group, wish, seats, restriction)
             : nothing;
@@ -250,19 +255,19 @@ const announcedCount = { choice: '', text: '' };
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
 function legend({ from, until, closing }, free, seats) {
   const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed']);
-  const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
+  const presentKinds = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
   const text = isOpen ? count('seats.free-count', free) : closedUntil(from, closing);
   const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
-  const isNews = announcedCount.choice && (choice !== announcedCount.choice || text === announcedCount.text);
-  Object.assign(announcedCount, { choice, text: isNews ? text : '' });
+  const shouldAnnounce = announcedCount.choice && (choice !== announcedCount.choice || text === announcedCount.text);
+  Object.assign(announcedCount, { choice, text: shouldAnnounce ? text : '' });
   return html`
     <p class="unseen" role="status">${announcedCount.text}</p>
     <div class="legend small">
       <span>${isOpen ? html`<i class="free"></i>` : nothing}${text}</span>
       ${
         isOpen
-          ? there.map(
+          ? presentKinds.map(
               (kind) => html`
         <span aria-hidden="true"><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`,
             )
@@ -285,7 +290,7 @@ function closedUntil(from, closing) {
 let moves;
 let lastLayout = '';
 
-let inSight = '';
+let lastRevealed = '';
 
 /** Updates the plan after each render. */
 export function updatePlan() {
@@ -296,8 +301,8 @@ export function updatePlan() {
   }
   const isNew = layOutIfChanged(hall);
   const choice = [page.chosen, page.together, page.visit, page.mine.length].join();
-  if (isNew || choice !== inSight) {
-    inSight = choice;
+  if (isNew || choice !== lastRevealed) {
+    lastRevealed = choice;
     moves?.reveal(hall.querySelector(`[data-seat="${seatToReveal}"]`));
   }
 }
