@@ -65,7 +65,7 @@ final class ClusterOptions {
     /** Opens a client for an import, which may be large and have to wait for others. */
     LibraryClient openForImport() {
         try (LibraryClient probe = open()) {
-            // An unreachable cluster is reported without that long wait.
+            // Use the import timeout only if a node is serving, so that an unreachable cluster is reported sooner.
             return open(timeout(
                     probe.nodes().stream().anyMatch(probe::serves) ? IMPORT_TIMEOUT_SECONDS : LONG_TIMEOUT_SECONDS));
         }
@@ -78,8 +78,8 @@ final class ClusterOptions {
     /** Opens a client that gives each node the whole timeout. */
     LibraryClient openForSlowNode() {
         Duration timeout = timeout(2 * DEFAULT_TIMEOUT_SECONDS);
-        ClientSettings usual = settings(timeout);
-        return open(new ClientSettings(usual.nodes(), usual.token(), timeout, timeout, usual.authority()));
+        ClientSettings defaults = settings(timeout);
+        return open(new ClientSettings(defaults.nodes(), defaults.token(), timeout, timeout, defaults.authority()));
     }
 
     ClientSettings settingsWithLongTimeout() {
@@ -112,8 +112,8 @@ final class ClusterOptions {
         return timeout(DEFAULT_TIMEOUT_SECONDS);
     }
 
-    private Duration timeout(int usual) {
-        int seconds = Optional.ofNullable(timeoutSeconds).orElse(usual);
+    private Duration timeout(int defaultSeconds) {
+        int seconds = Optional.ofNullable(timeoutSeconds).orElse(defaultSeconds);
         if (seconds < 1 || seconds > 3_600) {
             throw new FatalCondition(ExitCode.USAGE, "--timeout must be 1 to 3600 seconds, not " + seconds);
         }

@@ -65,7 +65,10 @@ final class ImportStatusCommand implements Callable<Integer> {
                 accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());
     }
 
-    /** Asks each node, because only the one that received an import knows it. A retry outranks a failed attempt. */
+    /**
+     * Looks for the import on every node, because only the node that received it knows it. If several nodes have an
+     * attempt, prefers one that has not failed.
+     */
     static Optional<Import> find(LibraryClient client, String id) {
         return client.nodes().stream()
                 .flatMap(node -> findAt(client, node, id).stream())

@@ -124,10 +124,10 @@ final class StatusTable {
 
     /** Returns the cluster's level. If the node supports a higher level, appends a slash and that level. */
     private static String level(GetStatusResponse status) {
-        boolean mayRise = status.getLevelKnown() > status.getLevel();
+        boolean canUpgrade = status.getLevelKnown() > status.getLevel();
         return status.getLevel()
-                + (mayRise ? "/" + status.getLevelKnown() : "")
-                + (status.getUpgradeHeld() && mayRise ? "(held)" : "");
+                + (canUpgrade ? "/" + status.getLevelKnown() : "")
+                + (status.getUpgradeHeld() && canUpgrade ? "(held)" : "");
     }
 
     /** Returns the state of the PostgreSQL projection and, if known, its lag in entries and in seconds. */

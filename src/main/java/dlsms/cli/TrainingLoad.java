@@ -32,7 +32,7 @@ final class TrainingLoad {
 
     private static final int BROWSERS_PER_NODE = 3; // per node
 
-    /** One in so many visits uses separate reads and names its seat, like an app or an older page. */
+    /** Every nth visit uses separate reads and reserves a specific seat, as an app or an older page does. */
     private static final int LEGACY_VISIT_INTERVAL = 8;
 
     private final int roundsMin;

@@ -418,8 +418,8 @@ final class UserCommand {
                     ? staffRoleName
                     : user.getRole().name().toLowerCase(Locale.ROOT);
         }
-        // Older nodes send no staff role, and scripts know managers as "staff of".
-        boolean isNamed = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
-        return (isNamed ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
+        // Print "staff of" for managers, as scripts expect, and for older nodes, which send no staff role.
+        boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
+        return (showsRoleName ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }
 }

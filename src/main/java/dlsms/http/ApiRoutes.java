@@ -38,14 +38,14 @@ final class ApiRoutes {
     private final MethodCaller methods;
     private final MethodCaller methodsForOldClients;
     private final OldClients oldClients;
-    private final LocalTimeResolver clocks;
+    private final LocalTimeResolver timeResolver;
 
-    ApiRoutes(DirectCalls calls, LocalTimeResolver clocks, OldClients oldClients) {
+    ApiRoutes(DirectCalls calls, LocalTimeResolver timeResolver, OldClients oldClients) {
         this.calls = calls;
         this.methods = new MethodCaller(calls);
         this.methodsForOldClients = MethodCaller.of(calls, oldClients);
         this.oldClients = oldClients;
-        this.clocks = clocks;
+        this.timeResolver = timeResolver;
     }
 
     List<Route> all() {
@@ -81,7 +81,7 @@ final class ApiRoutes {
     private void reparseInLocalZone(
             HttpBinding binding, RoutingContext context, Map<String, String> path, Message request) {
         Context eventLoop = context.vertx().getOrCreateContext();
-        clocks.forSubject(RequestSubjects.of(request))
+        timeResolver.forSubject(RequestSubjects.of(request))
                 .thenAccept(result -> eventLoop.runOnContext(nothing -> {
                     switch (result) {
                         case Result.Ok<Function<LocalDateTime, Instant>>(var clock, var ignored) ->

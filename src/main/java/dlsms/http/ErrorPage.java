@@ -16,7 +16,7 @@ final class ErrorPage {
 
     private static final String CONTEXT_KEY = "error-page";
 
-    /** The page needs no other file, because a node that is starting or stopping serves none. */
+    /** The page's template. It is self-contained, because a starting or stopping node serves no other files. */
     private static final String HTML = """
             <!doctype html><html lang="%s" dir="%s"><meta name="viewport" content="width=device-width">
             <meta name="color-scheme" content="light dark"><title>%s</title>

@@ -209,14 +209,14 @@ public final class HttpPort implements AutoCloseable {
      * Starts serving the API. The routes are created lazily, by the first request or by {@link #warmUp}.
      *
      * @param extraRoutes creates the routes that other packages contribute
-     * @param clocks converts times that have no zone
+     * @param timeResolver converts times that have no zone
      * @param origins the other sites whose pages may call the API with a token
      * @param signIn adds the routes for signing in and out
      */
     public void open(
             DirectCalls calls,
             Function<DirectCalls, List<Route>> extraRoutes,
-            LocalTimeResolver clocks,
+            LocalTimeResolver timeResolver,
             List<String> origins,
             Consumer<Router> signIn,
             Supplier<Translations> translations,
@@ -224,7 +224,7 @@ public final class HttpPort implements AutoCloseable {
         errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
-                    new ApiRoutes(calls, clocks, oldClients).all().stream(), extraRoutes.apply(calls).stream());
+                    new ApiRoutes(calls, timeResolver, oldClients).all().stream(), extraRoutes.apply(calls).stream());
             Router apiRouter = apiRouter(routes.toList(), calls, origins, translations);
             signIn.accept(apiRouter);
             return apiRouter;
@@ -278,7 +278,7 @@ public final class HttpPort implements AutoCloseable {
 
     /** @param allowed the HTTP methods that the path supports; empty if the path is unknown */
     private static void refuseUnrouted(RoutingContext context, String allowed) {
-        // An unknown action matches other routes as part of an id.
+        // An unknown custom method (":name") matches other routes as part of an id, but should still get 404.
         boolean isAction = context.request().method() == HttpMethod.POST
                 && CUSTOM_METHOD_PATH.matcher(context.request().path()).matches();
         if (allowed.isEmpty() || isAction) {

@@ -28,7 +28,7 @@ public final class Responses {
 
     private record DateHeader(long epochSecond, CharSequence text) {}
 
-    /** An SVG file that is opened as a page can neither run nor load anything. */
+    /** The content security policy of pictures. It stops an SVG opened as a page from running or loading anything. */
     private static final String PICTURE_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox";
 

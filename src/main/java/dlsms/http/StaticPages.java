@@ -26,7 +26,7 @@ final class StaticPages {
     private static final Pattern PATH_PATTERN =
             Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
-    /** The prefix of the unbundled modules. Their addresses without it are those of release 0.4, and only forward. */
+    /** The path prefix of the unbundled modules. The paths without it, from release 0.4, only re-export them. */
     private static final String MODULES_PREFIX = "/modules";
 
     private static final Pattern MODULE_STATEMENT = Pattern.compile("^(?:import|export) ", Pattern.MULTILINE);
@@ -42,7 +42,7 @@ final class StaticPages {
             "svg", "image/svg+xml",
             "webmanifest", "application/manifest+json");
 
-    /** The only script that is part of the HTML, because it must run when no other file arrives. */
+    /** The only script that is embedded in the HTML, because it must run even if no other file loads. */
     static final String INLINE_SCRIPT = readResource("pages/not-started.js");
 
     private static final String CONTENT_SECURITY_POLICY =
@@ -155,7 +155,7 @@ final class StaticPages {
         }
         // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.
         context.response().putHeader("X-Accel-Expires", "1");
-        // The service worker suits every version. Browsers would otherwise check it with each visit.
+        // The service worker works with every version, so let browsers cache it instead of checking on each visit.
         Responses.sendCacheable(
                 context, contentType(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
     }

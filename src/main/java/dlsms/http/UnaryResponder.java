@@ -82,7 +82,10 @@ final class UnaryResponder implements DirectCalls.Responder {
         }
     }
 
-    /** A download lasts until the caller has read it. Pictures are exempt, because their callers share one copy. */
+    /**
+     * Runs the action once the caller has read a file download, and immediately for other responses. Pictures don't
+     * count as downloads, because their callers share one copy.
+     */
     @Override
     public void whenSent(Runnable action) {
         if (message.isPresent() && message.get() instanceof HttpBody file && !Responses.isPicture(file)) {

@@ -63,14 +63,14 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     private final StateTime time;
     private final TokenKeyFingerprints fingerprints;
 
-    OperatorEndpoint(Seats seats, OperatorServices upkeep, Backups backups, Access access) {
+    OperatorEndpoint(Seats seats, OperatorServices operatorServices, Backups backups, Access access) {
         this.fingerprints = access.tokens().fingerprints();
-        this.cluster = upkeep.cluster();
+        this.cluster = operatorServices.cluster();
         this.seats = seats;
-        this.members = upkeep.members();
-        this.retentions = upkeep.retention();
-        this.projections = upkeep.projections();
-        this.time = upkeep.time();
+        this.members = operatorServices.members();
+        this.retentions = operatorServices.retention();
+        this.projections = operatorServices.projections();
+        this.time = operatorServices.time();
         this.backups = backups;
         this.accounts = access.accounts();
     }

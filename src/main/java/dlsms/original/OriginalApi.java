@@ -26,7 +26,7 @@ public final class OriginalApi {
             ReservationList reservationList,
             Waitlist waitlist,
             NoticeFeed notices,
-            OperatorServices upkeep,
+            OperatorServices operatorServices,
             Backups backups,
             Access access) {
         return List.of(
@@ -34,8 +34,8 @@ public final class OriginalApi {
                 new SeatEndpoint(seats),
                 new ReservationEndpoint(reservations, reservationList),
                 new NotifyEndpoint(waitlist, notices),
-                new OperationEndpoint(upkeep.probe()),
-                new OperatorEndpoint(seats, upkeep, backups, access));
+                new OperationEndpoint(operatorServices.probe()),
+                new OperatorEndpoint(seats, operatorServices, backups, access));
     }
 
     /**

@@ -65,8 +65,8 @@ public final class OriginalRoutes {
      * A REST route of the original system.
      *
      * @param status the HTTP status of a successful response
-     * @param requiredFields the required fields; if any is missing, the request is refused with the message
-     *     {@code refusal}
+     * @param requiredFields the required fields; if any is missing, the request is refused with
+     *     {@code missingFieldsMessage}
      * @param defaults the default values for omitted fields
      */
     private record OriginalRoute(

@@ -21,7 +21,7 @@ final class ExistingReservations {
      */
     record Entry(int id, String studentId, Instant start, Instant end, Reservation.Status status) {}
 
-    ExistingReservations(SampleClient calls, Instant from, Instant until) {
+    ExistingReservations(SampleClient client, Instant from, Instant until) {
         for (Room.Building building : Rooms.BUILDINGS) {
             var request = ListBranchReservationsRequest.newBuilder()
                     .setBranch(building.name().english())
@@ -29,7 +29,7 @@ final class ExistingReservations {
                     .setEndTime(SampleClient.timestamp(until))
                     .setOver(true);
             do {
-                var page = calls.call(ReservationServiceGrpc.getListBranchReservationsMethod(), request.build());
+                var page = client.call(ReservationServiceGrpc.getListBranchReservationsMethod(), request.build());
                 page.getReservationsList().forEach(this::add);
                 request.setPageToken(page.getNextPageToken());
             } while (!request.getPageToken().isEmpty());

@@ -22,17 +22,17 @@ final class SampleHistory {
     private SampleHistory() {}
 
     /** @return the number of reservations that were added */
-    static int importMissing(SampleClient calls, List<Place> places, int days, Instant now) {
+    static int importMissing(SampleClient client, List<Place> places, int days, Instant now) {
         LocalDate first = DayPlan.day(now).minusDays(days);
         var booked =
-                new ExistingReservations(calls, first.atStartOfDay(DayPlan.ZONE).toInstant(), now);
+                new ExistingReservations(client, first.atStartOfDay(DayPlan.ZONE).toInstant(), now);
         List<String> rows = DayPlan.visits(places, first, DayPlan.day(now))
                 .filter(visit -> !visit.end().isAfter(now))
                 .filter(visit -> booked.find(visit).isEmpty() && !(visit.showsUp() && booked.isTaken(visit)))
                 .filter(visit -> !booked.hasAnonymized(visit))
                 .map(SampleHistory::row)
                 .toList();
-        ImportReport report = upload(calls, rows);
+        ImportReport report = upload(client, rows);
         if (report.getDone()) {
             return report.getAdded();
         }
@@ -40,7 +40,7 @@ final class SampleHistory {
         Set<Integer> refusedRows =
                 report.getProblemsList().stream().map(ImportProblem::getRow).collect(Collectors.toSet());
         report = upload(
-                calls,
+                client,
                 IntStream.range(0, rows.size())
                         .filter(at -> !refusedRows.contains(at + FIRST_ROW))
                         .mapToObj(rows::get)
@@ -48,8 +48,8 @@ final class SampleHistory {
         return report.getDone() ? report.getAdded() : 0;
     }
 
-    private static ImportReport upload(SampleClient calls, List<String> rows) {
-        return calls.upload(ImportServiceGrpc.getImportReservationsMethod(), HEADER + String.join("\n", rows));
+    private static ImportReport upload(SampleClient client, List<String> rows) {
+        return client.upload(ImportServiceGrpc.getImportReservationsMethod(), HEADER + String.join("\n", rows));
     }
 
     private static String row(Visit visit) {

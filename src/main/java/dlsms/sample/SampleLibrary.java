@@ -31,7 +31,7 @@ public final class SampleLibrary implements AutoCloseable {
      */
     private static final Duration CATCH_UP_MAX = Duration.ofMinutes(10);
 
-    private final SampleClient calls;
+    private final SampleClient client;
     private final SampleSetup setup;
     private final int historyDays;
     private Optional<VisitorSimulation> visitors = Optional.empty();
@@ -39,8 +39,8 @@ public final class SampleLibrary implements AutoCloseable {
 
     /** @param operator client settings with a token that has staff rights */
     public SampleLibrary(ClientSettings operator, Supplier<Instant> clock, int historyDays) {
-        this.calls = new SampleClient(operator, clock);
-        this.setup = new SampleSetup(calls);
+        this.client = new SampleClient(operator, clock);
+        this.setup = new SampleSetup(client);
         this.historyDays = historyDays;
     }
 
@@ -49,7 +49,7 @@ public final class SampleLibrary implements AutoCloseable {
      * loaded last. This check also prevents the simulation from running against a real library.
      */
     public boolean canBegin() {
-        var hours = calls.call(
+        var hours = client.call(
                 OpeningHoursServiceGrpc.getListOpeningHoursMethod(), ListOpeningHoursRequest.getDefaultInstance());
         return hours.getOpeningHoursList().stream()
                         .anyMatch(each -> !each.getTimeZone().isEmpty())
@@ -61,7 +61,7 @@ public final class SampleLibrary implements AutoCloseable {
         if (!setup.isDone()) {
             setup.run(staffPassword);
         }
-        var lending = new SampleLoans(calls);
+        var lending = new SampleLoans(client);
         if (!lending.isDone()) {
             lending.run();
         }
@@ -76,12 +76,12 @@ public final class SampleLibrary implements AutoCloseable {
      */
     public Optional<String> tick(Runnable onSeated) {
         Optional<String> message = Optional.empty();
-        if (visitors.isEmpty() || calls.now().isAfter(lastRun.plus(CATCH_UP_MAX))) {
+        if (visitors.isEmpty() || client.now().isAfter(lastRun.plus(CATCH_UP_MAX))) {
             message = Optional.of("imported " + begin(onSeated) + " past reservations");
         }
         VisitorSimulation simulation = visitors.orElseThrow();
         visitors = Optional.empty(); // if act() fails, an action is lost, so the next call restarts
-        lastRun = calls.now();
+        lastRun = client.now();
         simulation.runUntil(lastRun);
         visitors = Optional.of(simulation);
         return message;
@@ -89,20 +89,20 @@ public final class SampleLibrary implements AutoCloseable {
 
     /** @return the number of past reservations that were imported */
     private int begin(Runnable onSeated) {
-        calls.renewAppKey();
+        client.renewAppKey();
         List<Place> places = places();
-        Instant startTime = calls.now();
-        var simulation = new VisitorSimulation(calls, places);
+        Instant startTime = client.now();
+        var simulation = new VisitorSimulation(client, places);
         simulation.begin();
         onSeated.run();
-        int imported = SampleHistory.importMissing(calls, places, historyDays, startTime);
+        int imported = SampleHistory.importMissing(client, places, historyDays, startTime);
         visitors = Optional.of(simulation);
         return imported;
     }
 
     /** Finds the sample seats by their labels. Seats that staff have renamed or removed get no visitors. */
     private List<Place> places() {
-        var all = calls.call(
+        var all = client.call(
                 SeatServiceGrpc.getListSeatsMethod(),
                 ListSeatsRequest.newBuilder().setBranch("-").build());
         Map<List<String>, Integer> numbers = all.getSeatsList().stream()
@@ -120,6 +120,6 @@ public final class SampleLibrary implements AutoCloseable {
 
     @Override
     public void close() {
-        calls.close();
+        client.close();
     }
 }

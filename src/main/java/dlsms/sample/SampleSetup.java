@@ -27,10 +27,10 @@ final class SampleSetup {
 
     private static final String LIBRARIAN_ID = "librarian";
 
-    private final SampleClient calls;
+    private final SampleClient client;
 
-    SampleSetup(SampleClient calls) {
-        this.calls = calls;
+    SampleSetup(SampleClient client) {
+        this.client = client;
     }
 
     /**
@@ -43,31 +43,31 @@ final class SampleSetup {
 
     boolean hasAccount(String studentId) {
         var request = GetUserRequest.newBuilder().setUser("student:" + studentId);
-        return calls.tryCall(AccountServiceGrpc.getGetUserMethod(), request.build())
+        return client.tryCall(AccountServiceGrpc.getGetUserMethod(), request.build())
                 .isPresent();
     }
 
     void run(String staffPassword) {
-        requireImported(calls.upload(ImportServiceGrpc.getImportSeatsMethod(), seatsCsv()));
+        requireImported(client.upload(ImportServiceGrpc.getImportSeatsMethod(), seatsCsv()));
         Rooms.ALL.forEach(this::configure);
         Rooms.BUILDINGS.forEach(this::configure);
         var forGroups = BookingRules.newBuilder()
                 .setBranch(Rooms.COMMONS.branch())
                 .setArea(Rooms.COMMONS.area())
                 .setSeatsAtATimeMax(4);
-        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
-        requireImported(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hoursCsv(Rooms.CITY)));
-        calls.call(
+        client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
+        requireImported(client.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hoursCsv(Rooms.CITY)));
+        client.call(
                 LibraryServiceGrpc.getUpdateLibraryMethod(),
                 UpdateLibraryRequest.newBuilder()
                         .setName("Lakeside University Library")
                         .build());
         var librarian =
                 CreateUserRequest.newBuilder().setStudentId(LIBRARIAN_ID).setName("Lena Hartmann");
-        calls.tryCall(
+        client.tryCall(
                 AccountServiceGrpc.getCreateUserMethod(),
                 librarian.setPassword(staffPassword).build());
-        requireImported(calls.upload(ImportServiceGrpc.getImportUsersMethod(), SampleStudents.csv()));
+        requireImported(client.upload(ImportServiceGrpc.getImportUsersMethod(), SampleStudents.csv()));
     }
 
     private static void requireImported(ImportReport report) {
@@ -121,13 +121,13 @@ final class SampleSetup {
                 .setBranch(branch)
                 .putAllNames(building.name().translations())
                 .setContact("desk@library.example");
-        calls.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
+        client.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
         var rules = BookingRules.newBuilder()
                 .setBranch(branch)
                 .setMinutesMax(480)
                 .setCheckInEarlyMinutes(15)
                 .setHoldMinutes(5);
-        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), rules.build());
+        client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), rules.build());
     }
 
     private void configure(Room room) {
@@ -138,9 +138,9 @@ final class SampleSetup {
                 .putAllNames(room.name().translations())
                 .setFloor(room.floor())
                 .setPlan(plan.shapes());
-        calls.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
+        client.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
         plan.picture()
-                .ifPresent(file -> calls.call(
+                .ifPresent(file -> client.call(
                         PictureServiceGrpc.getSetAreaPictureMethod(),
                         SetAreaPictureRequest.newBuilder()
                                 .setBranch(room.branch())

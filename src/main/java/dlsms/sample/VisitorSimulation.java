@@ -26,10 +26,10 @@ final class VisitorSimulation {
     private final Instant startTime;
 
     /** Creates a simulation that continues from the reservations of an earlier run, if any. */
-    VisitorSimulation(SampleClient calls, List<Place> places) {
-        this.actions = new StudentActions(calls);
+    VisitorSimulation(SampleClient client, List<Place> places) {
+        this.actions = new StudentActions(client);
         this.places = places;
-        this.startTime = calls.now();
+        this.startTime = client.now();
         this.activity = new DemoActivity(actions, agenda);
     }
 

@@ -58,7 +58,7 @@ final class BackgroundTasks {
         bootstrap.start();
     }
 
-    /** The checks wait for other servers, so they have a thread of their own. */
+    /** Starts the daily checks on their own thread, because they block while waiting for other servers. */
     void startDailyChecks(LiveCluster cluster, Optional<DailyChecks.Operator> operator) {
         var daily = new DailyChecks(
                 config.id().value(), cluster, cluster.doctor().history(), config.data(), operator, Instant.now());

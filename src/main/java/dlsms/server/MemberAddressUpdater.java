@@ -107,8 +107,8 @@ final class MemberAddressUpdater {
         // Peers may reach this node through a relay, so the address they use is accepted only if it matches this node's
         // configuration. A single-node cluster has no peers to ask.
         Optional<String> configured = configuredAddress(config, member.id());
-        boolean alone = node.status().membership().membership().members().size() == 1;
-        return alone && member.address().isEmpty()
+        boolean isSingleNode = node.status().membership().membership().members().size() == 1;
+        return isSingleNode && member.address().isEmpty()
                 ? configured
                 : links.reachableAddress(member.id()).filter(address -> configured.equals(Optional.of(address)));
     }

@@ -42,7 +42,8 @@ final class PublicPort implements AutoCloseable {
                 .intercept(metrics)
                 // A fixed window stops gRPC from sending pings to measure each connection.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
-                // gRPC has one limit for all methods. The stream tracer applies the lower limit of most.
+                // gRPC has one size limit for all methods. The stream tracer enforces the lower limit that most methods
+                // have.
                 .maxInboundMessageSize(GrpcLimits.UPLOAD_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(GrpcLimits.CALLS_PER_CONNECTION_MAX)

@@ -96,8 +96,8 @@ public final class Server implements AutoCloseable {
                     messaging.codeSender(),
                     messaging.notificationSender(),
                     config.external().site());
-            var upkeep = OperatorServices.of(gateway, new LogTail(store.log()), projection);
-            var audit = new AuditLog(gateway, upkeep.projections(), store.events());
+            var operatorServices = OperatorServices.of(gateway, new LogTail(store.log()), projection);
+            var audit = new AuditLog(gateway, operatorServices.projections(), store.events());
             var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());
             var access = Access.of(
                     gateway,
@@ -111,12 +111,13 @@ public final class Server implements AutoCloseable {
             var doctor = DoctorSetup.create(
                     config,
                     gateway,
-                    upkeep.projections(),
+                    operatorServices.projections(),
                     messaging.queues(),
                     tokens.fingerprints(),
                     replica.links()::diagnose);
             var services =
-                    new ApiServices(useCases, upkeep, backups, access, seatFeed, audit, messaging.queues(), doctor);
+                    new ApiServices(useCases, operatorServices, backups, access, seatFeed, audit,
+                            messaging.queues(), doctor);
             var api = parts.own(services.api(gate, config));
             GateMetrics.register(
                     metrics.registry(), api, access.attempts(), access.guard().sessions());

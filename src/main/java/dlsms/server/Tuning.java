@@ -62,9 +62,9 @@ final class Tuning {
         var raft = new RaftSettings(
                 config.id(), diskId, members, ELECTION_TICKS, HEARTBEAT_TICKS, RaftSettings.Limits.DEFAULT);
         var limits = config.limits();
-        var upkeep = new NodeSettings.Maintenance(
+        var maintenance = new NodeSettings.Maintenance(
                 limits.logEntriesMax(), limits.logBytesMax(), NodeSettings.Maintenance.DEFAULT.writeLatencyMax());
-        return new NodeSettings(raft, TICK_INTERVAL, NodeSettings.Limits.DEFAULT, upkeep);
+        return new NodeSettings(raft, TICK_INTERVAL, NodeSettings.Limits.DEFAULT, maintenance);
     }
 
     private static SnapshotLimits snapshotLimits(ServerConfig config) {

@@ -39,7 +39,10 @@ public final class CallGuard {
     private static final Actor ANONYMOUS = new Actor(new UserId(0), Role.STUDENT, "anonymous");
     private static final Actor UNAUTHENTICATED_STAFF = new Actor(new UserId(0), Role.STAFF, "unauthenticated");
 
-    /** A wrong password has a log event of its own, and asking for the second factor is a step of the sign-in. */
+    /**
+     * The refusals that are not logged here. A wrong password has its own log event, and asking for the second factor
+     * is a normal step of signing in.
+     */
     private static final Set<String> UNLOGGED_REASONS =
             Set.of("CREDENTIALS_WRONG", Refusal.SECOND_FACTOR_NEEDED.name(), Refusal.SECOND_FACTOR_MISSING.name());
 
@@ -143,7 +146,10 @@ public final class CallGuard {
                 : ANONYMOUS.user();
     }
 
-    /** Logs a call that was refused for its credentials or permissions, at most one a second per address after 100. */
+    /**
+     * Logs a call that was refused for its credentials or permissions. Each address is limited to a burst of 100 lines,
+     * and then one per second.
+     */
     public void logRefusal(String method, Problem problem, Optional<String> authorization, CallOrigin from) {
         boolean isRefusal = problem.kind() == Problem.Kind.PERMISSION || problem.kind() == Problem.Kind.UNAUTHENTICATED;
         if (isRefusal
@@ -188,7 +194,8 @@ public final class CallGuard {
                     : unauthenticated(Failure.CredentialsError.TOKEN_REQUIRED);
         }
         TokenStatus status = verify(token.get());
-        // Read the rights first. A promotion that ends the token is then seen to have ended it.
+        // Read the rights before checking the session, so that a token that a concurrent promotion invalidates never
+        // gets the new rights.
         Rights held = status instanceof TokenStatus.Valid valid ? currentRights(valid.actor()) : Rights.NONE;
         return switch (status) {
             case TokenStatus.Valid valid
@@ -219,7 +226,7 @@ public final class CallGuard {
                     ? Optional.of(Refusal.NOT_ALLOWED)
                     : Optional.empty();
         }
-        // The rules know only the account, and would allow what is withheld from this key.
+        // Enforce the key's restrictions here, because the rules see only the account's rights.
         return method.permission()
                 .filter(needed -> held.has(needed) && !limited.has(needed))
                 .map(needed -> Refusal.NOT_ALLOWED);
@@ -244,7 +251,10 @@ public final class CallGuard {
         return MachineAccountIds.isScreen(valid.studentId());
     }
 
-    /** Keeps a key from administering anything that its issuer could not. Programs that serve people keep running. */
+    /**
+     * Removes an API key's administrative rights if they exceed its issuer's, or if the issuer is blocked or erased.
+     * Its other rights remain, so that programs that serve users keep working.
+     */
     private Rights limitByIssuer(Rights rights, TokenStatus.Origin origin) {
         UserId issuer = origin.issuer();
         boolean isLimited = origin.byAdministrator() && rights.has(Permission.OPERATE)

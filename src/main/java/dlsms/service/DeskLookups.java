@@ -16,7 +16,10 @@ public final class DeskLookups {
 
     private DeskLookups() {}
 
-    /** Logs a lookup by desk staff. Students get no names, and managers may list everybody anyway. */
+    /**
+     * Logs a lookup by desk staff. Other lookups aren't logged: students see no names, and managers may list all users
+     * anyway.
+     */
     public static UserId log(Actor caller, UserId target) {
         if (!caller.rights().isNone()
                 && !caller.rights().has(Permission.MANAGE)

@@ -42,7 +42,7 @@ public sealed interface Result<T> {
         return basis().index();
     }
 
-    /** Returns whether the call has failed for another reason than that the cluster gave no answer. */
+    /** Returns whether the call has failed for a reason other than getting no answer from the cluster. */
     default boolean isRefusal() {
         return this instanceof Failed<T>(Failure failure, Basis ignored)
                 && !(failure instanceof Failure.Unavailable || failure instanceof Failure.NoMajority);

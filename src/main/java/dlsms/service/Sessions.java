@@ -164,7 +164,10 @@ public final class Sessions {
                 || isStrict && predatesRights(valid);
     }
 
-    /** Such a session has neither an idle timeout nor a second factor. It stays ended after a demotion. */
+    /**
+     * Returns whether the session began before its user was given permissions. Such a session has neither an idle
+     * timeout nor a second factor. It remains invalid if the user loses the permissions again.
+     */
     private boolean predatesRights(TokenStatus.Valid valid) {
         UserId user = valid.actor().user();
         return !valid.origin().endsWhenIdle()
@@ -204,7 +207,10 @@ public final class Sessions {
                 || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.signedInAt());
     }
 
-    /** A token of release 0.4 or earlier has only the second of its sign-in, and survives a sign-out in that second. */
+    /**
+     * Returns whether a sign-out on all devices has revoked the token. Tokens from release 0.4 or earlier store the
+     * sign-in time in whole seconds, so they survive a sign-out within the same second.
+     */
     private boolean isSignedOut(TokenStatus.Valid valid) {
         return gateway.machine()
                 .userAccess()
@@ -226,8 +232,9 @@ public final class Sessions {
     }
 
     /**
-     * Returns whether the account needs a sign-in within the last day. That applies to accounts with permissions, and
-     * to those that staff have ended, because any use would keep the account of somebody who has left.
+     * Returns whether a persistent session must end because its sign-in is more than a day old. This applies to
+     * accounts with permissions, and to accounts that staff have scheduled to end, because any use would stop such an
+     * account from expiring.
      */
     private boolean needsNewSignIn(TokenStatus.Valid valid) {
         if (!valid.staysSignedIn() || !tokens.isLifetimeOver(valid.signedInAt())) {

@@ -201,7 +201,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 message -> message);
     }
 
-    /** Operators may not read accounts, so they get no personal details. */
+    /** Removes a second factor. The response to an operator omits personal details, which operators may not read. */
     private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
         boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().isStaff();
         return requireRecentSignInForOthers(incoming, id)
@@ -215,7 +215,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 .build()));
     }
 
-    /** Users prove who they are in the same call when they change their own credentials. */
+    /**
+     * Requires a recent sign-in for changing another user's credentials. Users who change their own credentials
+     * authenticate in the same call.
+     */
     private static Result<Inputs.Success> requireRecentSignInForOthers(CallContext incoming, UserId user) {
         return incoming.actor().user().equals(user) || incoming.actor().rights().isNone()
                 ? Inputs.check()
@@ -263,7 +266,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         .then(allowed -> accounts.change(call, user, change)));
     }
 
-    /** Returns the requested assignment. A client that knows only branches must not promote anybody by accident. */
+    /**
+     * Returns the requested assignment. A request without a role keeps the current one, up to manager, so that a client
+     * that knows only branches can't promote anybody by accident.
+     */
     private CompletableFuture<Result<Optional<Assignment>>> assignment(
             CallContext incoming, UserId user, UpdateUserRequest request) {
         if (!request.hasStaffOf()) {

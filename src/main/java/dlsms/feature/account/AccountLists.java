@@ -71,7 +71,10 @@ final class AccountLists {
         return state.userByField(ProfileField.CARD, card);
     }
 
-    /** Returns the accounts whose card another account has too, ordered by number. Gates don't know these cards. */
+    /**
+     * Returns the accounts that share a card with another account, ordered by number. Gates treat such cards as
+     * unknown.
+     */
     CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId after, int max) {
         return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))

@@ -192,7 +192,10 @@ public final class Accounts {
         return resolve(call, reference).thenCompose(result -> result.then(next));
     }
 
-    /** A retry must find its account even if that has been erased, or has got another student ID, since. */
+    /**
+     * Returns the account from the request's first attempt, so that a retry finds it even if it has since been erased
+     * or given another student ID.
+     */
     private Optional<UserId> userOfFirstAttempt(Call call) {
         return gateway.machine()
                 .outcomeOf(call.actor().user(), call.requestId())
@@ -241,7 +244,7 @@ public final class Accounts {
                                 .then(valid -> get(call, id))));
     }
 
-    /** Returns whether the caller may learn whose account a reference names. */
+    /** Returns whether the caller may see the name of the referenced account's owner. */
     public static boolean mayLearnName(Call call, String reference, UserId id) {
         return mayBrowse(call)
                 || reference.startsWith(STUDENT_PREFIX)
@@ -357,7 +360,10 @@ public final class Accounts {
                         : gateway.change(call, new LibraryCommand.ChangeUser(user, change), User.class));
     }
 
-    /** Also warns the old address, because whoever gets the account's emails can reset its password. */
+    /**
+     * Changes an account. If its email address changes, sends a warning to the old address, because whoever receives
+     * the account's emails can reset its password.
+     */
     private CompletableFuture<Result<User>> changeWithEmail(Call call, UserId user, UserChange change) {
         return gateway.read(call, state -> state.user(user))
                 .thenCompose(result -> result.then(before -> gateway.change(

@@ -64,7 +64,7 @@ public final class ApiKeys {
                 .thenApply(result -> result.flatMap(user -> signKey(call, user, issuer, days)));
     }
 
-    /** The key of a retried call ends with the record that the first attempt made. */
+    /** Signs a key. For a retried call, the key expires at the time that the first attempt recorded. */
     private Result<ApiKey> signKey(Call call, User program, UserId issuer, int days) {
         Duration lifetime = program.security().keys().reversed().stream()
                 .findFirst()
@@ -83,7 +83,10 @@ public final class ApiKeys {
         return Duration.ofDays(days == 0 ? LIFETIME_DAYS_DEFAULT : days);
     }
 
-    /** Finds or creates the account of a device that gets a key for the given number of days. Its rights stay. */
+    /**
+     * Finds or creates the account of a device that gets a key for the given number of days. An existing account keeps
+     * its rights.
+     */
     public CompletableFuture<Result<User>> findOrCreateDeviceAccount(
             Call call, UserId issuer, String name, String kind, int days) {
         return createOrUpdateAccount(

@@ -47,7 +47,7 @@ final class PasswordMails {
         }
     }
 
-    /** Sends the emails that wait for a language, and lets no later one wait. */
+    /** Sends the emails that are waiting for the user's language. Later emails are sent without waiting. */
     synchronized void sendPending() {
         isStopping = true;
         pending.forEach(owner -> mails.send(owner, FIRST_PASSWORD_MAIL));

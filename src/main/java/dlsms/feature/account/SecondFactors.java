@@ -107,7 +107,10 @@ public final class SecondFactors {
                 .thenApply(this::notifyOwner);
     }
 
-    /** Every code goes through the log, so that no answer reveals a right one without a wrong one being counted. */
+    /**
+     * Verifies a code. Every attempt is written to the log, so that a caller can't learn whether a guess is right
+     * without wrong guesses being counted.
+     */
     private CompletableFuture<Result<User>> verifyCode(Call call, User user, SecondFactor factor, String code) {
         if (code.isBlank()) {
             return CompletableFuture.completedFuture(
@@ -121,7 +124,10 @@ public final class SecondFactors {
                 .thenApply(result -> result.map(changed -> user)); // a newer password must end the session
     }
 
-    /** Ignores the request id, because a retry would accept a code again, and guesses with one id would count once. */
+    /**
+     * Returns a call with a random request id. With the caller's id, a retry would accept a used code again, and
+     * several guesses with the same id would be counted only once.
+     */
     private static Call attemptCall(Call call, User user) {
         return call.withActor(Actor.of(user).with(Rights.NONE))
                 .withRequestId(UUID.randomUUID().toString());

@@ -108,7 +108,7 @@ public final class SignInFlow {
                 .thenApply(result -> result.flatMap(user -> issueSession(new Authenticated(user, true), origin)));
     }
 
-    /** Neither a password nor a one-time code alone links an account that has a second factor. */
+    /** Also checks the account's second factor, if it has one. A password or code alone can't link such an account. */
     private CompletableFuture<Result<String>> withSecondFactor(
             Call call, User account, Result<String> proof, String code) {
         return proof.then(hash -> hash.isEmpty()
@@ -287,9 +287,9 @@ public final class SignInFlow {
     }
 
     /**
-     * Returns whether the account is one of the library's own, with a usable email address. Staff are excluded,
-     * because somebody with fewer rights may have set the address before a promotion. An account without a password
-     * is excluded where the university signs people in, because a password would take it out of the university's hands.
+     * Returns whether the password can be reset by email, which requires a local account with a usable address. Staff
+     * are excluded, because somebody with fewer rights may have set the address before a promotion. If the university
+     * signs people in, accounts without a password are excluded too, because a password would bypass that sign-in.
      */
     boolean mayResetByEmail(User user) {
         Profile profile = user.details().profile();
@@ -380,7 +380,10 @@ public final class SignInFlow {
                                 : changePassword(call, origin, known, oldPassword, password)));
     }
 
-    /** With a second factor, an ended session and the old password prove too little for more than a retry. */
+    /**
+     * Succeeds only if an earlier attempt of this request has set the password. If an account has a second factor, an
+     * ended session and the old password are not enough to set a new one.
+     */
     private CompletableFuture<Result<User>> acceptOnlyRetry(Call call, User known, String password) {
         return accounts.wasPasswordSetBy(call, Optional.of(known), password)
                 .thenApply(done -> done.flatMap(

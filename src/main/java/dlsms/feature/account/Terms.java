@@ -64,7 +64,7 @@ public final class Terms {
                 .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", stored));
     }
 
-    /** Pages show the translation for their own language or its base language, so nobody would see any other. */
+    /** Checks that the tag is a language of the pages or its base language. No other translation would be shown. */
     private Optional<Failure> validateLanguageAvailable(String tag) {
         Set<String> available = gateway.translations().names().keySet();
         return available.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))

@@ -109,7 +109,7 @@ public final class ClusterView {
                 projections.status());
     }
 
-    /** Reads from disk. If the state can't be read in time, all lines are anonymous. */
+    /** Reads the newest log entries from disk. If erasures can't be checked in time, all lines are anonymized. */
     private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
         NodeView node = gateway.node().view();
         List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);

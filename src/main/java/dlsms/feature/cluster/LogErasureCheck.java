@@ -17,9 +17,10 @@ final class LogErasureCheck {
     private LogErasureCheck() {}
 
     /**
-     * Returns a check of whether a request may identify an erased person. May read from disk, which the check doesn't.
+     * Returns a predicate that tests whether a request may identify an erased person. This method may read from disk,
+     * but the predicate never does.
      *
-     * @param pastLookup finds a reservation that has left the state
+     * @param pastLookup finds a reservation that is no longer in the state
      */
     static Predicate<LibraryState> forRequest(
             Request request, Function<ReservationId, Optional<Reservation>> pastLookup) {

@@ -75,7 +75,10 @@ final class ClusterChecks {
                 : List.of(CheckTopic.MESSAGES.warning("The node is too busy to read the queue. Try again."));
     }
 
-    /** A failed attempt is only a warning, because one full mailbox or unreachable phone causes it. */
+    /**
+     * Reports disabled webhooks and failed messages. A failed message is only a warning, because a single full mailbox
+     * or unreachable phone can cause it.
+     */
     static List<Finding> messages(List<QueuedMessage> queue, List<Webhook> webhooks) {
         var found = new ArrayList<Finding>();
         webhooks.stream()

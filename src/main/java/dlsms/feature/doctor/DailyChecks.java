@@ -73,7 +73,7 @@ public final class DailyChecks {
         SortedMap<String, Health> peers = cluster.peerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
-            // The next turn of this node begins with a diagnosis, because a node or an email has then failed.
+            // Diagnose as soon as this node is responsible again, which means that a node or an email has failed.
             hasRun = false;
             unconfirmedKeys = Set.of();
         } else if (isDue(now)) {
@@ -85,7 +85,10 @@ public final class DailyChecks {
         }
     }
 
-    /** If no node can send, the first one still diagnoses the cluster for the staff's pages. */
+    /**
+     * Returns whether this node is the first by name that can send emails. If no node can, the first node is
+     * responsible, so that the staff pages still show a diagnosis.
+     */
     private boolean isResponsible(SortedMap<String, Health> peers) {
         SortedMap<String, Health> earlier = peers.headMap(self);
         return history.current().canSend()
@@ -93,7 +96,9 @@ public final class DailyChecks {
                 : earlier.isEmpty() && peers.values().stream().noneMatch(Health::canSend);
     }
 
-    /** Uses the absolute difference, because the clock may have been set back. */
+    /**
+     * Returns whether an email failed recently. Uses the absolute difference, because the clock may have been set back.
+     */
     private boolean isWaitingToRetry(Instant now) {
         return Duration.between(emailFailedAt, now).abs().compareTo(EMAIL_RETRY_DELAY) < 0;
     }

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The findings of all nodes, sorted by topic and severity. Equal findings are merged into one line. */
 public record Diagnosis(List<Line> lines) {
 
-    /** One node is enough for each of these topics, so they are missing only if no node reports on them. */
+    /** The findings to show if no node reports on their topic. For these topics, one reporting node is enough. */
     private static final List<Finding> DEFAULT_FINDINGS = List.of(
             CheckTopic.BACKUPS.warning(
                     "No node reports a backup. Enable dlsms-backup.timer or the backup service of compose,"
@@ -40,7 +40,10 @@ public record Diagnosis(List<Line> lines) {
                 .toList());
     }
 
-    /** A feature that only some nodes have stops working when another node leads or takes the call. */
+    /**
+     * Reports a problem if a feature is off on one node but used by others, because it would stop working whenever that
+     * node is the leader or handles the call.
+     */
     private static Finding flagInconsistentConfig(Finding finding, Set<CheckTopic> inUse) {
         return finding.severity() == Finding.Severity.OFF && inUse.contains(finding.topic())
                 ? finding.topic().problem(finding.text() + " Other nodes use it, so give all nodes the same options.")

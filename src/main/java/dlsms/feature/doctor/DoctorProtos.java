@@ -26,7 +26,7 @@ final class DoctorProtos {
         return message.build().toByteArray();
     }
 
-    /** Decodes a peer's findings. Those with a topic or severity of a later release are kept under a general one. */
+    /** Decodes a peer's findings. An unknown topic or severity from a later release is mapped to a generic one. */
     static List<Finding> decode(byte[] encoded) {
         return decodeDiagnosis(encoded).lines().stream()
                 .map(Diagnosis.Line::finding)

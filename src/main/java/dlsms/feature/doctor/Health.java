@@ -8,7 +8,7 @@ import java.util.List;
  * The latest diagnosis, and what the operator has been told.
  *
  * @param diagnosedAt the time of the diagnosis, whether it was scheduled or somebody asked for it
- * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduled}
+ * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduledAt}
  * @param scheduledAt the time of the latest scheduled diagnosis
  * @param canSend whether the node that holds this record has the operator's address, and no email has failed lately
  */
@@ -39,7 +39,9 @@ public record Health(
         return diagnosis.lines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
     }
 
-    /** A time in the future counts as the oldest, so that a wrong clock can't suspend the checks. */
+    /**
+     * Returns the age of a timestamp. A future one counts as very old, so that a wrong clock can't suspend the checks.
+     */
     private static Duration age(Instant time, Instant now) {
         return Duration.between(time.isAfter(now.plus(CLOCK_SKEW_MAX)) ? Instant.EPOCH : time, now);
     }

@@ -48,7 +48,10 @@ final class KeyFindings {
                 : found;
     }
 
-    /** An account is created with its first key. A sign-out revokes all keys, and deletes their records. */
+    /**
+     * Returns whether the program has keys but no record of them. Every program is created with a key, so this holds if
+     * it has no records and was never signed out. A sign-out revokes all keys and deletes their records.
+     */
     private static boolean hasOnlyUnrecordedKeys(User program) {
         return program.security().keys().isEmpty()
                 && program.details().signedOutTime().isEmpty();

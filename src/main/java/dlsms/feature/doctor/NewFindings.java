@@ -25,7 +25,7 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
         return lines().stream().flatMap(NewFindings::keys).toList();
     }
 
-    /** Leaves out the findings that an earlier diagnosis with these keys didn't have. */
+    /** Returns only the findings that an earlier diagnosis also had, given the keys of that diagnosis. */
     NewFindings confirmedBy(Collection<String> earlier) {
         SortedSet<String> omitted = currentKeys();
         omitted.removeIf(earlier::contains);
@@ -33,7 +33,7 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
         return new NewFindings(diagnosis, omitted);
     }
 
-    /** Returns the reported keys that still apply. Nothing is known of a silent node, so its keys stay. */
+    /** Returns the reported keys that still apply. Keeps the keys of unreachable nodes, whose state is unknown. */
     SortedSet<String> stillReportedKeys() {
         SortedSet<String> current = currentKeys();
         List<String> unreachable = diagnosis.lines().stream()
@@ -54,7 +54,10 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
         return diagnosis.lines().stream().filter(line -> isEmailed(line.finding()));
     }
 
-    /** Warnings about messages come and go with each student's full mailbox or unreachable phone. */
+    /**
+     * Returns whether a finding is emailed to the operator. Warnings about messages are not, because any student's full
+     * mailbox or unreachable phone causes one.
+     */
     private static boolean isEmailed(Finding finding) {
         return finding.severity() == Finding.Severity.PROBLEM
                 || finding.severity() == Finding.Severity.WARNING && finding.topic() != CheckTopic.MESSAGES;

@@ -63,7 +63,7 @@ public final class NodeFindings {
         return certificate(file, end, now, renewal, CERTIFICATE_VALIDITY_MIN, CERTIFICATE_VALIDITY_MIN);
     }
 
-    /** Warns earlier, because these are renewed by hand. */
+    /** Like {@link #certificate}, but warns earlier, because long-lived certificates are renewed by hand. */
     public static Finding longLivedCertificate(Path file, Instant end, Instant now, String renewal) {
         return certificate(file, end, now, renewal, LONG_LIVED_WARNING, LONG_LIVED_VALIDITY_MIN);
     }

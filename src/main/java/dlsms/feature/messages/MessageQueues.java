@@ -157,7 +157,7 @@ public final class MessageQueues {
                             request.toWebhook(replaced, gateway.machine().level(), gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
                 }))
-                // A retry has made a secret of its own, which was not stored.
+                // A retry generates a new secret that is never stored, so return the stored webhook instead.
                 .thenCompose(result -> result.basis().replayed()
                         ? result.thenRead(unused -> findWebhook(call.withLocalRead(result.index()), request.name()))
                         : CompletableFuture.completedFuture(result));

@@ -146,7 +146,7 @@ public final class MessageSettings {
                         }))));
     }
 
-    /** Somebody else may have replaced the address in an unattended session. */
+    /** Warns the old address about a change, which somebody else may have made in an unattended session. */
     private void warnOldAddress(User before, String address) {
         if (!TypedText.areEquivalent(before.details().profile().get(ProfileField.EMAIL), address)) {
             ownerMails().send(before, "address-changed");

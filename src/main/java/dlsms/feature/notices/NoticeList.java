@@ -86,7 +86,10 @@ public final class NoticeList {
                                 (state, user) -> visibleNotices(state, call.actor(), user, found, max))));
     }
 
-    /** Call this within a read. An erased account has no notices, because their reasons may identify the person. */
+    /**
+     * Captures the state needed to list a user's notices. Must be called within a read. An erased account has no
+     * notices, because their reasons may identify the person.
+     */
     public Optional<Reader> reader(LibraryState state, UserId user) {
         return state.user(user)
                 .filter(found -> !found.isErased())

@@ -149,7 +149,7 @@ public final class Gates {
                         && gateway.has(Behaviour.UNORDERED_PASSAGES))) {
             return completed(Effect.OUTDATED);
         }
-        boolean mattersLater = isNewest
+        boolean affectsLaterCheckIns = isNewest
                 && (found.needsGate()
                         || passage.entered() && gateway.has(Behaviour.CHECK_IN_WHILE_INSIDE)
                         || newest.filter(Passage::entered).isPresent());
@@ -161,7 +161,7 @@ public final class Gates {
                                                 schedule -> found.gate().place().contains(schedule.seat())))
                                 .map(Reservation::id)
                                 .toList())
-                .thenCompose(recent -> recent.isEmpty() && !mattersLater && !found.isGuest()
+                .thenCompose(recent -> recent.isEmpty() && !affectsLaterCheckIns && !found.isGuest()
                         ? completed(isNewest ? Effect.NOTHING_DUE : Effect.OUTDATED)
                         : gateway.propose(
                                 call.withActor(actor(found.gate())),

@@ -43,13 +43,13 @@ final class DataCategoryProtos {
         return all;
     }
 
-    private void add(String id, String what, String why, String source, String howLong) {
+    private void add(String id, String what, String why, String source, String retentionText) {
         all.add(DataCategory.newBuilder()
                 .setId(id)
                 .setWhat(what)
                 .setWhy(why)
                 .setSource(source)
-                .setHowLong(howLong)
+                .setHowLong(retentionText)
                 .build());
     }
 

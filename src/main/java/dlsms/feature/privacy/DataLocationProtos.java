@@ -43,10 +43,10 @@ final class DataLocationProtos {
                 .toList();
     }
 
-    private static DataPlace place(String id, String title, List<String> addresses, String what, String howLong) {
+    private static DataPlace place(String id, String title, List<String> addresses, String what, String retentionText) {
         var place = DataPlace.newBuilder().setId(id).setTitle(title);
         if (!addresses.isEmpty()) {
-            place.setOn(true).addAllAddresses(addresses).setWhat(what).setHowLong(howLong);
+            place.setOn(true).addAllAddresses(addresses).setWhat(what).setHowLong(retentionText);
         }
         return place.build();
     }
@@ -181,7 +181,10 @@ final class DataLocationProtos {
                         + " after the allocation's period. Readers may keep copies.");
     }
 
-    /** Keys are not stored, so any program's account may have one for a room. */
+    /**
+     * Describes door locks and room calendars. They are listed if any program has an account, because keys are not
+     * stored and any program may have a key for a room.
+     */
     private static DataPlace roomDevices() {
         return place(
                 "room_devices",

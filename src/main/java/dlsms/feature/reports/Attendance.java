@@ -80,7 +80,7 @@ public final class Attendance {
         return (int) namedUserCounts().filter(each -> each.noShows() >= min).count();
     }
 
-    /** Omits nameless history, which belongs to an unknown number of people. */
+    /** Returns the counts of each user. Omits anonymized history, which belongs to an unknown number of people. */
     private Stream<Counts> namedUserCounts() {
         return users.entrySet().stream()
                 .filter(each -> !each.getKey().equals(Reservation.ANONYMOUS_USER))

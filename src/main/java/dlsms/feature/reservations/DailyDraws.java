@@ -127,7 +127,10 @@ public final class DailyDraws {
                         .toList());
     }
 
-    /** If the place's areas are drawn at different times, the draw is open until the last of them. */
+    /**
+     * Returns a place's draw for a day. If its areas are drawn at different times, the draw is open until the last of
+     * them.
+     */
     private Draw draw(LibraryState state, Scope place, LocalDate day) {
         DrawBook book = state.draws();
         SeatIndex index = state.seatIndex();

@@ -24,7 +24,10 @@ final class InvitationLimit {
     private static final Duration REFILL_INTERVAL = Duration.ofHours(1);
     private static final int PAIRS_MAX = 100_000;
 
-    /** An ID and an address count separately, or a refusal would reveal that they belong to one person. */
+    /**
+     * The key of the limit. A guest's student ID and email address are counted separately, because a refusal would
+     * otherwise reveal that they belong to the same person.
+     */
     private record Pair(UserId host, Guest guest) {}
 
     private final Gateway gateway;

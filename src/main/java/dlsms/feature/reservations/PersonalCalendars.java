@@ -113,7 +113,7 @@ public final class PersonalCalendars {
                                         .toList())));
     }
 
-    /** Reads the reservation again, so that an older version never gets the time of a newer one. */
+    /** Reads the reservation again, so that its data and its modification time belong to the same version. */
     private Entry entry(LibraryState state, Reservation earlier) {
         Reservation current = state.reservation(earlier.id()).orElse(earlier);
         return new Entry(
@@ -179,7 +179,10 @@ public final class PersonalCalendars {
         return texts.withDirectionMark(isPending ? format(texts, "tentative", Map.of("title", title)) : title);
     }
 
-    /** Returns the tag that a title declares. Left-to-right titles keep the plain form that programs may rely on. */
+    /**
+     * Returns the language tag for a right-to-left title. Other titles get no tag, because programs may rely on their
+     * plain form.
+     */
     public static String titleLanguage(Language texts) {
         return texts.isRightToLeft() ? texts.tag() : "";
     }

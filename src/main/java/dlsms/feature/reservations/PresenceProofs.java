@@ -114,7 +114,10 @@ public final class PresenceProofs {
                         : refuseUnlessRetry(call, result));
     }
 
-    /** A code may have expired since the first attempt. A retry needs no proof, as it gets that attempt's answer. */
+    /**
+     * Returns the refusal unless the call is a retry. A retry gets the first attempt's response and so needs no proof;
+     * its code may have expired in the meantime.
+     */
     private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refused) {
         return gateway.read(
                         call.withLocalRead(refused.index()),

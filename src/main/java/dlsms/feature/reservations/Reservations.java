@@ -311,7 +311,8 @@ public final class Reservations {
 
         static UserSnapshot of(LibraryState state, UserId user) {
             LiveReservations inMemory = LiveReservations.of(state, user);
-            // Kept per reservation, or inviting an ID would make its owner's address appear in a past reservation.
+            // Look up the guests per reservation. Otherwise, inviting a student ID would make that user's email address
+            // appear in a past reservation.
             Map<ReservationId, List<User>> guests = new TreeMap<>();
             inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
             return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);

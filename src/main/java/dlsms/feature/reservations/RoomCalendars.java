@@ -152,7 +152,10 @@ public final class RoomCalendars {
                     false);
         }
 
-        /** The UID differs from the one in the host's calendar, so that an app with both feeds doesn't merge them. */
+        /**
+         * Creates an event. Its UID differs from the one in the host's calendar, so that an app with both feeds doesn't
+         * merge them.
+         */
         private CalendarFile.Event event(
                 String id, int revision, Instant modified, Slot slot, String title, boolean isTentative) {
             String unique = installation + "/room/" + room.number() + "/" + id;

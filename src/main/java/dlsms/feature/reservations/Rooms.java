@@ -132,7 +132,10 @@ public final class Rooms {
                 .toList();
     }
 
-    /** Returns the entries of the new guest list. Below level 3 a user has only one, which keeps its identifier. */
+    /**
+     * Returns the entries of the new guest list. Below level 3 each user has only one entry, and an existing entry
+     * keeps its identifier.
+     */
     private List<Guest> entries(List<ResolvedGuest> found, Party before) {
         List<Guest> guests = found.stream().map(ResolvedGuest::guest).toList();
         return gateway.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)

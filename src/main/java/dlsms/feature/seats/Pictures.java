@@ -121,7 +121,10 @@ public final class Pictures {
         }
     }
 
-    /** Needs no majority if this node has the file, because a hash always names the same content. */
+    /**
+     * Returns a picture's file. Needs no majority if this node has the file, because a hash always identifies the same
+     * content.
+     */
     CompletableFuture<Result<HttpBody>> content(Call call, String hash) {
         if (!HASH.matcher(hash).matches()) {
             return CompletableFuture.completedFuture(NOT_FOUND);

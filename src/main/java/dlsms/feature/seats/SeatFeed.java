@@ -42,12 +42,15 @@ public final class SeatFeed implements AutoCloseable {
     /** The minimum interval between updates. The first change is sent immediately; later changes are coalesced. */
     static final Duration UPDATE_INTERVAL_MIN = Duration.ofMillis(100);
 
-    /** Each watcher up to this number lengthens the interval by a millisecond, because it costs a write per update. */
+    /**
+     * The maximum number of watchers that lengthen the update interval. Each adds a millisecond, because it costs one
+     * write per update.
+     */
     private static final int DELAYING_WATCHERS_MAX = 400;
 
     /**
-     * The delay per watcher is added again each time an update has this many more seats, because nobody can follow
-     * single seats under peak load.
+     * For every this many seats in an update, the delay per watcher grows by a millisecond. Under peak load nobody can
+     * follow individual seats anyway.
      */
     private static final int SEATS_PER_DELAY = 20;
 
@@ -360,7 +363,7 @@ public final class SeatFeed implements AutoCloseable {
         }
         if (groups > 1) {
             deferredBranches.add(branch);
-            onStateChanged(); // the others need their turn even if nothing else changes
+            onStateChanged(); // the other groups need an update even if nothing else changes
         }
     }
 

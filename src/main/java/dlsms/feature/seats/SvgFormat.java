@@ -38,7 +38,10 @@ final class SvgFormat extends DefaultHandler {
     private static final Pattern EVENT_HANDLER = Pattern.compile("on[a-z]+");
     private static final Pattern SPACE = Pattern.compile("\\s");
 
-    /** The JDK's defaults refuse drawings that name each style by an entity, or that embed their escaped source. */
+    /**
+     * Higher XML parser limits. The JDK's defaults reject drawings that define an entity for each style or embed their
+     * own escaped source.
+     */
     private static final Map<String, String> PARSER_LIMITS = Map.of(
             "jdk.xml.entityExpansionLimit", "200000",
             "jdk.xml.entityReplacementLimit", "1000000",
@@ -79,7 +82,7 @@ final class SvgFormat extends DefaultHandler {
         return (int) Math.max(1, Math.round(length));
     }
 
-    /** Drawing programs write a DTD with entities, so it is allowed, but nothing outside the file is read. */
+    /** Creates a parser that allows a DTD with entities, as drawing programs write it, but reads no external files. */
     private static SAXParser parser() throws SAXException {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();

@@ -72,7 +72,10 @@ public final class LibraryTexts {
         return tag(language).then(tag -> propose(call, new LibraryCommand.SetTexts(tag, new TreeMap<>(), true)));
     }
 
-    /** Waits until this node is up to date, and leaves the I/O thread, because a language has thousands of texts. */
+    /**
+     * Returns the current texts once this node is up to date. Completes off the I/O thread, because a language has
+     * thousands of texts.
+     */
     private CompletableFuture<Result<LanguageState>> current(Call call, String language) {
         return tag(language)
                 .then(tag -> gateway.read(call, state -> tag))

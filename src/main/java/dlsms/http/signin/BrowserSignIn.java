@@ -89,7 +89,8 @@ final class BrowserSignIn {
                     SessionCookie.moveTokenToCookie(context, (Session) session);
                     String target = next.target(Optional.of((Session) session), withQuery(page, "signed-in"));
                     if (((Session) session).getIdleMinutes() > 0) {
-                        // Otherwise the session at the university would undo the idle timeout.
+                        // Ask for the password at the next sign-in, or the session at the university would bypass the
+                        // idle timeout.
                         SignInCookie.LEFT.set(context);
                     }
                     redirect(context, target);

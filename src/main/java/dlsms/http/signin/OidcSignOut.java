@@ -91,9 +91,8 @@ final class OidcSignOut {
 
     /**
      * Ends the session that a sign-in at the kiosk has created at the account service. The browser is sent there only
-     * if the service is known to return it without a question; otherwise this node calls the service.
-     *
-     * @return the redirect that must follow the sign-in
+     * if the service is known to redirect back without a prompt; otherwise this node calls the service. @return the
+     * redirect that must follow the sign-in
      */
     CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult visitor, String page) {
         SignInCookie.LEFT.set(context);

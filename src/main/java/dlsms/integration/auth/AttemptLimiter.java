@@ -50,7 +50,10 @@ public final class AttemptLimiter {
         LOGIN_FAILURES_PER_ACCOUNT("loginFailuresPerAccountMax", 100, Duration.ofSeconds(10)),
         /** New accounts from one address. */
         REGISTRATIONS_PER_ADDRESS("registrationsPerAddressMax", 200, Duration.ofSeconds(30)),
-        /** Requests for a reset code for one student ID. A code outlives the interval, so its owner always has one. */
+        /**
+         * Requests for a reset code for one student ID. A code is valid for longer than the refill interval, so the
+         * limit never leaves the owner without a valid code.
+         */
         RESETS("passwordResetsMax", 3, Duration.ofMinutes(20)),
         /** Requests for reset codes from one address. */
         RESETS_PER_ADDRESS("passwordResetsPerAddressMax", 30, Duration.ofMinutes(1)),

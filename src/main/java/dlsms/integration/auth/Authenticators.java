@@ -33,7 +33,10 @@ public final class Authenticators {
 
     private final Function<UserId, List<byte[]>> secrets;
 
-    /** @param secrets returns the cluster's secret, followed by those from before a restore that count for the user */
+    /**
+     * @param secrets returns the cluster's secret, followed by those from before a restore that are still valid for the
+     *     user
+     */
     public Authenticators(Function<UserId, List<byte[]>> secrets) {
         this.secrets = secrets;
     }

@@ -84,7 +84,7 @@ public final class OidcAuthenticator {
      * A person who has signed in at the account service.
      *
      * @param idToken the ID token, which identifies the session at the service when the person signs out
-     * @param hasLogoutHint whether the ID token allows a sign-out in the browser without a question
+     * @param hasLogoutHint whether the ID token allows a sign-out in the browser without a confirmation prompt
      */
     public record SignInResult(Person person, String idToken, boolean hasLogoutHint) {}
 

@@ -88,8 +88,8 @@ public final class PresenceCodes {
         if (code.indexOf('.') < 0) {
             return checkDigits(Normalizer.normalize(code, Normalizer.Form.NFKC).replaceAll("[\\s-]", ""), area, now);
         }
-        CheckResult asScanned = checkScanned(code, now);
-        CheckResult found = asScanned instanceof CheckResult.Wrong ? checkTicket(code, from, now) : asScanned;
+        CheckResult scanResult = checkScanned(code, now);
+        CheckResult found = scanResult instanceof CheckResult.Wrong ? checkTicket(code, from, now) : scanResult;
         return found instanceof CheckResult.Valid valid && !valid.place().encloses(area)
                 ? new CheckResult.Wrong()
                 : found;

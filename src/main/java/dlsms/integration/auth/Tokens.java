@@ -160,7 +160,7 @@ public final class Tokens {
         return persistentSessionMax;
     }
 
-    /** Returns whether more time has passed since a moment than an ordinary token lasts. */
+    /** Returns whether the lifetime of an ordinary token has elapsed since the given time. */
     public boolean isLifetimeOver(Instant since) {
         return !clock.instant().isBefore(since.plus(LIFETIME));
     }
@@ -179,7 +179,10 @@ public final class Tokens {
         return keys().map(current -> verify(current, token)).orElseGet(TokenStatus.NoSecret::new);
     }
 
-    /** Returns the content of a valid token, or of an expired one whose session a renewed copy may continue. */
+    /**
+     * Returns the content of a valid token. Also accepts an expired renewable token, because its session may continue
+     * with a newer token.
+     */
     public Optional<TokenStatus.Valid> findLiveSession(String token) {
         return keys().map(current -> authenticate(current, token)).orElse(null) instanceof TokenStatus.Valid valid
                         && (valid.isRenewable() || checkExpiry(valid) == valid)

@@ -58,7 +58,7 @@ final class RedisConnections implements AutoCloseable {
 
     private volatile Optional<StatefulRedisConnection<String, byte[]>> commands = Optional.empty();
     private volatile Optional<StatefulRedisPubSubConnection<String, byte[]>> subscription = Optional.empty();
-    // Whether the current outage has been logged. This field and the next two are confined to the link's thread.
+    // Whether the current outage has been logged. This field and the next two are confined to the background thread.
     private boolean isOutageLogged;
     private boolean subscribeFailed;
     // True from the first attempt until both connections exist. No other attempt may begin meanwhile.

@@ -135,9 +135,9 @@ public final class Translations {
                         && ACCEPTED_TAG.matcher(tag).matches())
                 .toList();
         if (!candidates.isEmpty() && names.containsKey(candidates.getFirst())) {
-            return Optional.of(names.ceilingKey(candidates.getFirst())); // ICU takes zh and zh-CN for the same
+            return Optional.of(names.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
         }
-        // ICU never offers another script, but it is closer than another language.
+        // Add each tag's variants. ICU never matches another script, which is still better than another language.
         List<ULocale> locales = candidates.stream()
                 .flatMap(tag -> Stream.concat(Stream.of(tag), variants(tag)))
                 .map(ULocale::forLanguageTag)

@@ -9,8 +9,8 @@ import java.util.Optional;
  * @param cluster the number that stands for {@code clusterId} in the history tables
  * @param appliedIndex the log index up to which the tables are current
  * @param appliedAt the time stamp of the newest projected entry that had events
- * @param auditedIndex the log index up to which the history tables are current; ahead of {@code applied} only during a
- *     rebuild
+ * @param auditedIndex the log index up to which the history tables are current; ahead of {@code appliedIndex} only
+ *     during a rebuild
  * @param epoch the epoch of the rows that readers see
  * @param isRebuildRequested true if only a rebuild may continue from this position
  * @param rebuildEpoch the epoch that a rebuild is writing

@@ -293,12 +293,12 @@ final class Projector implements AutoCloseable {
 
     private boolean cleanUp(ProjectionPosition position) {
         if (!isCleanupDone) {
-            Optional<AuditSealer> seal = context.source().sealer();
+            Optional<AuditSealer> sealer = context.source().sealer();
             int rowsMax = context.limits().rowsMax();
             isCleanupDone = !context.database()
                     .inTransaction(handle -> EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
-                            || new AuditAnonymizer(handle, position.cluster(), seal).anonymizeBatch()
-                            || ErasedAccountCleanup.cleanBatch(handle, position.cluster(), seal));
+                            || new AuditAnonymizer(handle, position.cluster(), sealer).anonymizeBatch()
+                            || ErasedAccountCleanup.cleanBatch(handle, position.cluster(), sealer));
         }
         return !isCleanupDone;
     }

@@ -23,17 +23,17 @@ final class SealCheck {
 
     private final Handle handle;
     private final int cluster;
-    private final AuditSealer seal;
+    private final AuditSealer sealer;
     private final Consumer<String> onDifference;
 
     private long lastNumber;
     private long firstIndex;
     private long rowsChecked;
 
-    SealCheck(Handle handle, int cluster, AuditSealer seal, Consumer<String> onDifference) {
+    SealCheck(Handle handle, int cluster, AuditSealer sealer, Consumer<String> onDifference) {
         this.handle = handle;
         this.cluster = cluster;
-        this.seal = seal;
+        this.sealer = sealer;
         this.onDifference = onDifference;
     }
 
@@ -47,7 +47,7 @@ final class SealCheck {
                 .bind("after", lastNumber)
                 .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> new Row(
-                        row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), seal.isIntact(row)))
+                        row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), sealer.isIntact(row)))
                 .useStream(found -> found.forEach(this::checkRow));
         // The cluster seals every row after the first sealed one, so a later unsealed row came from elsewhere.
         handle.createQuery(SELECT_UNSEALED)

@@ -160,7 +160,10 @@ public final class CalendarFile {
         return component;
     }
 
-    /** A calendar needs at least one component (RFC 5545, 3.6), and apps show nothing for a time zone. */
+    /**
+     * Returns a placeholder for empty calendars, which need at least one component (RFC 5545, 3.6). Apps don't display
+     * a time zone.
+     */
     private static RawComponent utcTimeZone() {
         var standard = new RawComponent("STANDARD");
         standard.addExperimentalProperty("DTSTART", "19700101T000000");

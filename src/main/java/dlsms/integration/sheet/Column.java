@@ -45,7 +45,10 @@ public record Column(
         return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous, content);
     }
 
-    /** Returns a copy for a table in which released versions ignore this column, so that their files stay valid. */
+    /**
+     * Returns a copy that is ignored if several titles match. Used for columns that earlier releases ignored, so that
+     * existing files stay valid.
+     */
     public Column ignoredIfAmbiguous() {
         return new Column(name, titles, fallbackTitles, true, content);
     }

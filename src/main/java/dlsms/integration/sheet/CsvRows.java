@@ -50,7 +50,8 @@ final class CsvRows implements RawRows {
 
     /** Returns one way to read the file for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
-        // A file of skipped rows is UTF-8, and may be imported with the options of its original.
+        // A UTF-8 byte order mark overrides the given encoding, because a file of skipped rows is UTF-8 but may be
+        // imported with the original file's options.
         TextFile text = encoding.isEmpty() || TextFile.hasUtf8Bom(file)
                 ? TextFile.detect(file)
                 : new TextFile(file, encoding.get());

@@ -146,7 +146,10 @@ public final class DateCells {
         return parseFull(normalize(cell), order).flatMap(parts -> parts.toDate(0, 0));
     }
 
-    /** Parses a valid date with its year. A month's name that differs between languages needs a fitting weekday. */
+    /**
+     * Parses a valid date with its year. A month name that means different months in different languages is accepted
+     * only if the weekday resolves it.
+     */
     private static Optional<DateParts> parseFull(String text, Order order) {
         return parseValid(text, order).or(() -> {
             List<DateParts> candidates = parseTranslated(text, order);
@@ -318,7 +321,7 @@ public final class DateCells {
         return matching.size() == 1 ? Optional.of(matching.getFirst()) : Optional.empty();
     }
 
-    /** Returns whether the cell contains a date that could be month-day or day-month, or in two languages' months. */
+    /** Returns whether a date's day/month order is unclear, or its month name depends on the language. */
     public static boolean isAmbiguous(String cell) {
         String text = normalize(cell);
         return parseTranslated(text, Order.UNKNOWN).size() > 1

@@ -85,7 +85,10 @@ public final class DateTimeCells {
         return TIME_PART.matcher(cell).replaceFirst("");
     }
 
-    /** Returns a parser with the only day/month order that passes a test, or this one if it knows its order. */
+    /**
+     * Returns a parser for the day/month order that passes the test, if this parser's order is unknown and exactly one
+     * order passes. Otherwise returns this parser.
+     */
     public DateTimeCells withOrderMatching(Predicate<DateTimeCells> fits) {
         List<DateTimeCells> matching = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
                 .map(DateTimeCells::new)
@@ -99,13 +102,13 @@ public final class DateTimeCells {
         return DateCells.isAmbiguous(datePart(cell));
     }
 
-    /** Returns the cause, as a phrase after the quoted cell, if it names a time zone or a wrong weekday. */
+    /** Returns an error phrase to append to the quoted cell, if the cell names a time zone or a wrong weekday. */
     public Optional<String> errorMessage(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
         return checkNamedZone(text).or(() -> checkWeekday(text));
     }
 
-    /** Returns the cause, as a phrase after the quoted text, if it names a time zone. */
+    /** Returns an error phrase to append to the quoted text, if the text names a time zone. */
     static Optional<String> checkNamedZone(String text) {
         return NAMED_ZONE
                 .matcher(text.length() > CELL_CHARS_MAX ? "" : text)

@@ -181,7 +181,7 @@ final class DateTranslator {
         return VocabularyHolder.LANGUAGES.stream().flatMap(readings).distinct().toList();
     }
 
-    /** Returns the text without each occurrence of a word in turn. */
+    /** Returns one copy of the text for each occurrence of the word, with that occurrence removed. */
     private static Stream<String> removeEachOccurrence(String word, String text) {
         List<String> remainders = new ArrayList<>();
         for (int at = text.indexOf(word); at >= 0 && at < text.length(); at = text.indexOf(word, at + 1)) {

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the rows with more cells than titles, and tells which of them a separator without quotation marks has shifted,
- * as in {@code Smith, John}. Not thread-safe.
+ * Finds the rows with more cells than titles, and determines which of them were shifted by an unquoted separator, as in
+ * {@code Smith, John}. Not thread-safe.
  */
 public final class ExtraCellDetector {
 

@@ -85,7 +85,7 @@ final class HeaderRow {
         return missing;
     }
 
-    /** Prefers the exact title, because "Seat" and "Seat #" have the same key. */
+    /** Returns the positions of a title. Prefers exact matches, because "Seat" and "Seat #" have the same key. */
     private List<Integer> positionsOf(String title) {
         ReadBudget.throwIfInterrupted();
         String key = Column.key(title);

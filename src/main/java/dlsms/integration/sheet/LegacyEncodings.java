@@ -21,7 +21,10 @@ final class LegacyEncodings {
             + "동혜승상훈예아태철숙순자용종규빈근환혁형범시다보병광창식찬건린율세대중앙관열람실층좌학번름과교부생터디룸트북"
             + "일사법의료본분캠퍼스그휴게]");
 
-    /** A Chinese name has up to three characters, which can all look like common syllables. */
+    /**
+     * The minimum number of distinct common syllables in Korean text. A Chinese name has up to three characters, which
+     * may all decode to such syllables.
+     */
     private static final int KOREAN_SYLLABLES_MIN = 4;
 
     private static final Pattern HANGUL = Pattern.compile("[가-힣]");
@@ -54,7 +57,7 @@ final class LegacyEncodings {
     private static final Pattern GREEK_WORD = Pattern.compile("(?<!\\p{L})(?=\\p{L}{3})"
             + "(?:[ΆΈΉΊΌΎΏ]|[Α-Ω]?[α-ρσ-ωϊϋ]*+[άέήίόύώΐ])[α-ρσ-ωϊϋ]*+(?:ς|(?<!σ))(?!\\p{L})");
 
-    /** A Chinese name with rare characters can look like a short Greek word. */
+    /** The minimum number of Greek letters. A Chinese name with rare characters can look like a short Greek word. */
     private static final int GREEK_LETTERS_MIN = 12;
 
     private static final Pattern CYRILLIC_WORD = Pattern.compile("(?<!\\p{L})[А-ЯЁІЇЄ]?[а-яёіїє]{3,}+(?!\\p{L})");
@@ -80,10 +83,13 @@ final class LegacyEncodings {
     /** Matches Turkish letters in places where the Icelandic ones with the same bytes don't occur. */
     private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
 
-    /** The number of non-ASCII characters for which one such sign is enough. */
+    /** A text needs one typical Central European or Turkish letter sequence per this many non-ASCII characters. */
     private static final int CHARS_PER_SIGN = 20;
 
-    /** Matches quotation marks and no-break spaces. Thai often becomes other punctuation, which must count. */
+    /**
+     * Matches quotation marks and no-break spaces. Other punctuation is excluded, because it often indicates wrongly
+     * decoded Thai.
+     */
     private static final String QUOTES = "[„“”‚‘’«»\u00a0]++";
 
     /**
@@ -126,31 +132,38 @@ final class LegacyEncodings {
     }
 
     private static boolean isKorean(TextFile text) {
-        return hasMany(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
+        return hasCommonLetters(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
                 && 10 * text.countMatchedChars(HANGUL) > 9 * text.nonAsciiChars();
     }
 
     private static boolean hasCommonJapanese(TextFile text) {
-        return hasMany(COMMON_JAPANESE, JAPANESE_COMMON_LETTERS_MIN, text);
+        return hasCommonLetters(COMMON_JAPANESE, JAPANESE_COMMON_LETTERS_MIN, text);
     }
 
-    /** Any encoding of two bytes per character can give a common letter or two by chance, even in every row. */
-    private static boolean hasMany(Pattern letters, int differentMin, TextFile text) {
+    /**
+     * Returns whether the letters make up over 40% of the non-ASCII text, and enough distinct ones occur. Any
+     * double-byte encoding can yield one or two of them by chance, even in every row.
+     */
+    private static boolean hasCommonLetters(Pattern letters, int distinctMin, TextFile text) {
         var found = new BitSet();
         long count = text.sumOverChunks(piece -> {
             letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
             return letters.matcher(piece).results().count();
         });
-        return found.cardinality() >= differentMin && 5 * count > 2 * text.nonAsciiChars();
+        return found.cardinality() >= distinctMin && 5 * count > 2 * text.nonAsciiChars();
     }
 
     private static boolean isGreek(TextFile text) {
         long inWords = text.countMatchedChars(GREEK_WORD);
-        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars() && hasDifferent(GREEK_WORD, text);
+        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars()
+                && hasDistinctMatches(GREEK_WORD, text);
     }
 
-    /** One word can match by chance, and a list of seats repeats it in every row. */
-    private static boolean hasDifferent(Pattern words, TextFile text) {
+    /**
+     * Returns whether at least two distinct words match. A single word can match by chance, and a list of seats may
+     * repeat it in every row.
+     */
+    private static boolean hasDistinctMatches(Pattern words, TextFile text) {
         var found = new HashSet<String>();
         text.sumOverChunks(piece -> words.matcher(piece)
                 .results()
@@ -160,7 +173,10 @@ final class LegacyEncodings {
         return found.size() > 1;
     }
 
-    /** Hebrew, Arabic and Greek also decode to Cyrillic words, but without capitals or to unpronounceable ones. */
+    /**
+     * Returns whether the text is plausible Cyrillic. Hebrew, Arabic and Greek also decode to Cyrillic words, but those
+     * have no capitals or are unpronounceable.
+     */
     private static boolean isCyrillic(TextFile text) {
         long inWords = text.countMatchedChars(CYRILLIC_WORD);
         return inWords >= CYRILLIC_LETTERS_MIN
@@ -203,7 +219,10 @@ final class LegacyEncodings {
         return letters > 0 && 2 * text.countMatchedChars(CHINESE_WORD) > letters;
     }
 
-    /** Korean and Japanese also decode to Chinese words, but their common letters have only the lower first bytes. */
+    /**
+     * Returns whether the file lacks the high first bytes expected in Chinese text. Korean and Japanese also decode to
+     * Chinese words, but their common letters use only lower first bytes.
+     */
     private static boolean lacksChineseXyz(byte[] file) {
         var firstBytes = new BitSet();
         for (int at = 0; at < file.length; at++) {

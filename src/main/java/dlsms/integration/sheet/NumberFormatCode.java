@@ -100,7 +100,10 @@ final class NumberFormatCode {
                 + fillPlaceholders(decimals, digits.length == 1 ? "" : digits[1].replaceFirst("0+$", ""), false);
     }
 
-    /** Puts digits into their placeholders, moving away from the decimal point. The last one takes all that remain. */
+    /**
+     * Puts digits into their placeholders, moving away from the decimal point. The last placeholder takes all remaining
+     * digits.
+     */
     private static String fillPlaceholders(List<String> tokens, String digits, boolean isReversed) {
         var result = new StringBuilder();
         long placeholders = tokens.stream().filter(DIGIT_PLACEHOLDERS::contains).count();

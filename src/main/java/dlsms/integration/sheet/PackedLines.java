@@ -66,7 +66,10 @@ final class PackedLines {
                 .toList();
     }
 
-    /** Returns the positions of the first other cell and of further texts, until the row can't be a remark. */
+    /**
+     * Returns the positions of the cells in unknown columns that are needed to tell a data row from a remark: the first
+     * such cell, and further text cells until the row has {@link #DATA_ROW_TEXTS_MIN}.
+     */
     private List<Integer> significantUnknownCells(RawRows.Row row) {
         long texts = columns.keySet().stream()
                 .map(row::cell)

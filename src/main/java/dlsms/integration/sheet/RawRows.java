@@ -93,7 +93,7 @@ interface RawRows {
         }
 
         Row build(int number, boolean isHidden, int fields) {
-            // Gaps take time too, although a workbook has no elements for them.
+            // Count the empty cells in between too. They take time, although a workbook has no elements for them.
             budget.consume(FileLimit.CELLS, Math.max(0, cells.size() - cellCount));
             return new Row(number, cells, formattedCells, isHidden, fields);
         }

@@ -112,7 +112,7 @@ public final class SheetReader {
         }
     }
 
-    /** Passes on the titles and rows from which this reader has read a table, with number formats but no mapping. */
+    /** Rereads the titles and rows that a table came from, applying number formats but no mapping. */
     void readAgain(
             byte[] file,
             Optional<Charset> encoding,

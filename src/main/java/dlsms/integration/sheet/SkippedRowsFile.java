@@ -45,9 +45,9 @@ public final class SkippedRowsFile {
     }
 
     /**
-     * Returns the new file, or empty if it would be {@link #TOO_LARGE_MESSAGE}. Must be called once.
+     * Returns the new file, or empty if it would be too large. Must be called once.
      *
-     * @param table what the reader has made of the file
+     * @param table the table that was read from the file
      * @param excel true for an Excel file, false for CSV
      */
     public Optional<byte[]> copy(
@@ -74,7 +74,10 @@ public final class SkippedRowsFile {
         return chars <= CHARS_MAX;
     }
 
-    /** Replaces the reason of an earlier import, or appends one, because the first column may have no title. */
+    /**
+     * Replaces the reason from an earlier import, or adds a reason. A new reason goes last, so that an untitled first
+     * column stays first.
+     */
     private List<String> withReason(List<String> cells, String reason) {
         int position = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
         List<String> all = new ArrayList<>(cells);
@@ -85,7 +88,7 @@ public final class SkippedRowsFile {
         return all;
     }
 
-    /** A workbook needs no protection against formulas, but reading it would change a few texts from a CSV file. */
+    /** Escapes only the texts that reading the workbook would alter. A workbook needs no formula escaping. */
     private static List<String> escapeForWorkbook(List<String> cells) {
         return cells.stream()
                 .map(text -> XlsxCell.ofText(text).equals(text)

@@ -30,7 +30,7 @@ final class SwappedDateDetector {
     private static final int MONTHS_PER_YEAR = 12;
     private static final int YEARS_PER_CENTURY = 100;
 
-    /** Somebody may have corrected a few converted dates, so one in this many may be impossible to swap. */
+    /** One in this many converted dates may be impossible to swap, because somebody may have corrected a few. */
     private static final int DATES_PER_EXCEPTION = 10;
 
     /** The maximum number of distinct dates that are examined: more than fifty years. */
@@ -99,7 +99,10 @@ final class SwappedDateDetector {
                 .orElse("");
     }
 
-    /** A spreadsheet that expects the year first reads 11/3/26 as 26 March 2011. */
+    /**
+     * Returns whether the date could result from a swap. This includes the year: a spreadsheet that expects the year
+     * first reads 11/3/26 as 26 March 2011.
+     */
     private static boolean canBeSwapped(LocalDate date, Set<Integer> textYears) {
         return date.getDayOfMonth() <= MONTHS_PER_YEAR
                 || textYears.contains(date.getDayOfMonth()) && !textYears.contains(date.getYear() % YEARS_PER_CENTURY);

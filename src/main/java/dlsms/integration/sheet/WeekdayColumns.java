@@ -38,7 +38,7 @@ public final class WeekdayColumns {
                 : Set.copyOf(TimeCells.parseWeekdays(title.replace('_', ' ')));
     }
 
-    /** A row with a single weekday is a data row of an ordinary table, not the header of a grid. */
+    /** Returns whether there are several weekday titles. A row with only one is a data row of an ordinary table. */
     static boolean isGrid(Collection<String> names) {
         return NAMES.values().stream().filter(names::contains).count() > 1;
     }

@@ -69,7 +69,7 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         if (value.isFormula() && value.text().equals("0") && format.kind() == XlsxFormat.Kind.NUMBER) {
             row.set(
                     position,
-                    cellText(type, "0", XlsxFormat.GENERAL)); // no format may disguise a failed lookup as an ID
+                    cellText(type, "0", XlsxFormat.GENERAL)); // a formatted failed lookup could look like an ID
             return;
         }
         String text = value.text().isEmpty() ? "" : cellText(type, value.text(), format);

@@ -97,7 +97,7 @@ final class ZipParts {
         };
     }
 
-    /** Reads a field that may have moved to the ZIP64 extra field, which lists only the moved ones. */
+    /** Reads a size or offset that may be stored in the ZIP64 extra field, which holds only oversized values. */
     private long readWideField(long entry, int field) throws ZipException {
         if (read32(entry + field) != ZIP64_MARKER) {
             return read32(entry + field);

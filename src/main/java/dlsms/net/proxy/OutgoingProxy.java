@@ -76,8 +76,9 @@ public final class OutgoingProxy extends ProxySelector {
     }
 
     /**
-     * Begins a request for an {@code HttpClient}, with the credentials of the installed proxy if it passes through
-     * one. Such a client ignores the default authenticator, and one of its own would also intercept a receiver's 401.
+     * Creates an {@code HttpClient} request builder, with the proxy's credentials if the request goes through a proxy.
+     * They are set as a header, because the client ignores the default authenticator, and a custom authenticator would
+     * also intercept 401 responses from the target.
      */
     public static HttpRequest.Builder newRequestBuilder(URI target) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target);

@@ -28,7 +28,10 @@ public final class CertificateAuthority {
 
     static final String KEY_FILE = "ca.key";
 
-    /** Longer than the lifetime of a node's certificate, so that none outlives its authority. */
+    /**
+     * How long before its expiry an authority is extended. This exceeds the lifetime of a node's certificate, so that
+     * no certificate outlives its authority.
+     */
     private static final Duration EXTENSION_WINDOW = Duration.ofDays(2 * 365);
 
     private static final String PRIVATE_PERMISSIONS = "rw-------";

@@ -65,7 +65,7 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
             store.setKeyEntry("node", key, new char[0], certificates());
-            // This one decrypts the key once. PKIX would repeat the store's slow key derivation for each handshake.
+            // SunX509 decrypts the key once. PKIX would repeat the store's slow key derivation for each handshake.
             var factory = KeyManagerFactory.getInstance("SunX509");
             factory.init(store, new char[0]);
             return factory;

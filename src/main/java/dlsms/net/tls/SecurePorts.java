@@ -185,14 +185,14 @@ public final class SecurePorts implements AutoCloseable {
     private Supplier<SslContext> cachedContext(Function<Material, SslContextBuilder> builderFactory) {
         return new Supplier<>() {
             private Optional<Material> of = Optional.empty();
-            private SslContext made;
+            private SslContext cached;
 
             @Override
             public synchronized SslContext get() {
                 Material now = folder.current();
                 if (of.isEmpty() || of.get() != now) {
                     try {
-                        made = builderFactory
+                        cached = builderFactory
                                 .apply(now)
                                 .sslProvider(SslProvider.JDK)
                                 .protocols(PROTOCOLS)
@@ -202,7 +202,7 @@ public final class SecurePorts implements AutoCloseable {
                     }
                     of = Optional.of(now);
                 }
-                return made;
+                return cached;
             }
         };
     }

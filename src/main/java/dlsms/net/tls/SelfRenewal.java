@@ -84,7 +84,7 @@ public final class SelfRenewal {
         return obstacle;
     }
 
-    /** A certificate that isn't valid yet was renewed while the clock was wrong. */
+    /** Returns whether the certificate expires soon, or isn't valid yet because it was renewed with a wrong clock. */
     private static boolean isDue(X509Certificate certificate, Instant now) {
         return certificate.getNotAfter().toInstant().isBefore(now.plus(RENEWAL_WINDOW))
                 || certificate.getNotBefore().toInstant().isAfter(now);

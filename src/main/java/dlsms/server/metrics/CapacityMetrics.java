@@ -16,22 +16,22 @@ public final class CapacityMetrics {
 
     /** Registers the metrics, and returns the tasks that the caller must run periodically to update them. */
     public static List<Runnable> register(MeterRegistry registry, Gateway gateway) {
-        var upkeep = new AccountMaintenance(gateway);
-        gauge(registry, "dlsms.accounts", upkeep, Capacity::users);
-        gauge(registry, "dlsms.accounts.expected", upkeep, Capacity::usersExpected);
-        gauge(registry, "dlsms.accounts.limit", upkeep, Capacity::usersMax);
-        gauge(registry, "dlsms.seats", upkeep, Capacity::seats);
-        gauge(registry, "dlsms.seats.limit", upkeep, Capacity::seatsMax);
-        gauge(registry, "dlsms.seats.reported", upkeep, Capacity::seatsReported);
+        var maintenance = new AccountMaintenance(gateway);
+        gauge(registry, "dlsms.accounts", maintenance, Capacity::users);
+        gauge(registry, "dlsms.accounts.expected", maintenance, Capacity::usersExpected);
+        gauge(registry, "dlsms.accounts.limit", maintenance, Capacity::usersMax);
+        gauge(registry, "dlsms.seats", maintenance, Capacity::seats);
+        gauge(registry, "dlsms.seats.limit", maintenance, Capacity::seatsMax);
+        gauge(registry, "dlsms.seats.reported", maintenance, Capacity::seatsReported);
         var loans = new LoanBacklog(gateway);
         Gauge.builder("dlsms.keys.overdue", loans::overdueKeys).register(registry);
         Gauge.builder("dlsms.allocations.awaiting.number", loans::awaitingNumber)
                 .register(registry);
-        return List.of(upkeep::startTasks, loans::countIfDue);
+        return List.of(maintenance::startTasks, loans::countIfDue);
     }
 
     private static void gauge(
-            MeterRegistry registry, String name, AccountMaintenance upkeep, Function<Capacity, Integer> figure) {
-        Gauge.builder(name, () -> upkeep.capacity().map(figure).orElse(0)).register(registry);
+            MeterRegistry registry, String name, AccountMaintenance maintenance, Function<Capacity, Integer> figure) {
+        Gauge.builder(name, () -> maintenance.capacity().map(figure).orElse(0)).register(registry);
     }
 }

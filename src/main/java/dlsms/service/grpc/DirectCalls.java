@@ -152,7 +152,8 @@ public final class DirectCalls {
      */
     public Optional<Sessions.RenewedToken> renewedToken(String method, String token) {
         MethodRule rule = GrpcApi.METHOD_RULES.of(method);
-        // Open pages read on their own, so they report the user's activity by reading the session.
+        // Open pages read in the background, so most reads don't count as activity. Pages report the user's activity by
+        // calling GetSession.
         boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION);
         return rule.callers() == MethodRule.Callers.ANYBODY
                 ? Optional.empty()

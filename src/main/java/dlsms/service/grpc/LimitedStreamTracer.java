@@ -21,7 +21,7 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     private final Optional<Deadline> deadline;
     private final ScheduledExecutorService timer;
     private volatile Optional<Context.CancellableContext> context = Optional.empty();
-    private long wireBytes; // of the current request, like the next field; used only by the I/O thread
+    private long wireBytes; // the current request's size; confined to the I/O thread, like the next field
     private long uncompressedBytes;
 
     /** @param deadline the time at which to end the stream, or empty if something else ends it */

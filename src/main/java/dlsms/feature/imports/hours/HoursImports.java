@@ -55,7 +55,8 @@ public final class HoursImports {
     /** Imports the file, unless it contains an error that may not be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
         var source =
-                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote, HoursImports::withNightRemark);
+                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote,
+                        HoursImports::withMissingPmRemark);
         return queue.submit(
                 call,
                 source.kind(),
@@ -65,8 +66,11 @@ public final class HoursImports {
                 job -> source.runImport(job, table -> importFile(job, table, options)));
     }
 
-    /** Names the rows that may lack a "pm". They are no errors, because libraries do open from 08:00 to 2:00. */
-    private static SheetFile.Table withNightRemark(SheetFile.Table table) {
+    /**
+     * Adds a remark that lists the rows whose closing time may lack "pm". These rows are not errors, because some
+     * libraries do open from 08:00 to 2:00.
+     */
+    private static SheetFile.Table withMissingPmRemark(SheetFile.Table table) {
         List<Integer> rows = table.lines().stream()
                 .filter(line -> OpeningHoursCells.mayEndInAfternoon(
                                 line.cell(HoursColumns.OPENS), line.cell(HoursColumns.CLOSES))
@@ -86,7 +90,7 @@ public final class HoursImports {
         boolean isGrid = HoursGrid.isGrid(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepare(file) : file;
         List<PlaceHours> hours = isGrid ? HoursGrid.readPlaces(table, cells) : HoursTable.places(table, job, cells);
-        if (job.skipped().canSkipMore()) { // a place with some of its rows would be checked with the wrong hours
+        if (job.skipped().canSkipMore()) { // don't check a place's hours while some of its rows are invalid
             return new ChangeList().report(table, cells);
         }
         List<PlaceHours> places =
@@ -123,7 +127,7 @@ public final class HoursImports {
         return report.done(List.of());
     }
 
-    /** Lets all rows of a place be skipped if its hours or its time zone are refused. */
+    /** Groups the rows of each place whose hours or time zone were refused, so that they are skipped together. */
     private static void groupRefusedPlaces(ImportJob job, SheetFile.Table table, CellReader cells) {
         Set<Scope> refused = table.lines().stream()
                 .filter(line -> job.skipped().hasProblem(line.row()))

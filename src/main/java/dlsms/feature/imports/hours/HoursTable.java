@@ -221,7 +221,8 @@ final class HoursTable {
         boolean isClosed = open.isPresent() && open.get().spans().isEmpty();
         groups.add(
                 line,
-                () -> period.map(range -> dateUnits(range, weekdays, isClosed)).orElseGet(() -> weekUnits(line)));
+                () -> period.map(range -> dateGroupKeys(range, weekdays, isClosed)).orElseGet(() ->
+                        weekGroupKeys(line)));
         if (open.isEmpty()) {
             return;
         }
@@ -233,8 +234,8 @@ final class HoursTable {
         }
     }
 
-    /** Returns the dates that the row may be for. Each date is replaced as a whole. */
-    private static Stream<String> dateUnits(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+    /** Returns a group key for each date that the row may apply to, because a date's hours are replaced as a whole. */
+    private static Stream<String> dateGroupKeys(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
         boolean isEveryDay = weekdays.isEmpty() || hasAmbiguousWeekday(period, weekdays, isClosed);
         return Stream.iterate(period.first(), date -> !date.isAfter(period.last()), date -> date.plusDays(1))
                 .limit(PERIOD_DAYS_MAX + 1)
@@ -242,8 +243,11 @@ final class HoursTable {
                 .map(LocalDate::toString);
     }
 
-    /** A week is replaced as a whole. An unreadable day without digits may be a weekday. */
-    private static Stream<String> weekUnits(SheetFile.Line line) {
+    /**
+     * Returns the group key of the weekly hours, which are replaced as a whole, unless the row is for a date. An
+     * invalid day without digits is assumed to be a weekday.
+     */
+    private static Stream<String> weekGroupKeys(SheetFile.Line line) {
         boolean isDate = dateCells(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
         return isDate ? Stream.empty() : Stream.of("week");
     }

@@ -51,7 +51,7 @@ record PlaceHours(
                 cancelReservations);
     }
 
-    /** A zone that stays the same keeps its stored offsets. */
+    /** Returns the time zone and weekly hours to set. An unchanged time zone keeps its stored offsets. */
     private LibraryCommand.UsualHours regularHours(Optional<OpeningHours> before) {
         return new LibraryCommand.UsualHours(
                 before.flatMap(OpeningHours::zone)

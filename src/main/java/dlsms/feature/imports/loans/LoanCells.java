@@ -123,7 +123,7 @@ final class LoanCells {
                 .max(Comparator.comparing(loan -> loan.isOpen(snapshot.now())));
     }
 
-    /** Without a status, a key number means that the key is out, but only while the loan is running. */
+    /** Reads the row's key. A key number without a status counts as issued only while the loan is running. */
     private Optional<ImportLoans.Key> key(SheetFile.Line line, Optional<ImportLoans.Key> old, boolean isRunning) {
         Optional<String> name = cells.text(line, LoanColumns.KEY, TextRule.KEY).map(MangledNumbers::repairLabel);
         if (name.filter(text -> !text.matches("[0-9A-Z]"))

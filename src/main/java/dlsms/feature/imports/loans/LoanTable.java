@@ -81,7 +81,7 @@ final class LoanTable {
         return List.copyOf(places.values());
     }
 
-    /** Lets the rows of a place be skipped together, because the rules refuse a place without naming the loan. */
+    /** Groups each place's rows so that they are skipped together, because a refusal doesn't identify the loan. */
     void groupRowsByPlace() {
         firstRowOfPlace.forEach((row, first) -> skipped.addToGroup(row, first.toString()));
     }
@@ -145,7 +145,7 @@ final class LoanTable {
                 .map(old -> "the loan was allocated, extended or ended here, or its key was returned or lost");
     }
 
-    /** A table covers only the areas that it mentions. */
+    /** Finds the open loans that are missing from the table, but only in the areas that the table mentions. */
     private void findMissing() {
         Set<Scope> areas = places.keySet().stream().map(this::area).collect(Collectors.toSet());
         for (LoanPlace place : snapshot.places()) {

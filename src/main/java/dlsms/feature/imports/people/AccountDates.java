@@ -34,16 +34,19 @@ record AccountDates(LocalDate today, DateCells.Order order) {
         return Optional.of(new AccountDates(today, DateCells.inferOrder(dates)));
     }
 
-    /** Older versions of Koha store a restriction as 0 or 1 instead of a date. */
-    boolean isBlocked(SheetFile.Line line, CellReader rows) {
-        boolean isExpired = date(line, VALID_UNTIL, rows).filter(today::isAfter).isPresent();
+    /**
+     * Returns whether the account is expired or restricted. Older versions of Koha store a restriction as 0 or 1
+     * instead of a date.
+     */
+    boolean isBlocked(SheetFile.Line line, CellReader reader) {
+        boolean isExpired = date(line, VALID_UNTIL, reader).filter(today::isAfter).isPresent();
         boolean isRestricted = CellReader.parseBoolean(line.cell(BLOCKED_UNTIL))
                 .orElseGet(() ->
-                        date(line, BLOCKED_UNTIL, rows).filter(today::isBefore).isPresent());
+                        date(line, BLOCKED_UNTIL, reader).filter(today::isBefore).isPresent());
         return isExpired || isRestricted;
     }
 
-    private Optional<LocalDate> date(SheetFile.Line line, Column column, CellReader rows) {
+    private Optional<LocalDate> date(SheetFile.Line line, Column column, CellReader reader) {
         String cell = line.cell(column);
         if (NO_DATE.contains(cell)) {
             return Optional.empty();
@@ -51,7 +54,7 @@ record AccountDates(LocalDate today, DateCells.Order order) {
         Optional<LocalDate> date =
                 cell.equals(MAX_DATE_SERIAL) ? Optional.of(LocalDate.MAX) : DateCells.parseDate(cell, order);
         if (date.isEmpty()) {
-            rows.reportProblem(line, column, "'" + cell + "' is not a clear date: write it like 2026-12-24");
+            reader.reportProblem(line, column, "'" + cell + "' is not a clear date: write it like 2026-12-24");
         }
         return date;
     }

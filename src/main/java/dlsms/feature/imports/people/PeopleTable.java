@@ -166,35 +166,35 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public LibraryCommand.UserRow parseRow(SheetFile.Line line, CellReader rows) {
-        String id = rows.required(line, STUDENT_ID, TextRule.STUDENT_ID);
-        rows.requireUnique(line, STUDENT_ID, id);
-        var change = UserChange.ofBasicFields(name(line, rows), Optional.empty(), Optional.empty());
+    public LibraryCommand.UserRow parseRow(SheetFile.Line line, CellReader reader) {
+        String id = reader.required(line, STUDENT_ID, TextRule.STUDENT_ID);
+        reader.requireUnique(line, STUDENT_ID, id);
+        var change = UserChange.ofBasicFields(name(line, reader), Optional.empty(), Optional.empty());
         for (ProfileField field : ProfileField.values()) {
-            change = change.with(field, rows.text(line, PeopleColumns.of(field), field::problem));
+            change = change.with(field, reader.text(line, PeopleColumns.of(field), field::problem));
         }
-        rows.requireUnique(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
-        Optional<String> status = rows.text(line, STATUS, TextRule.GROUP);
+        reader.requireUnique(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
+        Optional<String> status = reader.text(line, STATUS, TextRule.GROUP);
         if (!change.texts().containsKey(ProfileField.GROUP)) {
             change = change.with(
                     ProfileField.GROUP,
                     status.filter(text -> StudentStatus.parse(text).isEmpty()));
         }
         for (AccountFlag flag : AccountFlag.values()) {
-            change = change.with(flag, rows.parseBoolean(line, PeopleColumns.of(flag)));
+            change = change.with(flag, reader.parseBoolean(line, PeopleColumns.of(flag)));
         }
         Optional<Boolean> blocked = change.blocked()
                 .or(() -> status.flatMap(StudentStatus::parse)
                         .filter(StudentStatus.LEFT::equals)
                         .map(left -> true))
-                .or(() -> dates.filter(each -> each.isBlocked(line, rows)).map(any -> true));
+                .or(() -> dates.filter(each -> each.isBlocked(line, reader)).map(any -> true));
         return new LibraryCommand.UserRow(id, change.blocked(blocked), "");
     }
 
-    private static Optional<String> name(SheetFile.Line line, CellReader rows) {
-        Optional<String> fullName = rows.text(line, NAME, TextRule.NAME);
-        Optional<String> last = rows.text(line, LAST_NAME, TextRule.NAME).or(() -> fullName);
-        return rows.text(line, FIRST_NAME, TextRule.NAME)
+    private static Optional<String> name(SheetFile.Line line, CellReader reader) {
+        Optional<String> fullName = reader.text(line, NAME, TextRule.NAME);
+        Optional<String> last = reader.text(line, LAST_NAME, TextRule.NAME).or(() -> fullName);
+        return reader.text(line, FIRST_NAME, TextRule.NAME)
                 .map(first -> fullName(first, last.orElse("")))
                 .or(() -> last);
     }
@@ -205,15 +205,15 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public void checkAgainstExisting(List<SheetFile.Line> lines, List<User> existing, CellReader rows) {
-        checkAgainstExisting(lines, STUDENT_ID, existing.stream().map(User::studentId), rows);
+    public void checkAgainstExisting(List<SheetFile.Line> lines, List<User> existing, CellReader reader) {
+        checkAgainstExisting(lines, STUDENT_ID, existing.stream().map(User::studentId), reader);
         checkAgainstExisting(
-                lines, CARD, existing.stream().map(user -> user.details().card()), rows);
-        checkZeroGroups(lines, existing, rows);
+                lines, CARD, existing.stream().map(user -> user.details().card()), reader);
+        checkZeroGroups(lines, existing, reader);
         statusLines(lines, true)
                 .findFirst()
                 .ifPresent(other -> statusLines(lines, false)
-                        .forEach(line -> rows.reportProblem(
+                        .forEach(line -> reader.reportProblem(
                                 line,
                                 STATUS,
                                 "'" + line.cell(STATUS) + "' is no group beside '" + other.cell(STATUS)
@@ -221,7 +221,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     /** Reports the group 0 as the result of a failed lookup, unless the library numbers its groups. */
-    private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader rows) {
+    private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader reader) {
         for (Column column : List.of(GROUP, STATUS)) {
             List<Integer> zeros = withValue(lines, column)
                     .filter(line -> line.cell(column).equals("0"))
@@ -233,7 +233,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                     && withValue(lines, column)
                             .map(line -> line.cell(column))
                             .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
-                zeros.forEach(row -> rows.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_PROBLEM));
+                zeros.forEach(row -> reader.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_PROBLEM));
             }
         }
     }
@@ -253,7 +253,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
     private static void checkAgainstExisting(
-            List<SheetFile.Line> lines, Column column, Stream<String> existing, CellReader rows) {
+            List<SheetFile.Line> lines, Column column, Stream<String> existing, CellReader reader) {
         var digits = new MangledNumbers(existing.filter(text -> !text.isEmpty()).map(TypedText::key));
         record Suspect(int row, String id) {}
         List<Suspect> suspects = withValue(lines, column)
@@ -263,7 +263,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                 .toList();
         boolean areTruncated = MangledNumbers.areTruncated(suspects.stream().map(Suspect::id));
         suspects.forEach(each -> digits.problem(each.id(), areTruncated)
-                .ifPresent(text -> rows.reportProblem(each.row(), column.name(), "'" + each.id() + "' " + text)));
+                .ifPresent(text -> reader.reportProblem(each.row(), column.name(), "'" + each.id() + "' " + text)));
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class ReservationExport {
             .map(Column::name)
             .toList();
 
-    /** Doesn't depend on the reservations' numbers, which change in an import. */
+    /** The row order. It doesn't depend on the reservations' numbers, which change in an import. */
     private static final Comparator<ReservationRow> ORDER = Comparator.comparingLong(ReservationRow::start)
             .thenComparing(ReservationRow::id)
             .thenComparingInt(row -> row.seat().number());
@@ -187,7 +187,10 @@ public final class ReservationExport {
                 line.roomAnswer());
     }
 
-    /** The offset distinguishes the hour that repeats in autumn, and keeps spreadsheets from rounding the time. */
+    /**
+     * Formats a time with its UTC offset, which identifies the hour that repeats in autumn, and keeps spreadsheets from
+     * rounding the time.
+     */
     private static String text(ZonedDateTime time) {
         return time.toLocalDate() + " " + time.toLocalTime() + OFFSET.format(time);
     }

@@ -177,8 +177,8 @@ public final class ReservationImports {
                         .with(review));
     }
 
-    private static String omittedRowsRemark(int rows, String which) {
-        return rows == 0 ? "" : ", without " + rows + " rows " + which;
+    private static String omittedRowsRemark(int rows, String description) {
+        return rows == 0 ? "" : ", without " + rows + " rows " + description;
     }
 
     private static List<ReservationRow> read(ImportJob job, SheetFile.Table table, ReservationTable reader) {
@@ -212,7 +212,7 @@ public final class ReservationImports {
         for (StoredReservation each :
                 rows.match(stored -> data.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
             boolean isOutside = each.end() <= first.start() || each.start() >= until;
-            // A file of upcoming bookings says nothing about those that have begun outside its period.
+            // A file may list only upcoming bookings, so one that has begun outside its period is not missing.
             boolean hasBegunOutside = each.start() <= Micros.of(now)
                     && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
             boolean isMissing = skipped.canFindMissing()
@@ -321,7 +321,10 @@ public final class ReservationImports {
         }
     }
 
-    /** Removes and returns the reservations that a batch replaces or may overlap. An empty batch takes all. */
+    /**
+     * Removes and returns the reservations that a batch replaces or may overlap. For an empty batch, returns all that
+     * remain.
+     */
     private static List<ReservationId> takeWithdrawn(
             SortedSet<StoredReservation> withdrawn, List<ReservationRow> batch, ReservationMatcher rows) {
         List<ReservationId> ids = new ArrayList<>();

@@ -164,7 +164,7 @@ final class ReservationMatcher {
                 .filter(stored::collides);
     }
 
-    /** Records that a reservation stays, so that no row can have its seat. */
+    /** Records that a reservation is kept, so that the rows that overlap it count as collisions. */
     void keep(StoredReservation stored) {
         colliding(stored).forEach(entry -> collisions.putIfAbsent(entry.row(), stored));
     }
@@ -191,7 +191,7 @@ final class ReservationMatcher {
                 .filter(entry -> stored.hasNamedUserOf(entry)
                         || branchOf.apply(stored).equals(entry.seat().branch())));
         pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasNamedUserOf(entry)));
-        // One person's cancellation and another's stay are two reservations.
+        // Don't pair a cancellation with another person's stay, because these are separate reservations.
         pair(stored -> atSeatAndStart(stored)
                 .filter(entry -> mayChangePerson
                         && stored.isReplaceable()

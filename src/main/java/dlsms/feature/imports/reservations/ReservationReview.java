@@ -24,10 +24,13 @@ final class ReservationReview {
 
     private static final int LISTED_MAX = 5_000;
 
-    /** The number of rows in one read, and of a user's earlier rows that count. It keeps the main loop free. */
+    /**
+     * The number of rows checked per read, and the maximum number of a user's earlier rows that a check considers. The
+     * limit avoids blocking the main loop.
+     */
     private static final int CHECKED_ROWS_MAX = 100;
 
-    private final ReservationMatcher rows;
+    private final ReservationMatcher matcher;
     private final Set<ReservationId> withdrawn;
     private final Instant now;
     private final boolean skipsConflicts;
@@ -36,12 +39,13 @@ final class ReservationReview {
     private int conflictCount;
     private int leftOutCount;
 
-    ReservationReview(ReservationMatcher rows, List<StoredReservation> withdrawn, Instant now, boolean skipsConflicts) {
+    ReservationReview(ReservationMatcher matcher, List<StoredReservation> withdrawn, Instant now,
+            boolean skipsConflicts) {
         this.withdrawn = withdrawn.stream()
                 .filter(StoredReservation::wasOpen)
                 .map(each -> new ReservationId(each.number()))
                 .collect(Collectors.toSet());
-        this.rows = rows;
+        this.matcher = matcher;
         this.now = now;
         this.skipsConflicts = skipsConflicts;
     }
@@ -49,14 +53,14 @@ final class ReservationReview {
     /** @param cells receives the collisions of past rows, which are errors in the file */
     ImportReport.Review run(ImportJob job, CellReader cells) {
         List<ReservationRow> upcoming = new ArrayList<>();
-        for (ReservationRow entry : rows.pending().toList()) {
-            Optional<StoredReservation> changed = rows.previousVersion(entry).filter(each -> !each.isReplaceable());
+        for (ReservationRow entry : matcher.pending().toList()) {
+            Optional<StoredReservation> changed = matcher.previousVersion(entry).filter(each -> !each.isReplaceable());
             if (changed.isPresent()) {
                 leaveOut(entry, "reservation " + changed.get().number() + " has been changed here");
             } else if (!entry.status().isOpen()) {
-                rows.collision(entry).ifPresent(text -> {
+                matcher.collision(entry).ifPresent(text -> {
                     cells.reportProblem(entry.row(), "", text);
-                    rows.leaveOut(entry);
+                    matcher.leaveOut(entry);
                 });
             } else if (entry.isNameless()) {
                 leaveOut(entry, "no account has this student ID, email address or card");
@@ -70,7 +74,7 @@ final class ReservationReview {
         }
         conflicts.sort(Comparator.comparing(ImportReport.Conflict::row));
         return new ImportReport.Review(List.copyOf(conflicts), conflictCount, leftOutCount, (int)
-                rows.pending().filter(ReservationRow::isNameless).count());
+                matcher.pending().filter(ReservationRow::isNameless).count());
     }
 
     private record Finding(ReservationRow entry, String text, boolean isLeftOut) {}
@@ -86,8 +90,8 @@ final class ReservationReview {
     private Optional<Finding> check(LibraryState state, ReservationRow entry) {
         Row row = entry.toCommandRow();
         List<Row> before = accepted.computeIfAbsent(row.user(), user -> new ArrayList<>());
-        Optional<ReservationId> replaced = rows.previousVersion(entry).map(each -> new ReservationId(each.number()));
-        Optional<Finding> found = rows.collision(entry)
+        Optional<ReservationId> replaced = matcher.previousVersion(entry).map(each -> new ReservationId(each.number()));
+        Optional<Finding> found = matcher.collision(entry)
                 .or(() -> ImportConflicts.checkImportable(state, now, row).map(why -> why.text()))
                 .map(text -> new Finding(entry, text, true))
                 .or(() -> ImportConflicts.checkRules(state, now, row, replaced, withdrawn, before)
@@ -95,7 +99,7 @@ final class ReservationReview {
         if (found.filter(Finding::isLeftOut).isEmpty()) {
             before.add(row);
         } else {
-            rows.leaveOut(entry); // at once, so that the next row can have its seat
+            matcher.leaveOut(entry); // at once, so that the next row can have its seat
         }
         if (before.size() > CHECKED_ROWS_MAX) {
             before.removeFirst();
@@ -104,7 +108,7 @@ final class ReservationReview {
     }
 
     private void leaveOut(ReservationRow entry, String why) {
-        rows.leaveOut(entry);
+        matcher.leaveOut(entry);
         addConflict(entry, why, true);
     }
 
@@ -114,7 +118,7 @@ final class ReservationReview {
             leftOutCount += 1;
         }
         if (conflicts.size() < LISTED_MAX) {
-            String outdated = rows.previousVersion(entry)
+            String outdated = matcher.previousVersion(entry)
                     .filter(each -> isLeftOut && each.isReplaceable())
                     .map(each -> "; its outdated reservation " + each.number() + " is deleted")
                     .orElse("");

@@ -55,7 +55,7 @@ final class ReservationTable {
     private static final Duration DURATION_MAX = Policy.DEFAULT.reservationMax();
     private static final Duration STAY_DURATION_MIN = Duration.ofMinutes(1);
 
-    private final DateTimeCells moments;
+    private final DateTimeCells dateParser;
     private final UserSeatResolver names;
     private final Optional<RowUserResolver> people;
     private final boolean hasStatus;
@@ -72,7 +72,7 @@ final class ReservationTable {
             Calendars calendars,
             Instant now,
             CellReader cells) {
-        this.moments = moments(table);
+        this.dateParser = createDateParser(table);
         this.names = names;
         this.people = people;
         this.hasStatus = table.columns().contains(STATUS.name());
@@ -80,11 +80,11 @@ final class ReservationTable {
         this.calendars = calendars;
         this.now = now;
         this.cells = cells;
-        TwelveHourClock.check(table, moments).ifPresent(cells::reportProblem);
+        TwelveHourClock.check(table, dateParser).ifPresent(cells::reportProblem);
     }
 
     /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
-    private static DateTimeCells moments(SheetFile.Table table) {
+    private static DateTimeCells createDateParser(SheetFile.Table table) {
         List<SheetFile.Line> withoutYear = table.lines().stream()
                 .limit(SAMPLED_ROWS)
                 .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
@@ -151,7 +151,7 @@ final class ReservationTable {
         return cells.problemCount() == problems ? row : Optional.empty();
     }
 
-    /** Ties the rows of one booking. If they were imported apart, the later one would replace the earlier one. */
+    /** Groups the rows of one booking. If they were imported separately, the later row would replace the earlier. */
     private void groupByBooking(SheetFile.Line line, Optional<User> user, Optional<Seat> seat) {
         if (!isEmptyCell(line.cell(SOURCE_ID))) {
             cells.addToGroup(line, "id " + line.cell(SOURCE_ID));
@@ -224,7 +224,7 @@ final class ReservationTable {
         return proof;
     }
 
-    /** A date and a time that were joined have a placeholder each. */
+    /** Returns whether a cell is empty or has only placeholders. A joined date and time cell can have two. */
     private static boolean isEmptyCell(String cell) {
         return cell.isEmpty() || Stream.of(cell.split(" ")).allMatch(Placeholders::isMissingValue);
     }
@@ -304,7 +304,7 @@ final class ReservationTable {
 
     private Optional<LocalDate> day(SheetFile.Line line) {
         String cell = line.cell(DATE);
-        Optional<LocalDate> day = moments.parseDate(cell);
+        Optional<LocalDate> day = dateParser.parseDate(cell);
         if (cell.isEmpty()) {
             cells.reportProblem(line, START, "'" + line.cell(START) + "' has no date: write it like 2026-12-24 08:00");
         } else if (day.isEmpty()) {
@@ -327,8 +327,8 @@ final class ReservationTable {
     }
 
     private Optional<ParsedDateTime> moment(SheetFile.Line line, Column column) {
-        Optional<ParsedDateTime> moment = moments.parse(line.cell(column))
-                .or(() -> moments.parseWithoutYear(line.cell(column), line.cell(CREATED)));
+        Optional<ParsedDateTime> moment = dateParser.parse(line.cell(column))
+                .or(() -> dateParser.parseWithoutYear(line.cell(column), line.cell(CREATED)));
         if (moment.isEmpty()) {
             cells.reportProblem(line, column, parseError(line.cell(column), "time", "2026-12-24 08:00"));
         }
@@ -341,7 +341,7 @@ final class ReservationTable {
                     + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
-        String why = moments.errorMessage(cell)
+        String why = dateParser.errorMessage(cell)
                 .orElse(DateTimeCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
         return "'" + cell + "' " + why + ": write it like " + example;
     }

@@ -20,15 +20,15 @@ final class TwelveHourClock {
     private TwelveHourClock() {}
 
     /** Returns an error message if a row runs past one o'clock, and no time shows which half of the day it means. */
-    static Optional<String> check(SheetFile.Table table, DateTimeCells moments) {
+    static Optional<String> check(SheetFile.Table table, DateTimeCells dateParser) {
         if (table.lines().size() == 1) {
             return Optional.empty(); // a single row reports its own problem
         }
         Optional<SheetFile.Line> found = Optional.empty();
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
-            Optional<ParsedDateTime> start = moments.parse(line.cell(START));
-            Optional<ParsedDateTime> end = moments.parse(line.cell(END));
+            Optional<ParsedDateTime> start = dateParser.parse(line.cell(START));
+            Optional<ParsedDateTime> end = dateParser.parse(line.cell(END));
             if (Stream.concat(start.stream(), end.stream()).anyMatch(time -> !time.mayLackAmPm())) {
                 return Optional.empty();
             }

@@ -117,7 +117,10 @@ final class RuleTable {
         return parser.sets;
     }
 
-    /** An unknown column may hold the place, group or days. Ignoring it would apply its rules too widely. */
+    /**
+     * Requires a value column. If a target column is missing, also refuses unknown columns: they may hold the place,
+     * group or days, and ignoring them would apply the rules too widely.
+     */
     private static Optional<String> checkColumns(SheetFile.Table table) {
         if (!table.columns().contains(VALUE.name())) {
             return Optional.of("no column has the title 'value'");

@@ -33,7 +33,8 @@ final class AmbiguousTitles {
     private AmbiguousTitles() {}
 
     static SheetFile resolve(SheetFile.Table file, ImportJob job) {
-        SheetFile.Table table = hasOtherStatus(file, job.mapping()) ? file.withColumnRenamed(ACTIVE, "") : file;
+        SheetFile.Table table = hasUnrelatedStatusColumn(file, job.mapping()) ? file.withColumnRenamed(ACTIVE,
+                "") : file;
         return unmappedTitle(table, NUMBER, job.mapping())
                 .filter(title -> !Column.key(title).equals(NUMBER.name()))
                 .map(title -> resolveSeatNumber(table, title, job))
@@ -49,8 +50,10 @@ final class AmbiguousTitles {
                 .findFirst();
     }
 
-    /** Returns whether the "Status" of seats is about something else, such as being occupied. */
-    private static boolean hasOtherStatus(SheetFile.Table table, Mapping mapping) {
+    /**
+     * Returns whether a seat table's "Status" column means something other than active or inactive, such as occupied.
+     */
+    private static boolean hasUnrelatedStatusColumn(SheetFile.Table table, Mapping mapping) {
         return unmappedTitle(table, ACTIVE, mapping)
                         .map(Column::key)
                         .filter(ACTIVE.fallbackTitles()::contains)

@@ -67,8 +67,8 @@ public final class CellReader {
     private static final Pattern ZERO = Pattern.compile("0(?:[.,]0+)?");
 
     /**
-     * The text columns in which 0 can be meant, as for a ground floor. {@link dlsms.feature.imports.people.PeopleTable}
-     * checks the groups.
+     * The text columns in which 0 is a valid value, as for a ground floor.
+     * {@link dlsms.feature.imports.people.PeopleTable} checks the groups.
      */
     private static final Set<String> COLUMNS_ALLOWING_ZERO = Set.of("area", "label", "key", "group");
 
@@ -90,7 +90,7 @@ public final class CellReader {
         this(calendars, new SkippedRows(false));
     }
 
-    /** @param skipped receives all problems, and knows the shifted rows, which are the first problems */
+    /** @param skipped receives all problems; its shifted rows are reported as problems immediately */
     CellReader(Calendars calendars, SkippedRows skipped) {
         this.calendars = calendars;
         this.skipped = skipped;

@@ -42,11 +42,11 @@ public final class DayRangeCells {
                     "到期日")
             .asDates();
 
-    private final DateTimeCells moments;
+    private final DateTimeCells dateParser;
     private final CellReader cells;
 
     public DayRangeCells(SheetFile.Table table, CellReader cells) {
-        this.moments = new DateTimeCells(table.lines().stream()
+        this.dateParser = new DateTimeCells(table.lines().stream()
                 .flatMap(line -> Stream.of(FIRST_DAY, LAST_DAY).map(line::cell)));
         this.cells = cells;
     }
@@ -54,11 +54,11 @@ public final class DayRangeCells {
     /** Reads a required date, or reports a problem. A time of day after it is ignored. */
     public Optional<LocalDate> day(SheetFile.Line line, Column column) {
         String cell = line.cell(column);
-        Optional<LocalDate> day = moments.parse(cell)
+        Optional<LocalDate> day = dateParser.parse(cell)
                 .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
                 .flatMap(DateTimeCells.ParsedDateTime::date);
         if (day.isEmpty()) {
-            String why = moments.errorMessage(cell)
+            String why = dateParser.errorMessage(cell)
                     .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
             cells.reportProblem(
                     line,

@@ -50,7 +50,10 @@ final class ExportedSeats {
                 : line);
     }
 
-    /** Other lists may be numbered from 1 too, but they have no column for retired seats. */
+    /**
+     * Returns whether the seats are numbered consecutively from 1 and the table has a column for retired seats. That
+     * column distinguishes an export from other numbered lists.
+     */
     static boolean isCompleteExport(SheetFile.Table file) {
         int number = 0;
         for (SheetFile.Line line : file.lines()) {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  */
 public final class ImportJob {
 
-    /** The number of rows in one log entry, and in one read. It keeps the main loop free for reservations. */
+    /** The number of rows in one log entry, and in one read. The limit keeps imports from delaying reservations. */
     public static final int BATCH_ROWS = 500;
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
@@ -174,7 +174,8 @@ public final class ImportJob {
 
     /** Runs a query on the main loop's thread. The query must be fast and must not return mutable state. */
     public <R> R read(Function<LibraryState, R> query) {
-        // The first read has the caller's consistency. Later ones only need to follow it and the job's own writes.
+        // The first read uses the caller's consistency level. Later reads only have to be as recent as that read and
+        // the job's own writes.
         return await(() -> gateway.read(lastIndex == 0 ? call : call.withLocalRead(lastIndex), query));
     }
 

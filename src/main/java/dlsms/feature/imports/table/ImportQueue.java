@@ -250,7 +250,7 @@ public final class ImportQueue {
         }
     }
 
-    /** Keeps a file counted against the memory for uploads if its import outlives the call, which has counted it. */
+    /** Keeps counting a file against the upload memory limit if its import continues after the call has ended. */
     private void holdAfterCall(Call call, int bytes, CompletableFuture<?> job) {
         Permit permit = permits.acquireUpload();
         runWhen(call.isCancelled(), job, () -> permit.addBytes(bytes));

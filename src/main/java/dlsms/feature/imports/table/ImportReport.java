@@ -113,9 +113,10 @@ public record ImportReport(
 
     /**
      * @param row the spreadsheet's row number; 0 if the record is not in the file
+     *
      * @param details a description of the change, such as {@code name: A → B}
-     * @param remark the warning with which {@code what} begins, if any
-     * @param fields the values that {@code what} lists, if it is such a list
+     * @param remark the warning with which {@code details} begins, if any
+     * @param fields the values that {@code details} lists, if it is such a list
      */
     public record Change(int row, Kind kind, String key, String details, String remark, List<Field> fields) {
 
@@ -123,7 +124,7 @@ public record ImportReport(
             this(row, kind, key, what, "", List.of());
         }
 
-        /** Compares the four components of release 0.4. The remark and the fields only repeat {@code what}. */
+        /** Compares the four components of release 0.4. The remark and the fields only repeat {@code details}. */
         @Override
         public boolean equals(Object other) {
             return other instanceof Change change

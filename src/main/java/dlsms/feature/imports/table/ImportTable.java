@@ -56,11 +56,11 @@ public interface ImportTable<W, R extends StateRecord> {
         return Optional.empty();
     }
 
-    /** Reads a row. Problems are reported to {@code rows}. */
-    W parseRow(SheetFile.Line line, CellReader rows);
+    /** Reads a row. Problems are reported to {@code reader}. */
+    W parseRow(SheetFile.Line line, CellReader reader);
 
     /** Compares the lines with the existing records and reports any problems found. */
-    void checkAgainstExisting(List<SheetFile.Line> lines, List<R> existing, CellReader rows);
+    void checkAgainstExisting(List<SheetFile.Line> lines, List<R> existing, CellReader reader);
 
     LibraryCommand command(List<W> rows);
 

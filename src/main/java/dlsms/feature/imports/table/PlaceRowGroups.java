@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Ties the rows that an import replaces as a unit: a place's week, date or set of rules. A row whose place or days are
- * unknown is tied to every unit that it may belong to, so the file of skipped rows has whole units. Not thread-safe.
+ * Groups the rows that an import replaces as a unit: a place's week, date or set of rules. A row whose place or days
+ * are unknown is grouped with every unit that it may belong to, so that the file of skipped rows contains only complete
+ * units. Not thread-safe.
  */
 public final class PlaceRowGroups {
 
@@ -30,7 +31,7 @@ public final class PlaceRowGroups {
         this.job = job;
     }
 
-    /** @param days the keys that tell the row's units from the other units of its place */
+    /** @param days the keys that distinguish the row's units from the other units of its place */
     public void add(SheetFile.Line line, Supplier<Stream<String>> days) {
         if (job.skipped().isAllowed()) {
             rows.add(new Row(line.row(), placeOf(line), days));
@@ -54,7 +55,7 @@ public final class PlaceRowGroups {
         rowsWithUnknownDays.add(line.row());
     }
 
-    /** Declares the ties. Call it after all rows have been read and their problems reported. */
+    /** Registers the groups. Call it after all rows have been read and their problems reported. */
     public void groupRows() {
         findUnknownPlaces();
         Set<String> daysOfAnyPlace = new HashSet<>();
@@ -84,7 +85,10 @@ public final class PlaceRowGroups {
         }
     }
 
-    /** An invalid row without a branch may continue an earlier row, as happens with merged cells. */
+    /**
+     * Finds the rows whose place is unknown. These include an invalid row without a branch, which may continue an
+     * earlier row, as happens with merged cells.
+     */
     private void findUnknownPlaces() {
         boolean hasSeenBranch = false;
         for (Row row : rows) {

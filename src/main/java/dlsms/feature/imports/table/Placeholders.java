@@ -18,17 +18,17 @@ public final class Placeholders {
 
     private Placeholders() {}
 
-    /** Checks the joined cells of a person's name. Null and Nan are names. */
+    /** Returns whether the joined name cells are a placeholder. "Null" and "Nan" are treated as real names. */
     public static boolean isMissingName(String cells) {
         return NAME_PLACEHOLDER.matcher(cells).matches();
     }
 
-    /** Checks a group or a card. "None" and "NA" can be names of groups. */
+    /** Returns whether a group or card is a placeholder. "None" and "NA" are not, because they can be group names. */
     static boolean isMissingLabel(String cell) {
         return LABEL_PLACEHOLDER.matcher(cell).matches();
     }
 
-    /** Checks any other cell, such as an address, a time or an ID. An empty cell also has no value. */
+    /** Returns whether any other cell, such as an address, a time or an ID, is empty or a placeholder. */
     public static boolean isMissingValue(String cell) {
         return VALUE_PLACEHOLDER.matcher(cell).matches();
     }

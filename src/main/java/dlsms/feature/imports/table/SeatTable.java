@@ -200,28 +200,28 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     @Override
-    public LibraryCommand.SeatRow parseRow(SheetFile.Line line, CellReader rows) {
-        String branch = rows.required(line, BRANCH, TextRule.BRANCH);
-        String area = rows.required(line, AREA, TextRule.AREA);
-        Optional<String> label = rows.text(line, LABEL, TextRule.LABEL);
+    public LibraryCommand.SeatRow parseRow(SheetFile.Line line, CellReader reader) {
+        String branch = reader.required(line, BRANCH, TextRule.BRANCH);
+        String area = reader.required(line, AREA, TextRule.AREA);
+        Optional<String> label = reader.text(line, LABEL, TextRule.LABEL);
         String number = line.cell(NUMBER);
         boolean isNumber = POSITIVE_INTEGER.matcher(number).matches();
         if (!number.isEmpty() && !isNumber) {
-            rows.reportProblem(line, NUMBER, "'" + number + "' is no seat's number");
+            reader.reportProblem(line, NUMBER, "'" + number + "' is no seat's number");
         }
         if (number.isEmpty() && label.isEmpty()) {
-            rows.reportProblem(line, LABEL, "a seat needs a label, for it is found by it the next time");
+            reader.reportProblem(line, LABEL, "a seat needs a label, for it is found by it the next time");
         }
-        rows.requireUnique(line, NUMBER, number);
-        Optional<Boolean> retired = rows.parseBoolean(line, RETIRED);
+        reader.requireUnique(line, NUMBER, number);
+        Optional<Boolean> retired = reader.parseBoolean(line, RETIRED);
         if (!retired.orElse(false)) { // retired seats may share a label
-            rows.requireUnique(
+            reader.requireUnique(
                     line, LABEL, label.map(text -> placeKey(branch, area, text)).orElse(""));
         }
-        SortedMap<SeatFeature, Boolean> features = features(line, rows);
-        SortedMap<SeatQuantity, Integer> quantities = quantities(line, rows);
+        SortedMap<SeatFeature, Boolean> features = features(line, reader);
+        SortedMap<SeatQuantity, Integer> quantities = quantities(line, reader);
         if (!quantities.containsKey(SeatQuantity.PEOPLE) && !line.cell(CAPACITY).equals("0")) {
-            Optional<Integer> capacity = positiveInt(line, CAPACITY, SeatQuantity.PEOPLE.max(), rows);
+            Optional<Integer> capacity = positiveInt(line, CAPACITY, SeatQuantity.PEOPLE.max(), reader);
             capacity.ifPresent(people -> quantities.put(SeatQuantity.PEOPLE, people));
             if (capacity.orElse(1) > 1) {
                 features.putIfAbsent(SeatFeature.GROUP_ROOM, true);
@@ -229,79 +229,79 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         }
         var change = new SeatChange(
                 label,
-                rows.parseBoolean(line, POWER),
-                rows.parseBoolean(line, MONITOR),
-                rows.parseBoolean(line, CLOSED)
-                        .or(() -> rows.parseBoolean(line, ACTIVE).map(active -> !active)),
+                reader.parseBoolean(line, POWER),
+                reader.parseBoolean(line, MONITOR),
+                reader.parseBoolean(line, CLOSED)
+                        .or(() -> reader.parseBoolean(line, ACTIVE).map(active -> !active)),
                 features,
                 quantities,
-                closing(line, new Scope(branch, area), rows),
-                position(line, rows),
+                closing(line, new Scope(branch, area), reader),
+                position(line, reader),
                 retired,
                 Optional.empty(),
-                texts(line, rows));
+                texts(line, reader));
         return new LibraryCommand.SeatRow(
                 isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(), branch, area, change);
     }
 
-    private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, CellReader rows) {
+    private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         FEATURES.forEach((feature, column) ->
-                rows.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer)));
+                reader.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer)));
         return features;
     }
 
-    private static SortedMap<SeatQuantity, Integer> quantities(SheetFile.Line line, CellReader rows) {
+    private static SortedMap<SeatQuantity, Integer> quantities(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatQuantity, Integer> quantities = new TreeMap<>();
         QUANTITIES.forEach((field, column) ->
-                positiveInt(line, column, field.max(), rows).ifPresent(value -> quantities.put(field, value)));
+                positiveInt(line, column, field.max(), reader).ifPresent(value -> quantities.put(field, value)));
         return quantities;
     }
 
-    private static SortedMap<SeatText, String> texts(SheetFile.Line line, CellReader rows) {
+    private static SortedMap<SeatText, String> texts(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatText, String> texts = new TreeMap<>();
         TEXTS.forEach(
-                (field, column) -> rows.text(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
+                (field, column) -> reader.text(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
         return texts;
     }
 
-    private static Optional<SeatDetails.Position> position(SheetFile.Line line, CellReader rows) {
-        Optional<Integer> x = positiveInt(line, X, SeatDetails.Position.MAX, rows);
-        Optional<Integer> y = positiveInt(line, Y, SeatDetails.Position.MAX, rows);
+    private static Optional<SeatDetails.Position> position(SheetFile.Line line, CellReader reader) {
+        Optional<Integer> x = positiveInt(line, X, SeatDetails.Position.MAX, reader);
+        Optional<Integer> y = positiveInt(line, Y, SeatDetails.Position.MAX, reader);
         if (line.cell(X).isEmpty() != line.cell(Y).isEmpty()) {
-            rows.reportProblem(
+            reader.reportProblem(
                     line, x.isEmpty() ? X : Y, "a position on the plan needs both " + X.name() + " and " + Y.name());
         }
         return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
     }
 
-    private static Optional<SeatDetails.Closure> closing(SheetFile.Line line, Scope place, CellReader rows) {
+    private static Optional<SeatDetails.Closure> closing(SheetFile.Line line, Scope place, CellReader reader) {
         // An export names the zone, because an empty cluster gets its seats before its time zones.
-        Function<LocalDateTime, Instant> zone = rows.zone(line, CLOSED_ZONE, place);
-        Optional<Instant> from = rows.moment(line, CLOSED_FROM, zone, false);
-        Optional<Instant> until = rows.moment(line, CLOSED_UNTIL, zone, true);
-        Optional<String> reason = rows.text(line, CLOSED_REASON, TextRule.REASON);
+        Function<LocalDateTime, Instant> zone = reader.zone(line, CLOSED_ZONE, place);
+        Optional<Instant> from = reader.moment(line, CLOSED_FROM, zone, false);
+        Optional<Instant> until = reader.moment(line, CLOSED_UNTIL, zone, true);
+        Optional<String> reason = reader.text(line, CLOSED_REASON, TextRule.REASON);
         if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
-            rows.reportProblem(
+            reader.reportProblem(
                     line,
                     from.isEmpty() ? CLOSED_FROM : CLOSED_UNTIL,
                     "closing for a time needs both " + CLOSED_FROM.name() + " and " + CLOSED_UNTIL.name());
         }
         Optional<Slot> slot = from.flatMap(begin -> until.map(end -> new Slot(begin, end)));
         if (slot.filter(each -> !each.length().isPositive()).isPresent()) {
-            rows.reportProblem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
+            reader.reportProblem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
         }
         return slot.map(closed -> new SeatDetails.Closure(closed, reason.orElse("")));
     }
 
-    private static Optional<Integer> positiveInt(SheetFile.Line line, Column column, int max, CellReader rows) {
+    private static Optional<Integer> positiveInt(SheetFile.Line line, Column column, int max, CellReader reader) {
         String cell = line.cell(column);
         if (cell.isEmpty()) {
             return Optional.empty();
         }
         boolean isValid = POSITIVE_INTEGER.matcher(cell).matches() && Integer.parseInt(cell) <= max;
         if (!isValid) {
-            rows.reportProblem(line, column, "'" + cell + "' is not 1 to " + max);
+            reader.reportProblem(line, column, "'" + cell + "' is not 1 to " + max);
         }
         return isValid ? Optional.of(Integer.valueOf(cell)) : Optional.empty();
     }
@@ -312,7 +312,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     /** Reports corrupted labels, and rows that would move an existing seat to another branch or area. */
     @Override
-    public void checkAgainstExisting(List<SheetFile.Line> lines, List<Seat> existing, CellReader rows) {
+    public void checkAgainstExisting(List<SheetFile.Line> lines, List<Seat> existing, CellReader reader) {
         var byNumber =
                 existing.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
         Map<String, List<Seat>> byPlace =
@@ -325,13 +325,14 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                     place -> new MangledNumbers(
                             byPlace.getOrDefault(place, List.of()).stream().map(seat -> TypedText.key(seat.label()))));
             if (!areaLabels.isKnown(TypedText.key(label))) {
-                areaLabels.problem(label).ifPresent(text -> rows.reportProblem(line, LABEL, "'" + label + "' " + text));
+                areaLabels.problem(label).ifPresent(text -> reader.reportProblem(line, LABEL,
+                        "'" + label + "' " + text));
             }
             Seat seat = byNumber.get(line.cell(NUMBER));
             if (seat != null
                     && !(TypedText.areEquivalent(seat.branch(), line.cell(BRANCH))
                             && TypedText.areEquivalent(seat.area(), line.cell(AREA)))) {
-                rows.reportProblem(
+                reader.reportProblem(
                         line, NUMBER, "seat " + seat.number() + " stands in " + seat.branch() + ", " + seat.area());
             }
         }

@@ -18,7 +18,10 @@ public final class SkippedRows {
 
     private static final int ROUNDS_MAX = 20;
 
-    /** Only invalid rows with periods in a table of opening hours can reach this limit. */
+    /**
+     * The maximum number of group memberships per round. Only a table of opening hours whose invalid rows have date
+     * ranges can reach it.
+     */
     static final int GROUP_MEMBERSHIPS_MAX = 500_000;
 
     private final boolean isAllowed;
@@ -55,7 +58,7 @@ public final class SkippedRows {
         return roundProblems.containsKey(row);
     }
 
-    /** Records the table's shifted rows, except remarks and others that are not read. */
+    /** Records the table's shifted rows, excluding remarks and other ignored rows. */
     public void findShifted(SheetFile.Table table) {
         if (!table.shiftedRows().isEmpty()) {
             shifted = table.lines().stream()
@@ -79,12 +82,12 @@ public final class SkippedRows {
         return isFileOfSkippedRows;
     }
 
-    /** Returns false if a record may be in a row that is not read, so that nothing may count as missing. */
+    /** Returns whether records can be reported as missing, which requires a complete file with no skipped rows. */
     public boolean canFindMissing() {
         return skipped.isEmpty() && !isFileOfSkippedRows;
     }
 
-    /** Records a problem. One that is still reported after its row was skipped concerns the whole file. */
+    /** Records a problem. If its row has already been skipped, it counts as a problem of the whole file. */
     void recordProblem(ImportReport.Problem problem) {
         if (problem.row() == 0 || skipped.containsKey(problem.row())) {
             recordFileProblem();
@@ -124,7 +127,7 @@ public final class SkippedRows {
         return canSkipMore() && skipped.size() + roundProblems.size() <= ROWS_MAX;
     }
 
-    /** Skips the rows with problems and those that are tied to them. Returns the refusal if this exceeds a limit. */
+    /** Skips the rows with problems and the other rows of their groups. Returns the refusal if this exceeds a limit. */
     Optional<String> endRound() {
         Map<Integer, Integer> causes = new HashMap<>();
         roundProblems.keySet().forEach(row -> causes.putIfAbsent(groups.groupOf(row), row));

@@ -90,7 +90,7 @@ public final class TableImport<W, R extends StateRecord> {
         return new ImportReport.Review(listed, count, 0, 0);
     }
 
-    /** Returns the number of rows that it has checked. */
+    /** Previews one batch, and returns the number of rows checked. */
     private int previewBatch(int from, Function<R, String> remarks) {
         Decision decision = job.decide(table.command(rows.batch(from)));
         if (decision.outcome() instanceof Outcome.Rejected why) {

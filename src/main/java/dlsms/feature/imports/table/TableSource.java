@@ -74,7 +74,8 @@ public record TableSource(
             if (refusal.isPresent()) {
                 return report.withFileProblem(refusal.get());
             }
-            // The next round may write. After that, nothing may keep the report or the file from the caller.
+            // Copy the skipped rows now. The next round may write, and after that the caller must get the report and
+            // the file.
             Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
             if (copy.isEmpty()) {
                 return report.withFileProblem(SkippedRowsFile.TOO_LARGE_MESSAGE);

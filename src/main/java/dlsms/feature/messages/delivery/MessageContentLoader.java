@@ -46,11 +46,11 @@ final class MessageContentLoader {
         this.links = links;
     }
 
-    /** A letter and its recipient's address. */
+    /** A message with its content and its recipient's address. */
     record AddressedMessage(QueuedMessage message, MessageContent letter, String target) {}
 
     /**
-     * Builds the letter for a message. Returns empty if the message is outdated or the user no longer has the address.
+     * Loads the content of a message. Returns empty if the message is outdated or the user no longer has the address.
      */
     Optional<AddressedMessage> load(QueuedMessage message) {
         Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
@@ -105,7 +105,10 @@ final class MessageContentLoader {
         return new AddressedMessage(message, letter, RecipientAddresses.of(user, message));
     }
 
-    /** Reads the answer from the reservation, because queued messages must not hold what an erasure removes. */
+    /**
+     * Returns the host's answer to the question for rooms, for an email to an approver. It is read from the
+     * reservation, because queued messages must not contain data that an erasure has to remove.
+     */
     private String roomAnswer(QueuedMessage message, User reader, Seat room) {
         PersonalNotice notice = message.notice();
         if (message.channel() != MessageChannel.MAIL

@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the messages that are queued in the state, and stores the results. If the leader fails between sending and
- * storing, the next leader sends the message again with the same id. Methods must be called on the courier's thread;
- * senders run on their own threads.
+ * storing, the next leader sends the message again with the same id. Methods must be called on the thread of
+ * {@link MessageProducer}; senders run on their own threads.
  */
 public final class MessageDispatcher implements AutoCloseable {
 
@@ -129,7 +129,7 @@ public final class MessageDispatcher implements AutoCloseable {
     /** @param letter empty if the message is obsolete */
     private record DueMessage(QueuedMessage message, Optional<MessageContentLoader.AddressedMessage> letter) {}
 
-    /** Returns the channel's messages to send now. Runs on the main loop while the courier's thread waits. */
+    /** Returns the channel's messages to send now. Runs on the main loop while the producer's thread waits. */
     private Stream<DueMessage> due(LibraryState state, MessageChannel channel, Instant now) {
         var letters = new MessageContentLoader(state, gateway.translations(), site, links);
         Set<String> sending = inFlight.get(channel);

@@ -69,7 +69,7 @@ public final class MessageProducer implements AutoCloseable {
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("courier").factory());
 
-    // The in-memory read position, ahead of the stored one. This field and those below are confined to the courier's
+    // The in-memory read position, ahead of the stored one. This field and those below are confined to the producer's
     // thread.
     private NoticeId scannedTo = NoticeId.after(0);
     private Instant remindedTo = Instant.MIN;
@@ -150,13 +150,13 @@ public final class MessageProducer implements AutoCloseable {
         boolean isCatchingUp = isCatchingUp();
         long applied = gateway.appliedIndex();
         // A stalled leader may have been replaced, so this read is confirmed by a majority.
-        MessageQueue.QueueStatus fill = read(state -> state.messages().status());
-        if (fill.progress().isEmpty() && !isCatchingUp) {
+        MessageQueue.QueueStatus queueStatus = read(state -> state.messages().status());
+        if (queueStatus.progress().isEmpty() && !isCatchingUp) {
             // Start at the current entry: events from before messages were enabled are not sent.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
         }
-        return fill.userMessageCount() < QUEUED_MESSAGES_MAX
-                ? fill.progress().map(known -> new Position(known, applied))
+        return queueStatus.userMessageCount() < QUEUED_MESSAGES_MAX
+                ? queueStatus.progress().map(known -> new Position(known, applied))
                 : Optional.empty();
     }
 
@@ -187,7 +187,7 @@ public final class MessageProducer implements AutoCloseable {
                 : next.getLast().id();
         remainder = isLastBatch ? Optional.empty() : Optional.of(new Remainder(to, batch));
         List<QueuedMessage> messages = createMessages(
-                next, (maker, notice) -> maker.create(notice, notice.id().toString()));
+                next, (factory, notice) -> factory.create(notice, notice.id().toString()));
         List<Announcement.Part> affected = announcementParts(next);
         if (!messages.isEmpty()
                 || !affected.isEmpty()
@@ -224,9 +224,9 @@ public final class MessageProducer implements AutoCloseable {
             return List.of();
         }
         CreatedMessages created = read(state -> {
-            var maker = new MessageFactory(state, channels);
+            var factory = new MessageFactory(state, channels);
             return new CreatedMessages(
-                    sources.stream().flatMap(each -> create.apply(maker, each)).toList(), maker.skipped());
+                    sources.stream().flatMap(each -> create.apply(factory, each)).toList(), factory.skipped());
         });
         created.skipped().forEach(dispatcher::recordSkipped);
         return created.messages().stream().filter(guestLimit::tryAcquire).toList();
@@ -258,7 +258,7 @@ public final class MessageProducer implements AutoCloseable {
         for (int at = 0; at < due.size(); at += MESSAGES_PER_ENTRY_MAX) {
             List<Reminders.Reminder> part = due.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, due.size()));
             List<QueuedMessage> messages =
-                    createMessages(part, (maker, each) -> maker.create(each.notice(), each.id()));
+                    createMessages(part, (factory, each) -> factory.create(each.notice(), each.id()));
             if (!messages.isEmpty()) {
                 propose(new MessagingCommand.QueueMessages(messages));
                 hasQueued = true;

@@ -20,5 +20,5 @@ public interface MessageSender {
      *
      * @param target the email address, the id of the browser, or the name of the webhook
      */
-    DeliveryResult send(MessageContent letter, String target);
+    DeliveryResult send(MessageContent content, String target);
 }

@@ -15,21 +15,21 @@ import java.util.Optional;
 /** The calendar update that is attached to a message. Calendar feeds contain the same events. */
 public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, Instant time) {
 
-    /** Returns the calendar update for a letter, or empty if the letter does not affect the calendar. */
-    public static Optional<CalendarUpdate> of(MessageContent letter) {
-        PersonalNotice notice = letter.notice();
+    /** Returns the calendar update for a message, or empty if the message does not affect the calendar. */
+    public static Optional<CalendarUpdate> of(MessageContent content) {
+        PersonalNotice notice = content.notice();
         return switch (notice.kind()) {
-            case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
-            case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
-            case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(letter, false);
+            case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(content, false);
+            case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(content, true);
+            case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(content, false);
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
             case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
             case GUEST_DECLINED ->
-                of(letter, false).filter(update -> update.event().isTentative());
-            case OWN_DECLINED -> of(letter, true);
+                of(content, false).filter(update -> update.event().isTentative());
+            case OWN_DECLINED -> of(content, true);
             case MEETING_MOVED, MEETING_CHANGED, MEETING_CONFIRMED ->
-                mayBeInCalendar(notice) ? of(letter, false) : Optional.empty();
-            case MEETING_CANCELLED -> mayBeInCalendar(notice) ? of(letter, true) : Optional.empty();
+                mayBeInCalendar(notice) ? of(content, false) : Optional.empty();
+            case MEETING_CANCELLED -> mayBeInCalendar(notice) ? of(content, true) : Optional.empty();
             case INVITED, MEETING_SOON, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,
@@ -62,26 +62,26 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
                 .orElse(true);
     }
 
-    private static Optional<CalendarUpdate> of(MessageContent letter, boolean isCancellation) {
-        PersonalNotice notice = letter.notice();
+    private static Optional<CalendarUpdate> of(MessageContent content, boolean isCancellation) {
+        PersonalNotice notice = content.notice();
         return notice.reservation()
-                .flatMap(reservation -> letter.place().map(place -> event(letter, reservation, place)))
+                .flatMap(reservation -> content.place().map(place -> event(content, reservation, place)))
                 .map(event -> new CalendarUpdate(isCancellation, event, notice.time()));
     }
 
     private static CalendarFile.Event event(
-            MessageContent letter, Reservation reservation, MessageContent.SeatLocation place) {
-        Language texts = MessageText.words(letter).language();
+            MessageContent content, Reservation reservation, MessageContent.SeatLocation place) {
+        Language texts = MessageText.words(content).language();
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
-                letter.library().calendarIds().of(reservation),
-                CalendarFile.revision(origin.created(), letter.notice().time()),
+                content.library().calendarIds().of(reservation),
+                CalendarFile.revision(origin.created(), content.notice().time()),
                 reservation.slot().start(),
                 reservation.slot().end(),
                 PersonalCalendars.title(texts, place.seat(), place.isRoom(), place.area(), reservation.isPending()),
                 place.branch(),
                 reservation.isPending(),
-                PersonalCalendars.link(letter.library().siteUrl(), reservation),
+                PersonalCalendars.link(content.library().siteUrl(), reservation),
                 PersonalCalendars.titleLanguage(texts));
     }
 

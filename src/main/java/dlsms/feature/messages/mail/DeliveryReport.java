@@ -45,8 +45,8 @@ record DeliveryReport(String token, List<String> failures) {
     /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
     private static final int DEPTH_MAX = 4;
 
-    /** Google's explanation begins with its verdict, while its status only quotes the recipient's server. */
-    private static final String GOOGLE_VERDICT = "** Address not found **";
+    /** The start of Google's explanation for an unknown address. Its status only quotes the recipient's server. */
+    private static final String GOOGLE_UNKNOWN_ADDRESS = "** Address not found **";
 
     private static final Session SESSION = Session.getInstance(new Properties());
 
@@ -119,7 +119,7 @@ record DeliveryReport(String token, List<String> failures) {
      */
     private static List<String> failures(String status, String explanation) throws MessagingException {
         String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));
-        String verdict = fallback.stripLeading().startsWith(GOOGLE_VERDICT) ? " " + GOOGLE_VERDICT : "";
+        String verdict = fallback.stripLeading().startsWith(GOOGLE_UNKNOWN_ADDRESS) ? " " + GOOGLE_UNKNOWN_ADDRESS : "";
         List<String> failures = new ArrayList<>();
         String[] blocks = status.split("\r?\n\\s*\n");
         checkLimit(blocks.length, STATUS_BLOCKS_MAX);

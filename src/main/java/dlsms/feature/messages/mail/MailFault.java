@@ -105,7 +105,7 @@ record MailFault(DeliveryResult delivery, Scope scope) {
 
     /**
      * Classifies a response. An email is dropped only if the response clearly blames its recipient or its content,
-     * because servers also use permanent codes for faults that pass.
+     * because servers also use permanent codes for temporary faults.
      *
      * @param subject names what the server responded to: "this address" or "this mail"
      */
@@ -137,7 +137,10 @@ record MailFault(DeliveryResult delivery, Scope scope) {
                 isPermanent ? new PermanentFailure(problem) : new TemporaryFailure(problem, GREYLIST_RETRY_DELAY));
     }
 
-    /** Affects only this email. If the server is down, the next attempt to connect begins an outage. */
+    /**
+     * Treats a broken connection as a temporary failure of this email only. If the server is down, the next attempt to
+     * connect detects the outage.
+     */
     private static MailFault ofBrokenConnection(String cause, MailSettings settings) {
         return ofMail(new TemporaryFailure(
                 settings.server() + " closed the connection or gave no valid answer: " + cause, SHORT_RETRY_DELAY));

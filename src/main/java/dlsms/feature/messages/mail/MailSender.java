@@ -61,7 +61,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private final Optional<BounceTokens> tokens;
     private final HourlyLimit limit;
     private final MailCircuitBreaker outage;
-    // Only reported: it holds back no emails.
+    // Tracks refusals of the sender for reporting only. It never delays emails.
     private final MailCircuitBreaker refusedSender;
     private final Duration sendTimeout;
     private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
@@ -103,17 +103,17 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     @Override
-    public DeliveryResult send(MessageContent letter, String target) {
+    public DeliveryResult send(MessageContent content, String target) {
         Attempt running;
         synchronized (timedOut) {
-            running = timedOut.remove(letter.id());
+            running = timedOut.remove(content.id());
         }
         if (running != null) {
-            return await(letter.id(), running);
+            return await(content.id(), running);
         }
         return outage.currentFailure()
                 .<DeliveryResult>map(each -> each)
-                .orElseGet(() -> sendWithinLimit(letter, target));
+                .orElseGet(() -> sendWithinLimit(content, target));
     }
 
     /**
@@ -154,8 +154,8 @@ public final class MailSender implements MessageSender, AutoCloseable {
      *
      * @param text the key of the text in the language files
      */
-    DeliveryResult sendShortMail(MessageFormatter words, String text, Map<String, String> values, String target) {
-        return sendNow(text, MessageText.of(words, text, values), target);
+    DeliveryResult sendShortMail(MessageFormatter formatter, String text, Map<String, String> values, String target) {
+        return sendNow(text, MessageText.of(formatter, text, values), target);
     }
 
     /** Sends an English email to an operator, ignoring the hourly limit. */
@@ -171,26 +171,29 @@ public final class MailSender implements MessageSender, AutoCloseable {
                 .orElseGet(() -> start(id, target, () -> writer.writeShortMail(id, target, text)));
     }
 
-    /** Counts a short email that strangers can cause against the hourly limit, and returns whether it may be sent. */
+    /**
+     * Counts a short email against the hourly limit, and returns whether it may be sent. Used for emails that
+     * unauthenticated callers can trigger.
+     */
     boolean tryAcquirePermit() {
         return limit.tryAcquire(MessagePriority.USUAL).isZero();
     }
 
-    private DeliveryResult sendWithinLimit(MessageContent letter, String target) {
-        Duration wait = limit.tryAcquire(letter.notice().priority());
+    private DeliveryResult sendWithinLimit(MessageContent content, String target) {
+        Duration wait = limit.tryAcquire(content.notice().priority());
         return wait.isZero()
-                ? start(letter.id(), target, () -> write(letter, target))
+                ? start(content.id(), target, () -> write(content, target))
                 : new TemporaryFailure(
                         "This node has sent " + settings.mailsPerHour()
                                 + " mails in an hour, as many as --mail-per-hour" + " allows",
                         wait);
     }
 
-    private MimeMessage write(MessageContent letter, String target) throws MessagingException {
-        MimeMessage mail = writer.write(letter, target);
+    private MimeMessage write(MessageContent content, String target) throws MessagingException {
+        MimeMessage mail = writer.write(content, target);
         if (tokens.isPresent()) {
             mail.setHeader(
-                    BounceTokens.HEADER, tokens.get().create(letter.recipient().id(), target));
+                    BounceTokens.HEADER, tokens.get().create(content.recipient().id(), target));
         }
         return mail;
     }

@@ -38,18 +38,18 @@ final class MailWriter {
     }
 
     /** @throws MessagingException if the target is not a valid email address */
-    MimeMessage write(MessageContent letter, String target) throws MessagingException {
-        MessageText text = MessageText.of(letter);
-        List<MessageContent.Link> footer = footer(letter);
-        MimeMessage mail = newMail(letter.id(), target, text);
-        mail.setFrom(sender(letter.library().name()));
-        if (hasSettingsLink(letter)) {
-            mail.setHeader("List-Unsubscribe", "<" + settingsUrl(letter.library()) + ">");
+    MimeMessage write(MessageContent content, String target) throws MessagingException {
+        MessageText text = MessageText.of(content);
+        List<MessageContent.Link> footer = footer(content);
+        MimeMessage mail = newMail(content.id(), target, text);
+        mail.setFrom(sender(content.library().name()));
+        if (hasSettingsLink(content)) {
+            mail.setHeader("List-Unsubscribe", "<" + settingsUrl(content.library()) + ">");
         }
         var parts = new MimeMultipart("alternative");
-        parts.addBodyPart(part(plainText(text, letter.links(), footer), "text/plain"));
-        parts.addBodyPart(part(MailHtml.render(text, letter.links(), footer), "text/html"));
-        Optional<CalendarUpdate> event = CalendarUpdate.of(letter);
+        parts.addBodyPart(part(plainText(text, content.links(), footer), "text/plain"));
+        parts.addBodyPart(part(MailHtml.render(text, content.links(), footer), "text/html"));
+        Optional<CalendarUpdate> event = CalendarUpdate.of(content);
         if (event.isPresent()) {
             parts.addBodyPart(calendar(event.get(), target));
         }
@@ -105,21 +105,21 @@ final class MailWriter {
         }
     }
 
-    private static List<MessageContent.Link> footer(MessageContent letter) {
-        MessageContent.Library library = letter.library();
+    private static List<MessageContent.Link> footer(MessageContent content) {
+        MessageContent.Library library = content.library();
         Stream<MessageContent.Link> name = Stream.of(SingleLine.of(library.name()))
                 .filter(each -> !each.isEmpty())
                 .map(each -> new MessageContent.Link(each, URI.create("")));
-        Stream<MessageContent.Link> settingsLink = hasSettingsLink(letter)
+        Stream<MessageContent.Link> settingsLink = hasSettingsLink(content)
                 ? Stream.of(new MessageContent.Link(
-                        MessageText.words(letter).format("choose", Map.of()).orElseThrow(), settingsUrl(library)))
+                        MessageText.words(content).format("choose", Map.of()).orElseThrow(), settingsUrl(library)))
                 : Stream.empty();
         return Stream.concat(name, settingsLink).toList();
     }
 
     /** Returns whether the email links to the message settings. Emails about loans cannot be turned off. */
-    private static boolean hasSettingsLink(MessageContent letter) {
-        return !letter.library().siteUrl().isEmpty() && letter.loan().isEmpty();
+    private static boolean hasSettingsLink(MessageContent content) {
+        return !content.library().siteUrl().isEmpty() && content.loan().isEmpty();
     }
 
     /** Returns the URL of the page with the user's message settings. */

@@ -36,15 +36,15 @@ public record PushNotification(String id, Text text, String topic, String page, 
     private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
     private static final String DEFAULT_PAGE = "/#mine";
 
-    public static PushNotification of(MessageContent letter) {
-        MessageText text = MessageText.of(letter);
-        PersonalNotice notice = letter.notice();
+    public static PushNotification of(MessageContent content) {
+        MessageText text = MessageText.of(content);
+        PersonalNotice notice = content.notice();
 
         return new PushNotification(
-                letter.id(),
+                content.id(),
                 new Text(text.language(), text.subject(), text.advice()),
                 topic(notice),
-                letter.links().stream()
+                content.links().stream()
                         .findFirst()
                         .map(link -> path(link.url()))
                         .orElse(DEFAULT_PAGE),
@@ -65,14 +65,14 @@ public record PushNotification(String id, Text text, String topic, String page, 
                 .orElse("account");
     }
 
-    private static String topic(LoanUpdate news) {
-        return news.allocation() == 0
-                ? "loan-" + news.loan().orElseThrow().number()
-                : "allocation-" + news.allocation();
+    private static String topic(LoanUpdate update) {
+        return update.allocation() == 0
+                ? "loan-" + update.loan().orElseThrow().number()
+                : "allocation-" + update.allocation();
     }
 
-    static PushNotification test(MessageFormatter words, Instant now) {
-        MessageText text = MessageText.of(words, "notification", Map.of());
+    static PushNotification test(MessageFormatter formatter, Instant now) {
+        MessageText text = MessageText.of(formatter, "notification", Map.of());
         return new PushNotification(
                 "test-" + now,
                 new Text(text.language(), text.subject(), text.advice()),

@@ -121,20 +121,21 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     }
 
     @Override
-    public DeliveryResult send(MessageContent letter, String target) {
-        return letter.recipient().details().subscriptions().stream()
+    public DeliveryResult send(MessageContent content, String target) {
+        return content.recipient().details().subscriptions().stream()
                 .filter(each -> each.id().equals(target))
                 .findFirst()
-                .map(browser -> send(letter.recipient(), browser, PushNotification.of(letter)))
+                .map(browser -> send(content.recipient(), browser, PushNotification.of(content)))
                 .orElseGet(() -> new DeliveryResult.PermanentFailure("the person has signed out in this browser"));
     }
 
     @Override
     public CompletableFuture<Result<Inputs.Success>> sendTest(User recipient) {
-        MessageFormatter words = MessageFormatter.of(gateway.translations(), recipient);
+        MessageFormatter formatter = MessageFormatter.of(gateway.translations(), recipient);
         List<CompletableFuture<DeliveryResult>> attempts = recipient.details().subscriptions().stream()
                 .map(browser ->
-                        gateway.runAsync(() -> send(recipient, browser, PushNotification.test(words, gateway.now()))))
+                        gateway.runAsync(() -> send(recipient, browser, PushNotification.test(formatter,
+                                gateway.now()))))
                 .toList();
         return CompletableFuture.allOf(attempts.toArray(CompletableFuture[]::new))
                 .thenApply(done ->

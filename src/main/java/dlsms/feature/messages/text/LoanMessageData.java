@@ -25,10 +25,10 @@ public record LoanMessageData(
         Optional<ApplicationView.Rank> rank) {
 
     /** Reads the data from the state. Must be called on the main loop. */
-    public static LoanMessageData of(LibraryState state, LoanUpdate news, String language, Instant time) {
-        Optional<LoanPlace> place = state.loans().place(news.place());
-        Optional<Allocation> allocation = state.loans().allocation(news.allocation());
-        Optional<ApplicationView> view = news.application().map(own -> ApplicationView.of(state, own, time));
+    public static LoanMessageData of(LibraryState state, LoanUpdate update, String language, Instant time) {
+        Optional<LoanPlace> place = state.loans().place(update.place());
+        Optional<Allocation> allocation = state.loans().allocation(update.allocation());
+        Optional<ApplicationView> view = update.application().map(own -> ApplicationView.of(state, own, time));
         var scope = new Scope(
                 place.map(LoanPlace::branch)
                         .or(() -> allocation.map(known -> known.terms().branch()))

@@ -21,43 +21,43 @@ import java.util.stream.Stream;
 /** Writes the text of a message about a loan or an application. A line is left out if one of its values is missing. */
 final class LoanText {
 
-    private final MessageContent letter;
-    private final LoanUpdate news;
+    private final MessageContent content;
+    private final LoanUpdate update;
     private final LoanMessageData data;
-    private final MessageFormatter words;
+    private final MessageFormatter formatter;
     private final Map<String, String> values = new HashMap<>();
 
-    private LoanText(MessageContent letter) {
-        this.letter = letter;
-        this.news = letter.notice().loan().orElseThrow();
-        this.data = letter.loan().orElseThrow();
-        this.words = MessageText.words(letter);
+    private LoanText(MessageContent content) {
+        this.content = content;
+        this.update = content.notice().loan().orElseThrow();
+        this.data = content.loan().orElseThrow();
+        this.formatter = MessageText.words(content);
     }
 
-    static MessageText of(MessageContent letter) {
-        return new LoanText(letter).write();
+    static MessageText of(MessageContent content) {
+        return new LoanText(content).write();
     }
 
     private MessageText write() {
-        put("reason", letter.notice().reason());
+        put("reason", content.notice().reason());
         put("branch", data.branch());
-        letter.notice().until().ifPresent(until -> put("until", deadline(until)));
+        content.notice().until().ifPresent(until -> put("until", deadline(until)));
         data.place().ifPresent(place -> {
             put("place", name(place));
             put("area", place.area());
         });
         data.allocation().ifPresent(this::add);
-        news.application().map(Application::ticket).ifPresent(this::add);
-        news.loan().ifPresent(this::add);
-        MessageText text = MessageText.of(words, news.step().name(), values);
+        update.application().map(Application::ticket).ifPresent(this::add);
+        update.loan().ifPresent(this::add);
+        MessageText text = MessageText.of(formatter, update.step().name(), values);
         List<String> details = Stream.concat(lines().stream().map(line -> "loan." + line), Stream.of("reason"))
-                .flatMap(line -> words.format(line, values).stream())
+                .flatMap(line -> formatter.format(line, values).stream())
                 .toList();
         return new MessageText(text.language(), text.subject(), text.advice(), details);
     }
 
     private List<String> lines() {
-        return switch (news.step()) {
+        return switch (update.step()) {
             case APPLIED, WISHES_CHANGED -> List.of("ticket", "wishes", "apply-until");
             case APPLICATION_WITHDRAWN, ALLOCATION_CANCELLED, TICKET_REMOVED, LINE_LEFT -> List.of("ticket");
             case APPLICATION_LISTED -> List.of("ticket", "wishes", "hash", "decides", "substitute");
@@ -97,7 +97,7 @@ final class LoanText {
             put("rank", String.valueOf(rank.rank()));
             put("ahead", String.valueOf(rank.waitingAhead()));
         });
-        if (news.step() == LoanUpdate.Step.ALLOCATION_CANCELLED) {
+        if (update.step() == LoanUpdate.Step.ALLOCATION_CANCELLED) {
             allocation.cancelled().ifPresent(cancelled -> put("reason", cancelled.reason()));
         }
     }
@@ -124,7 +124,7 @@ final class LoanText {
                                 data.preferences().stream().map(preference -> SingleLine.of(preference.displayName())),
                                 ticket.anyOther() ? Stream.of(format("loan.any", Map.of())) : Stream.empty())
                         .collect(Collectors.joining("; ")));
-        Application.Award award = news.application().orElseThrow().award();
+        Application.Award award = update.application().orElseThrow().award();
         enableIf(
                 "moves",
                 !award.kept()
@@ -137,16 +137,16 @@ final class LoanText {
         if (term.ended().isEmpty()) {
             put("days", days(term.days()));
         }
-        put("last", words.formatDate(term.days().last()));
+        put("last", formatter.formatDate(term.days().last()));
         put(
                 "ended",
-                words.formatDate(term.ended()
+                formatter.formatDate(term.ended()
                         .map(moment ->
-                                LocalDate.ofInstant(moment, letter.library().zone()))
+                                LocalDate.ofInstant(moment, content.library().zone()))
                         .orElse(term.days().last())));
         put("key", loan.key().name());
         if (term.canBeExtended()) {
-            put("latest", words.formatDate(term.lastExtensionDay()));
+            put("latest", formatter.formatDate(term.lastExtensionDay()));
         }
         enableIf("bring", loan.key().mustBeReturned());
         enableIf(
@@ -159,19 +159,19 @@ final class LoanText {
     }
 
     private String days(RuleTerms.Days days) {
-        return words.formatDate(days.first()) + " – " + words.formatDate(days.last());
+        return formatter.formatDate(days.first()) + " – " + formatter.formatDate(days.last());
     }
 
     private String deadline(Instant moment) {
-        return moment(MessageText.displayDeadline(moment, letter.library().zone()));
+        return moment(MessageText.displayDeadline(moment, content.library().zone()));
     }
 
     private String moment(Instant moment) {
-        return MessageText.formatDateTime(moment, letter.library().zone(), words);
+        return MessageText.formatDateTime(moment, content.library().zone(), formatter);
     }
 
     private String format(String text, Map<String, String> arguments) {
-        return words.format(text, arguments).orElseThrow();
+        return formatter.format(text, arguments).orElseThrow();
     }
 
     private void put(String name, String text) {

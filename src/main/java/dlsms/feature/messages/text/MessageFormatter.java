@@ -36,7 +36,7 @@ public record MessageFormatter(Language language, boolean isAboutRoom) {
                 .map(text -> values.containsKey("seat") ? withoutRepeatedNoun(text, values.get("seat")) : text);
     }
 
-    /** Drops the noun before a label that has one itself, to avoid "Room Study Room 2". */
+    /** Omits the word for seat or room before a label that already contains it, to avoid "Room Study Room 2". */
     private String withoutRepeatedNoun(String text, String label) {
         String noun = Stream.of("seat", "seat_room")
                 .map(key -> Pattern.quote(language.section("email").get(key).replace(" {{seat}}", "")))

@@ -30,21 +30,22 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
 
     @Override
     public List<MessageContent.Link> apply(User recipient, PersonalNotice notice) {
-        MessageFormatter words = MessageFormatter.of(translations.get(), recipient);
+        MessageFormatter formatter = MessageFormatter.of(translations.get(), recipient);
         List<ActionLink> possible = ActionLinks.linksFor(notice);
         return possible.isEmpty()
                 ? Stream.concat(
-                                Stream.of(pageLink(words, notice.kind())),
-                                notice.loan().flatMap(news -> drawLink(words, news)).stream())
+                                Stream.of(pageLink(formatter, notice.kind())),
+                                notice.loan().flatMap(update -> drawLink(formatter, update)).stream())
                         .toList()
                 : Stream.concat(
                                 possible.stream()
-                                        .map(link -> link(words, link.action().name(), actions.path(link, recipient))),
-                                notice.isForSeries() ? Stream.of(pageLink(words, notice.kind())) : Stream.empty())
+                                        .map(link -> link(formatter, link.action().name(), actions.path(link,
+                                                recipient))),
+                                notice.isForSeries() ? Stream.of(pageLink(formatter, notice.kind())) : Stream.empty())
                         .toList();
     }
 
-    private MessageContent.Link pageLink(MessageFormatter words, PersonalNotice.Kind kind) {
+    private MessageContent.Link pageLink(MessageFormatter formatter, PersonalNotice.Kind kind) {
         return switch (kind) {
             case RESERVED,
                     MOVED,
@@ -62,7 +63,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     OWN_DECLINED,
                     OWN_CHECKED_IN,
                     OWN_CHECKED_OUT,
-                    OWN_CANCELLED -> link(words, "mine", "/#mine");
+                    OWN_CANCELLED -> link(formatter, "mine", "/#mine");
             case SEAT_FREE,
                     OFFER_OVER,
                     WAIT_ENDED,
@@ -72,34 +73,35 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     STAYED_AWAY,
                     NO_SHOW_WITHDRAWN,
                     PAUSE_LIFTED,
-                    UNBLOCKED -> link(words, "find", "/");
+                    UNBLOCKED -> link(formatter, "find", "/");
             case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
-                link(words, "mine", "/#mine");
-            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
-            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(words, "mine", "/#mine");
-            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(words, "mine", "/#mine");
-            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(words, "find", "/");
-            case APPROVAL_REQUESTED -> link(words, "approvals", "/staff#approvals");
-            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
-            case ACCOUNT_ENDS -> link(words, "keep", "/#me");
-            case LOAN -> link(words, "loans", "/#loans");
+                link(formatter, "mine", "/#mine");
+            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(formatter, "find", "/");
+            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(formatter, "mine", "/#mine");
+            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(formatter, "mine", "/#mine");
+            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(formatter, "find", "/");
+            case APPROVAL_REQUESTED -> link(formatter, "approvals", "/staff#approvals");
+            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(formatter, "me", "/#me");
+            case ACCOUNT_ENDS -> link(formatter, "keep", "/#me");
+            case LOAN -> link(formatter, "loans", "/#loans");
         };
     }
 
     /** Returns the link to the draw. The ticket code is in the URL fragment, which browsers never send to a server. */
-    private Optional<MessageContent.Link> drawLink(MessageFormatter words, LoanUpdate news) {
-        if (news.step() == LoanUpdate.Step.APPLICATION_WITHDRAWN) {
+    private Optional<MessageContent.Link> drawLink(MessageFormatter formatter, LoanUpdate update) {
+        if (update.step() == LoanUpdate.Step.APPLICATION_WITHDRAWN) {
             return Optional.empty();
         }
-        return news.application()
+        return update.application()
                 .map(application -> link(
-                        words,
+                        formatter,
                         "draw",
                         "/draw/" + application.allocation() + "#"
                                 + application.ticket().code()));
     }
 
-    private MessageContent.Link link(MessageFormatter words, String label, String path) {
-        return new MessageContent.Link(words.format("link." + label, Map.of()).orElseThrow(), URI.create(site + path));
+    private MessageContent.Link link(MessageFormatter formatter, String label, String path) {
+        return new MessageContent.Link(formatter.format("link." + label, Map.of()).orElseThrow(),
+                URI.create(site + path));
     }
 }

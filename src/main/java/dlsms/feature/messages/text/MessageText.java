@@ -29,23 +29,24 @@ public record MessageText(Language language, String subject, String advice, List
     private static final Pattern LINK = Pattern.compile("\\S*(?:://|@|\\w\\w[.。]\\p{L}\\p{L})\\S*");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
-    public static MessageText of(MessageContent letter) {
-        if (letter.loan().isPresent()) {
-            return LoanText.of(letter);
+    public static MessageText of(MessageContent content) {
+        if (content.loan().isPresent()) {
+            return LoanText.of(content);
         }
-        MessageFormatter words = words(letter);
-        Map<String, String> values = values(letter, words);
-        String name = letter.notice().kind().name();
-        MessageText standard = of(words, letter.notice().isForSeries() ? name + "-series" : name, values);
-        MessageText text = letter.notice()
+        MessageFormatter formatter = words(content);
+        Map<String, String> values = values(content, formatter);
+        String name = content.notice().kind().name();
+        MessageText standard = of(formatter, content.notice().isForSeries() ? name + "-series" : name, values);
+        MessageText text = content.notice()
                 .reservation()
                 .filter(Reservation::isPending)
-                .map(room -> standard.forPendingRoom(letter.notice().kind(), room.party(), words, values))
+                .map(room -> standard.forPendingRoom(content.notice().kind(), room.party(), formatter, values))
                 .orElse(standard);
-        String advice = letter.notice().isReminderWithoutCheckIn()
-                ? words.format("no-check-in", values).orElseThrow()
+        String advice = content.notice().isReminderWithoutCheckIn()
+                ? formatter.format("no-check-in", values).orElseThrow()
                 : text.advice();
-        return new MessageText(text.language(), text.subject(), advice, details(letter, words, values, text.subject()));
+        return new MessageText(text.language(), text.subject(), advice, details(content, formatter, values,
+                text.subject()));
     }
 
     /** Returns the lines of the paragraph that the library adds to every email, if any. */
@@ -59,75 +60,77 @@ public record MessageText(Language language, String subject, String advice, List
 
     /** Returns the text for a room that still awaits guests or approval. */
     private MessageText forPendingRoom(
-            PersonalNotice.Kind kind, Party party, MessageFormatter words, Map<String, String> values) {
+            PersonalNotice.Kind kind, Party party, MessageFormatter formatter, Map<String, String> values) {
         String awaited =
                 party.approveBy().isEmpty() ? "guests" : party.confirmBy().isEmpty() ? "approval" : "both";
-        String waiting = words.format("awaits." + awaited, values).orElseThrow();
+        String waiting = formatter.format("awaits." + awaited, values).orElseThrow();
         String otherAdvice = switch (kind) {
             case APPROVAL_REQUESTED, MEETING_CANCELLED, OWN_DECLINED -> advice;
             case CHECK_IN_SOON, MEETING_SOON -> waiting; // nobody can check in yet
-            default -> advice.isEmpty() ? waiting : joinSentences(advice, waiting, words);
+            default -> advice.isEmpty() ? waiting : joinSentences(advice, waiting, formatter);
         };
         return new MessageText(
-                language, words.format(kind.name() + ".subject-pending", values).orElse(subject), otherAdvice, details);
+                language, formatter.format(kind.name() + ".subject-pending", values).orElse(subject), otherAdvice,
+                        details);
     }
 
-    private static String joinSentences(String first, String second, MessageFormatter words) {
-        return words.format("sentences", Map.of("first", first, "second", second))
+    private static String joinSentences(String first, String second, MessageFormatter formatter) {
+        return formatter.format("sentences", Map.of("first", first, "second", second))
                 .orElseThrow();
     }
 
     /** Returns the named text from the language files, without details. */
-    public static MessageText of(MessageFormatter words, String name, Map<String, String> values) {
+    public static MessageText of(MessageFormatter formatter, String name, Map<String, String> values) {
         return new MessageText(
-                words.language(),
-                format(words, name + ".subject", values)
-                        .orElseGet(() -> words.format("other", values).orElseThrow()),
-                format(words, name + ".advice", values).orElse(""),
+                formatter.language(),
+                format(formatter, name + ".subject", values)
+                        .orElseGet(() -> formatter.format("other", values).orElseThrow()),
+                format(formatter, name + ".advice", values).orElse(""),
                 List.of());
     }
 
-    private static Optional<String> format(MessageFormatter words, String text, Map<String, String> values) {
-        return words.format(text, values).or(() -> words.format(text + "-short", values));
+    private static Optional<String> format(MessageFormatter formatter, String text, Map<String, String> values) {
+        return formatter.format(text, values).or(() -> formatter.format(text + "-short", values));
     }
 
-    public static MessageFormatter words(MessageContent letter) {
-        return MessageFormatter.of(letter.library().translations(), letter.recipient())
-                .forRoom(letter.place()
+    public static MessageFormatter words(MessageContent content) {
+        return MessageFormatter.of(content.library().translations(), content.recipient())
+                .forRoom(content.place()
                         .filter(MessageContent.SeatLocation::isRoom)
                         .isPresent());
     }
 
     private static List<String> details(
-            MessageContent letter, MessageFormatter words, Map<String, String> values, String subject) {
-        Optional<String> place = letter.place().map(each -> place(each, words, values));
+            MessageContent content, MessageFormatter formatter, Map<String, String> values, String subject) {
+        Optional<String> place = content.place().map(each -> place(each, formatter, values));
         Optional<String> time = Optional.ofNullable(values.get("when")).filter(when -> !subject.contains(when));
         return Stream.of(
                         place,
                         time,
-                        words.format("host", values),
-                        words.format("reason", values),
-                        words.format("room-answer", values))
+                        formatter.format("host", values),
+                        formatter.format("reason", values),
+                        formatter.format("room-answer", values))
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    private static String place(MessageContent.SeatLocation place, MessageFormatter words, Map<String, String> values) {
+    private static String place(MessageContent.SeatLocation place, MessageFormatter formatter, Map<String,
+            String> values) {
         String floor = NUMBER.matcher(place.floor()).matches()
-                ? words.format("floor", Map.of("floor", place.floor())).orElseThrow()
+                ? formatter.format("floor", Map.of("floor", place.floor())).orElseThrow()
                 : place.floor();
-        return Stream.of(words.format("seat", values).orElse(""), place.area(), floor, place.branch())
+        return Stream.of(formatter.format("seat", values).orElse(""), place.area(), floor, place.branch())
                 .map(SingleLine::of)
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" · "));
     }
 
-    private static Map<String, String> values(MessageContent letter, MessageFormatter words) {
+    private static Map<String, String> values(MessageContent content, MessageFormatter formatter) {
         Map<String, String> values = new HashMap<>();
-        PersonalNotice notice = letter.notice();
-        ZoneId zone = letter.library().zone();
-        letter.place().map(MessageContent.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
+        PersonalNotice notice = content.notice();
+        ZoneId zone = content.library().zone();
+        content.place().map(MessageContent.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
 
         put(
                 values,
@@ -138,21 +141,21 @@ public record MessageText(Language language, String subject, String advice, List
                     default -> "reason";
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
-        put(values, "answer", withoutLinks(letter.roomAnswer()));
+        put(values, "answer", withoutLinks(content.roomAnswer()));
         notice.until().ifPresent(until -> {
-            put(values, "until", formatRelative(displayDeadline(until, zone), notice.time(), zone, words));
-            put(values, "day", words.formatDay(until, zone));
+            put(values, "until", formatRelative(displayDeadline(until, zone), notice.time(), zone, formatter));
+            put(values, "day", formatter.formatDay(until, zone));
         });
         notice.reservation()
                 .flatMap(Reservation::checkInDeadline)
                 .ifPresent(deadline -> put(
                         values,
                         "deadline",
-                        formatRelative(displayDeadline(deadline, zone), notice.time(), zone, words)));
+                        formatRelative(displayDeadline(deadline, zone), notice.time(), zone, formatter)));
         notice.reservation().map(Reservation::slot).or(notice::period).ifPresent(slot -> {
-            put(values, "when", formatSlot(slot, zone, words));
-            put(values, "start", formatRelative(slot.start(), notice.time(), zone, words));
-            put(values, "end", formatRelative(slot.end(), notice.time(), zone, words));
+            put(values, "when", formatSlot(slot, zone, formatter));
+            put(values, "start", formatRelative(slot.start(), notice.time(), zone, formatter));
+            put(values, "end", formatRelative(slot.end(), notice.time(), zone, formatter));
         });
         return values;
     }
@@ -170,8 +173,8 @@ public record MessageText(Language language, String subject, String advice, List
     }
 
     /** Formats a slot's day, start and end. A long slot that passes midnight also shows its last day. */
-    private static String formatSlot(Slot slot, ZoneId zone, MessageFormatter words) {
-        String start = formatDateTime(slot.start(), zone, words);
+    private static String formatSlot(Slot slot, ZoneId zone, MessageFormatter formatter) {
+        String start = formatDateTime(slot.start(), zone, formatter);
         Instant midnight = slot.start()
                 .atZone(zone)
                 .toLocalDate()
@@ -179,27 +182,28 @@ public record MessageText(Language language, String subject, String advice, List
                 .atStartOfDay(zone)
                 .toInstant();
         if (slot.end().isAfter(midnight) && slot.length().compareTo(Duration.ofHours(12)) >= 0) {
-            return start + " – " + formatDateTime(slot.end(), zone, words);
+            return start + " – " + formatDateTime(slot.end(), zone, formatter);
         }
-        return slot.end().isAfter(slot.start()) ? start + " – " + words.formatTime(slot.end(), zone) : start;
+        return slot.end().isAfter(slot.start()) ? start + " – " + formatter.formatTime(slot.end(), zone) : start;
     }
 
-    /** Returns 23:59 of the day before for a deadline at midnight, which readers could take for a day later. */
+    /** Shows a midnight deadline as 23:59 of the previous day, because 00:00 could be misread as a day later. */
     static Instant displayDeadline(Instant moment, ZoneId zone) {
         Instant midnight = LocalDate.ofInstant(moment, zone).atStartOfDay(zone).toInstant();
         return Duration.between(midnight, moment).toMinutes() == 0 ? midnight.minusSeconds(60) : moment;
     }
 
     /** Formats a time, leaving out the date if it is the day of the message. */
-    private static String formatRelative(Instant moment, Instant now, ZoneId zone, MessageFormatter words) {
+    private static String formatRelative(Instant moment, Instant now, ZoneId zone, MessageFormatter formatter) {
         boolean isToday =
                 moment.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
-        return isToday ? words.formatTime(moment, zone) : formatDateTime(moment, zone, words);
+        return isToday ? formatter.formatTime(moment, zone) : formatDateTime(moment, zone, formatter);
     }
 
-    static String formatDateTime(Instant moment, ZoneId zone, MessageFormatter words) {
-        return words.format(
-                        "moment", Map.of("day", words.formatDay(moment, zone), "time", words.formatTime(moment, zone)))
+    static String formatDateTime(Instant moment, ZoneId zone, MessageFormatter formatter) {
+        return formatter.format(
+                        "moment", Map.of("day", formatter.formatDay(moment, zone), "time",
+                                formatter.formatTime(moment, zone)))
                 .orElseThrow();
     }
 }

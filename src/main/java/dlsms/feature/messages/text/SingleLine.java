@@ -7,7 +7,7 @@ public final class SingleLine {
 
     private static final int CHARS_MAX = 500;
 
-    /** Matches whitespace and line breaks, which could end a header. MARKS matches bidirectional control characters. */
+    /** Matches whitespace and line breaks, which could end a header. */
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Cc}\\p{Z}]+");
 
     private static final Pattern BIDI_CONTROLS =

@@ -151,7 +151,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         });
         notice.reservation().ifPresent(reservation -> data.add("reservation", reservation(reservation)));
         notice.replaces().ifPresent(old -> data.addProperty("replaces_reservation_id", old.value()));
-        notice.loan().ifPresent(news -> addLoan(data, news, letter.loan().orElseThrow()));
+        notice.loan().ifPresent(update -> addLoan(data, update, letter.loan().orElseThrow()));
         notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
         notice.period().ifPresent(wanted -> {
             data.addProperty("wanted_from", wanted.start().toString());
@@ -168,15 +168,15 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
     }
 
     /** Adds the loan's fields to the JSON. Tickets, preferences and ranks are never sent to webhooks. */
-    private static void addLoan(JsonObject data, LoanUpdate news, LoanMessageData facts) {
-        data.addProperty("branch", facts.branch());
-        facts.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));
-        facts.place().ifPresent(place -> {
+    private static void addLoan(JsonObject data, LoanUpdate update, LoanMessageData loanData) {
+        data.addProperty("branch", loanData.branch());
+        loanData.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));
+        loanData.place().ifPresent(place -> {
             data.addProperty("place_id", place.number());
             data.addProperty("place", place.label());
             data.addProperty("area", place.area());
         });
-        news.loan().ifPresent(loan -> {
+        update.loan().ifPresent(loan -> {
             var json = new JsonObject();
             json.addProperty("id", loan.number());
             json.addProperty("first_day", loan.term().days().first().toString());
