@@ -54,7 +54,7 @@ public sealed interface Failure {
     record LibraryAccount() implements Failure {}
 
     /** The library has disabled the requested feature. */
-    record SwitchedOff(Feature way) implements Failure {}
+    record FeatureDisabled(Feature way) implements Failure {}
 
     /** A feature that a library can disable. */
     enum Feature {

@@ -85,7 +85,7 @@ public final class Gateway implements AutoCloseable {
                         reason.isEmpty() ? Optional.empty() : checkLevel(Behaviour.CHANGE_REASONS),
                         checkLevel(command.requiredLevel()))
                 .then(valid -> {
-                    String inputHash = has(Behaviour.RETRIES_BY_INPUT) ? call.inputHash() : "";
+                    String inputHash = has(Behaviour.DEDUPLICATION_BY_INPUT_HASH) ? call.inputHash() : "";
                     byte[] bytes = CommandCodec.encode(new Request(
                             call.requestId(), call.actor(), command.supportedAt(machine.level()), inputHash));
                     boolean repeatable = !call.requestId().isEmpty();

@@ -62,7 +62,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
                         Kind.PERMISSION,
                         "LIBRARY_ACCOUNT",
                         "The university's sign-in doesn't open this account: use its own password");
-            case Failure.SwitchedOff(Failure.Feature feature) ->
+            case Failure.FeatureDisabled(Failure.Feature feature) ->
                 of(Kind.PERMISSION, feature.name() + "_OFF", text(feature));
             case Failure.Busy(String limit, long retryMillis) ->
                 new Problem(

@@ -52,7 +52,7 @@ public final class NewClusterDatabase {
     }
 
     /** Returns how many ids to skip after {@code last}. */
-    static int skippedAfter(int last) {
+    static int idsToSkipAfter(int last) {
         return Math.min(IDS_SKIPPED_MAX, (Integer.MAX_VALUE - last) / SKIPPED_SHARE_DIVISOR);
     }
 
@@ -135,7 +135,7 @@ public final class NewClusterDatabase {
     }
 
     private static int shifted(int last) {
-        return last + skippedAfter(last);
+        return last + idsToSkipAfter(last);
     }
 
     private OutboxRecord shifted(OutboxRecord outbox) {

@@ -69,7 +69,7 @@ public final class ValueCodec {
                         .toList());
     }
 
-    static Found encodeFound(Cluster cluster) {
+    static Found encodeClusterIdentity(Cluster cluster) {
         return Found.newBuilder()
                 .setClusterId(cluster.id())
                 .setTokenSecret(ByteString.copyFrom(cluster.tokenSecret()))

@@ -19,7 +19,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     public static final DrawPriority NONE = new DrawPriority(0, 0, List.of());
 
     /** The maximum number of recent wins whose priority can be refunded. */
-    private static final int SPENT_MAX = 20;
+    private static final int REFUNDABLE_WINS_MAX = 20;
 
     /**
      * The priority that was spent to win a stay. It is refunded if the library takes the seat away.
@@ -82,7 +82,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     }
 
     /** Reverses the refund for a stay that is resumed. Priority gained since the refund is kept. */
-    public DrawPriority spentAgain(ReservationId stay) {
+    public DrawPriority withRefundReversed(ReservationId stay) {
         return find(stay, true)
                 .map(spending -> {
                     var deducted = new Spent(
@@ -106,7 +106,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     }
 
     private DrawPriority withSpent(Spent newest) {
-        Stream<Spent> earlier = spent.stream().skip(Math.max(0, spent.size() + 1 - SPENT_MAX));
+        Stream<Spent> earlier = spent.stream().skip(Math.max(0, spent.size() + 1 - REFUNDABLE_WINS_MAX));
         return new DrawPriority(
                 losses,
                 accessibleLosses,

@@ -161,7 +161,7 @@ public record Reservation(
 
     /** Returns a copy in which the user has returned from a break or a reported absence. */
     public Reservation afterReturn() {
-        Reservation returned = withCheckInDeadline(Optional.empty()).withoutExcuse();
+        Reservation returned = withCheckInDeadline(Optional.empty()).withoutPenaltyWaiver();
         return details.emptyReport()
                 .map(report ->
                         returned.with(returned.details.with(new ReservationDetails.EmptyReport(report.time(), false))))
@@ -169,7 +169,7 @@ public record Reservation(
     }
 
     /** Returns a copy without the data that exempted the host from a penalty for the previous break. */
-    public Reservation withoutExcuse() {
+    public Reservation withoutPenaltyWaiver() {
         return party().guestRemoval()
                 .map(removal -> with(details.with(party().with(removal.withHostLeft(Optional.empty())))))
                 .orElse(this)

@@ -59,7 +59,7 @@ record BookingAttempt(
 
     /** Splits the request by opening day. Each part has that day's rules and that day's portion of the slot. */
     List<BookingAttempt> days() {
-        if (!context.state().rules().dependsOnDay() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+        if (!context.state().rules().dependsOnDay() || !context.has(Behaviour.PER_DAY_RULE_CHECKS)) {
             return List.of(this);
         }
         List<BookingAttempt> days = new ArrayList<>();
@@ -94,7 +94,7 @@ record BookingAttempt(
         if (request.requested().isPresent()) {
             return of(context, seat, request.withSlot(request.requested().get()));
         }
-        if (request.startedStay(context).isEmpty() || !context.has(Behaviour.RULES_OF_EACH_DAY)) {
+        if (request.startedStay(context).isEmpty() || !context.has(Behaviour.PER_DAY_RULE_CHECKS)) {
             return this;
         }
         RuleContext first = context.forSlot(replaced().staySlot());

@@ -84,7 +84,7 @@ final class DailyDraw {
         DrawBook book = attempt.context().state().draws();
         String branch = attempt.seat().branch();
         return book.isInProgress(branch, dayOf(attempt.calendar(), attempt.slot()), attempt.now())
-                || attempt.context().has(Behaviour.RULES_OF_EACH_DAY)
+                || attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
                         && book.isInProgress(
                                 branch,
                                 attempt.calendar().openingDay(attempt.slot().start()),

@@ -56,7 +56,7 @@ final class DeadlineRules {
     }
 
     private static Optional<Outcome.Rejected> checkReserveDeadline(BookingRules rules, BookingAttempt attempt) {
-        if (rules.allowsOnlyWalkIns() && attempt.context().has(Behaviour.SITTING_DOWN_ONLY_REFUSAL)) {
+        if (rules.allowsOnlyWalkIns() && attempt.context().has(Behaviour.WALK_IN_ONLY_REFUSAL)) {
             return Optional.of(Refusal.ONLY_SITTING_DOWN.rejected());
         }
         Instant requestedAt = attempt.path() == BookingPath.DRAW ? DailyDraw.requestTime(attempt) : attempt.now();

@@ -117,7 +117,7 @@ public final class DisplacedRequests {
         Slot shown = context.remainder(entry.criteria().slot());
         // An entry can be created while its seats are closed, so new opening hours may affect it even if its reservable
         // part stays the same.
-        boolean hasZoneChanged = Displacement.hasOtherLocalTimes(old, next, requested);
+        boolean hasZoneChanged = Displacement.changesLocalTimes(old, next, requested);
         boolean isChanged = !possible.equals(before.longestPart(entry.criteria(), requested))
                 || !possible.equals(Optional.of(shown))
                         && !OpeningHoursRules.openParts(old, shown).equals(OpeningHoursRules.openParts(next, shown))
@@ -149,7 +149,7 @@ public final class DisplacedRequests {
                 .flatMap(context.state()::seat)
                 .map(Scope::of)
                 .orElse(new Scope(entry.branch(), entry.area()));
-        if (lost > 0 || Displacement.hasOtherLocalTimes(before.calendar(place), after.calendar(place), wanted.get())) {
+        if (lost > 0 || Displacement.changesLocalTimes(before.calendar(place), after.calendar(place), wanted.get())) {
             waitlistEntries.put(entry.id(), possible);
         }
     }
@@ -195,7 +195,7 @@ public final class DisplacedRequests {
     private List<LibraryEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
         Calendar calendar = open.calendar(entry.area());
         Slot requested = entry.requestedSlot(oldCalendars.at(entry.area()).zone());
-        boolean hasZoneChanged = Displacement.hasOtherLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
+        boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
         LocalPeriod times =
                 hasZoneChanged ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
         DrawEntry changed = entry.withPeriod(possible.orElse(entry.criteria().slot()), times, calendar.zone());

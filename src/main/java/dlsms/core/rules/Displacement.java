@@ -83,14 +83,14 @@ final class Displacement {
                                 placeCloses ? OpeningHoursRules.openParts(hours, remainder) : List.of(remainder);
                         affected.add(new Affected(each, after, openParts(after, open)));
                     } else if (context.has(Behaviour.DISPLACED_REQUESTS)
-                            && hasOtherLocalTimes(oldHours, hours, each.slot())) {
+                            && changesLocalTimes(oldHours, hours, each.slot())) {
                         zoneChanged.add(each);
                     }
                 });
         return this;
     }
 
-    static boolean hasOtherLocalTimes(Calendar before, Calendar after, Slot slot) {
+    static boolean changesLocalTimes(Calendar before, Calendar after, Slot slot) {
         return before.zone() != after.zone()
                 && !LocalPeriod.of(slot, before.zone()).equals(LocalPeriod.of(slot, after.zone()));
     }

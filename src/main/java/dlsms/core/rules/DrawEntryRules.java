@@ -96,7 +96,7 @@ final class DrawEntryRules {
      */
     static LocalDate dayOf(RuleContext context, DrawEntry entry) {
         Calendar calendar = context.state().calendars().at(entry.area());
-        return context.has(Behaviour.RULES_OF_EACH_DAY)
+        return context.has(Behaviour.PER_DAY_RULE_CHECKS)
                 ? calendar.openingDay(entry.requestedSlot(calendar.zone()).start())
                 : entry.day();
     }
@@ -197,7 +197,7 @@ final class DrawEntryRules {
         }
         return entry.isActive()
                         && !entry.weekdays().isEmpty()
-                        && NoShowRules.isUsersFault(context, missed, Cause.NO_SHOW)
+                        && NoShowRules.countsAsNoShow(context, missed, Cause.NO_SHOW)
                 ? Optional.of(LibraryEvent.Changed.updated(
                         Cause.DRAW_STOPPED, entry, entry.withStoppedBy(Optional.of(missed.id()))))
                 : Optional.empty();

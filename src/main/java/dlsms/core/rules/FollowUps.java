@@ -170,7 +170,7 @@ final class FollowUps {
         context.state()
                 .user(member)
                 .ifPresent(user -> setPriority(
-                        user, user.details().history().drawPriority().spentAgain(resumed.stayId())));
+                        user, user.details().history().drawPriority().withRefundReversed(resumed.stayId())));
     }
 
     private void setPriority(User user, DrawPriority priority) {

@@ -109,7 +109,7 @@ final class GuestChecks {
      * for another room, a guest could avoid a charge, and a host could avoid a penalty by making the room pending
      * again. Staff are exempt.
      */
-    static boolean releasesNeededGuest(RuleContext context, Reservation room, Party after) {
+    static boolean withdrawsConfirmationTooLate(RuleContext context, Reservation room, Party after) {
         if (!context.has(Behaviour.BINDING_GUEST_CONFIRMATIONS)
                 || context.actor().isStaff()
                 || countConfirmations(after) >= countConfirmations(room.party())) {

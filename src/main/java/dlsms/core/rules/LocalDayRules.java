@@ -30,7 +30,7 @@ final class LocalDayRules {
         Reservation rest = reservation.withSlot(context.remainder(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
                 && (hasUsageLimit(context.rules(reservation))
-                        || context.has(Behaviour.RULES_OF_EACH_DAY) && hasUsageLimit(context.rules(rest)));
+                        || context.has(Behaviour.PER_DAY_RULE_CHECKS) && hasUsageLimit(context.rules(rest)));
     }
 
     /** Returns whether a rule takes past use into account. */
@@ -93,7 +93,7 @@ final class LocalDayRules {
             date = date.plusDays(1);
             var day = new Slot(begin, attempt.calendar().startOfDay(date));
             BookingRules rules =
-                    begin.isAfter(attempt.slot().start()) && attempt.context().has(Behaviour.RULES_OF_EACH_DAY)
+                    begin.isAfter(attempt.slot().start()) && attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
                             ? attempt.context().forSlot(day).bindingRules(attempt.seat(), attempt.user())
                             : attempt.rules();
             int minutesMax = rules.limit(BookingRule.DAY_MINUTES_MAX);

@@ -33,7 +33,7 @@ final class NoShowRules {
     private NoShowRules() {}
 
     /** Returns whether the end of the reservation counts towards a suspension. */
-    static boolean isUsersFault(RuleContext context, Reservation reservation, Cause cause) {
+    static boolean countsAsNoShow(RuleContext context, Reservation reservation, Cause cause) {
         boolean isMissed = cause == Cause.STAYED_AWAY
                 ? isLateReturn(context, reservation)
                 : cause == Cause.NO_SHOW

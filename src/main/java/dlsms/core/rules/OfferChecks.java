@@ -51,7 +51,7 @@ final class OfferChecks {
                 context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).withUncommitted(offered))) {
             return true;
         }
-        if (context.has(Behaviour.ONE_SEAT_CHOOSER) && !canBeTakenByMove(context.forSlot(free), seat, entry)) {
+        if (context.has(Behaviour.UNIFIED_SEAT_RANKING) && !canBeTakenByMove(context.forSlot(free), seat, entry)) {
             return false;
         }
         return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
@@ -62,7 +62,7 @@ final class OfferChecks {
                                 own,
                                 isUpcoming(context, own) ? wanted.union(own.slot()) : context.remainder(own.slot())))
                         .filter(move -> isWithinLimits(context, seat, move.withUncommitted(offered)))
-                        .filter(move -> !context.has(Behaviour.ONE_SEAT_CHOOSER) || mayMove(context, seat, move))
+                        .filter(move -> !context.has(Behaviour.UNIFIED_SEAT_RANKING) || mayMove(context, seat, move))
                         .isPresent();
     }
 

@@ -189,7 +189,7 @@ final class OfferRules {
     /** Returns another free desk of the area instead of an accessible one that the user didn't ask for. */
     private static Seat preferNonAccessible(
             RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
-        if (!freed.isAccessible() || !context.has(Behaviour.ONE_SEAT_CHOOSER)) {
+        if (!freed.isAccessible() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return freed;
         }
         return SeatChooser.forWaitlistEntry(

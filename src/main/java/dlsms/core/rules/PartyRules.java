@@ -141,7 +141,7 @@ final class PartyRules {
     }
 
     private static List<BookingRules> rulesOfEachDay(RuleContext context, Reservation made) {
-        if (!context.has(Behaviour.RULES_OF_EACH_DAY) || context.actor().isStaff()) {
+        if (!context.has(Behaviour.PER_DAY_RULE_CHECKS) || context.actor().isStaff()) {
             return List.of(context.bindingRules(made));
         }
         var request = new SeatRequest(BookingPath.OFFER, made.user(), made.slot());
@@ -272,7 +272,7 @@ final class PartyRules {
     private Decision updateParty(RuleContext context, Cause cause, Reservation before, PartyRequest requestedParty) {
         Party party =
                 before.party().with(requestedParty.people(), requestedParty.guests(), confirmDeadline(context, before));
-        if (GuestChecks.releasesNeededGuest(context, before, party)) {
+        if (GuestChecks.withdrawsConfirmationTooLate(context, before, party)) {
             return Decision.of(Refusal.GUEST_NEEDED.rejected());
         }
         Reservation changed = before.with(before.details().with(party));

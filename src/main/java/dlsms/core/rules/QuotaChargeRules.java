@@ -120,7 +120,7 @@ final class QuotaChargeRules {
             after.party()
                     .confirmedGuests()
                     .forEach(guest -> add(guest, after, after.slot(), BookingRule.LIMITS_FOR_GUESTS));
-        } else if (cause == Cause.NO_SHOW && NoShowRules.isUsersFault(context, before, cause)) {
+        } else if (cause == Cause.NO_SHOW && NoShowRules.countsAsNoShow(context, before, cause)) {
             add(after.user(), after, after.slot(), BookingRule.NO_SHOWS_USE_QUOTA);
         } else if (after.details().stay().resumableUntil().isPresent()
                 && NoShowRules.isCancelledLate(context, before)) {

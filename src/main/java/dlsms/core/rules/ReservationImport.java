@@ -68,7 +68,7 @@ final class ReservationImport {
             if (isNew) {
                 added.add(prepareForStorage(
                         context, row.toReservation(state.lastIds().reservation() + added.size() + 1)));
-                if (!row.isRepeatable()) {
+                if (!row.allowsDuplicates()) {
                     others.add(row);
                 }
             }

@@ -190,7 +190,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
      * can't be used, and so is {@linkplain #trimToFreeTime time before the seat became free}.
      */
     Slot effectiveSlot(SeatId id, Slot slot) {
-        if (!has(Behaviour.RULES_OF_EACH_DAY)
+        if (!has(Behaviour.PER_DAY_RULE_CHECKS)
                 || !slot.start().isBefore(now)
                 || !slot.end().isAfter(now)) {
             return trimToFreeTime(id, slot);

@@ -209,7 +209,7 @@ final class SeatChangeRules {
         var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainder(from.slot()))
                 .withUncommitted(made);
         Predicate<Seat> isFree = seat -> isFree(context.state(), seat, request);
-        Optional<Seat> other = context.has(Behaviour.ONE_SEAT_CHOOSER)
+        Optional<Seat> other = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 ? SeatChooser.replacement(context, from, isFree)
                 : equivalentSeats(context.state(), context.seatOf(from)).stream()
                         .filter(isFree)

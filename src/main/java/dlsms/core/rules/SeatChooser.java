@@ -129,7 +129,7 @@ final class SeatChooser {
      * requirements. Otherwise a room for several people is offered only to users who wait for that room or its area.
      */
     static boolean mayOffer(RuleContext context, Seat seat, WaitlistEntry entry, Slot slot) {
-        if (!context.has(Behaviour.ONE_SEAT_CHOOSER)) {
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
         boolean isNamed = entry.seat().isPresent() || !entry.area().isEmpty();

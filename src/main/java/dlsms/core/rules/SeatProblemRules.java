@@ -195,7 +195,7 @@ final class SeatProblemRules {
         if (context.has(Behaviour.SEAT_REPORTS)) {
             partial.reported(from.seat());
         }
-        Optional<Seat> other = context.has(Behaviour.ONE_SEAT_CHOOSER)
+        Optional<Seat> other = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 ? SeatChooser.replacement(context, from, isFree)
                 : replacementAtLevelThree(context, context.seatOf(from), isFree);
         return other.map(seat ->

@@ -126,7 +126,7 @@ final class SeatSearch {
 
     /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
     private double cost(Seat centre, Seat seat, Picture.File picture) {
-        boolean ranksBySize = context.has(Behaviour.ONE_SEAT_CHOOSER)
+        boolean ranksBySize = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 && seat.isRoom()
                 && !seat.id().equals(centre.id());
         return centre.distanceTo(seat, picture)

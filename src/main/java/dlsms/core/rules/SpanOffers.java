@@ -146,7 +146,7 @@ final class SpanOffers {
      * whole period failed.
      */
     private boolean hasBegun(WaitlistEntry entry) {
-        return context.has(Behaviour.RULES_OF_EACH_DAY)
+        return context.has(Behaviour.PER_DAY_RULE_CHECKS)
                 && entry.desired().filter(context.now()::isAfter).isPresent();
     }
 
@@ -185,7 +185,7 @@ final class SpanOffers {
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
             addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
-            if (context.has(Behaviour.EARLY_CHECK_IN_OCCUPIES)) {
+            if (context.has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT)) {
                 before.earlyUse().ifPresent(early -> addFreed(before.seat(), early));
             }
             previousHolders
@@ -363,7 +363,7 @@ final class SpanOffers {
 
     /** Returns the first free seat that the entry's user may have. */
     private Optional<Seat> firstFree(WaitlistEntry entry, Slot span) {
-        if (context.has(Behaviour.ONE_SEAT_CHOOSER)) {
+        if (context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return span.end().isAfter(context.now())
                     ? SeatChooser.forWaitlistEntry(
                             context,

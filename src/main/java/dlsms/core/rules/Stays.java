@@ -30,7 +30,7 @@ final class Stays {
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         return withStay(
                 context,
-                next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutExcuse())
+                next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
                         .withSource(remainsExempt ? Optional.of(ImportSource.MOVED) : Optional.empty())
                         .withNoCheckIn(remainsExempt || next.details().noCheckIn())
                         .withInterrupted(remainsInterrupted(context, old, next.slot()))),

@@ -92,7 +92,7 @@ final class TickRules {
             ended = Stays.markReleased(context, current, ended);
         }
         events.add(LibraryEvent.Changed.updated(cause, current, ended));
-        if (NoShowRules.isUsersFault(context, current, cause)) {
+        if (NoShowRules.countsAsNoShow(context, current, cause)) {
             NoShowRules.countNoShow(context, current, partial).ifPresent(events::add);
         }
         if (cause != Cause.COMPLETED) {

@@ -157,7 +157,7 @@ final class Inbox {
      * Drops the inputs from {@link #addOwn} when the Raft instance is discarded. Must be called on the main loop's
      * thread.
      */
-    void clearOwn() {
+    void clearOwnInputs() {
         ownInputs.clear();
     }
 

@@ -229,7 +229,7 @@ final class NodeLoop {
                         .pollChange()
                         .ifPresent(sick -> router.send(raft.step(List.of(sick)).messages()));
             }
-            inbox.clearOwn();
+            inbox.clearOwnInputs();
             proposals.onDiskFailure();
             reads.onRaftDiscarded();
         }

@@ -3,7 +3,7 @@ package dlsms.engine.transport;
 import dlsms.engine.node.SnapshotReader;
 import dlsms.engine.node.Snapshots;
 import dlsms.engine.raft.NodeId;
-import dlsms.engine.transport.SnapshotTransfer.BrokenOffException;
+import dlsms.engine.transport.SnapshotTransfer.TransferAbortedException;
 import dlsms.threads.Threads;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -162,7 +162,7 @@ final class OutboundSnapshots implements AutoCloseable {
             long first = transfer.run(channel.channel());
             logSent(to.id(), transfer, first);
             return true;
-        } catch (BrokenOffException e) {
+        } catch (TransferAbortedException e) {
             mayResume = e.mayResume();
             logAborted(to.id(), transfer, e);
         } catch (InterruptedException e) {
@@ -202,7 +202,7 @@ final class OutboundSnapshots implements AutoCloseable {
                 first);
     }
 
-    private void logAborted(NodeId to, SnapshotTransfer transfer, BrokenOffException cause) {
+    private void logAborted(NodeId to, SnapshotTransfer transfer, TransferAbortedException cause) {
         logThrottle.run(
                 to.value(),
                 () -> LOG.warn(

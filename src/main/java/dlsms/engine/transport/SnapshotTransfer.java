@@ -40,13 +40,13 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     private volatile ClientCallStreamObserver<SnapshotRequest> call;
 
     /** The stream ended before the peer had the whole snapshot. */
-    static final class BrokenOffException extends Exception {
+    static final class TransferAbortedException extends Exception {
 
         private static final long serialVersionUID = 1;
 
         private final Status.Code code;
 
-        BrokenOffException(Status status) {
+        TransferAbortedException(Status status) {
             super(status.toString());
             this.code = status.getCode();
         }
@@ -69,7 +69,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
      *
      * @return the number of the first chunk that the peer requested
      */
-    long run(Channel channel) throws BrokenOffException, InterruptedException {
+    long run(Channel channel) throws TransferAbortedException, InterruptedException {
         try {
             RaftServiceGrpc.newStub(channel)
                     .withOnReadyThreshold(READY_THRESHOLD_BYTES)
@@ -105,7 +105,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         return reader.meta().base().index();
     }
 
-    private void sendFrom(long first) throws BrokenOffException, InterruptedException {
+    private void sendFrom(long first) throws TransferAbortedException, InterruptedException {
         long startNanos = System.nanoTime();
         long number = first;
         Optional<byte[]> chunk = reader.chunk(number);
@@ -131,18 +131,18 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         }
     }
 
-    private void await(BooleanSupplier condition) throws BrokenOffException, InterruptedException {
+    private void await(BooleanSupplier condition) throws TransferAbortedException, InterruptedException {
         lock.lock();
         try {
             long sinceNanos = System.nanoTime();
             while (!condition.getAsBoolean()) {
                 if (endStatus.isPresent()) {
-                    throw new BrokenOffException(endStatus.get());
+                    throw new TransferAbortedException(endStatus.get());
                 }
                 long silentNanos = System.nanoTime() - Math.max(sinceNanos, lastResponseNanos);
                 long leftNanos = limits.idleTimeout().toNanos() - silentNanos;
                 if (leftNanos <= 0) {
-                    throw new BrokenOffException(Status.DEADLINE_EXCEEDED.withDescription("the peer says nothing"));
+                    throw new TransferAbortedException(Status.DEADLINE_EXCEEDED.withDescription("the peer says nothing"));
                 }
                 changed.awaitNanos(leftNanos);
             }

@@ -240,12 +240,12 @@ public final class Accounts {
     public CompletableFuture<Result<User>> lookUp(Call call, String reference) {
         return resolve(call, reference)
                 .thenCompose(result ->
-                        result.then(id -> Inputs.check(Inputs.allowedIf(mayLearnName(call, reference, id)))
+                        result.then(id -> Inputs.check(Inputs.allowedIf(maySeeName(call, reference, id)))
                                 .then(valid -> get(call, id))));
     }
 
     /** Returns whether the caller may see the name of the referenced account's owner. */
-    public static boolean mayLearnName(Call call, String reference, UserId id) {
+    public static boolean maySeeName(Call call, String reference, UserId id) {
         return mayBrowse(call)
                 || reference.startsWith(STUDENT_PREFIX)
                 || call.actor().user().equals(id);

@@ -36,10 +36,10 @@ public final class PasswordResets {
     Optional<Failure> checkAvailable() {
         PasswordSignInScope passwords = access.logIns().signInMethods().passwords();
         if (passwords == PasswordSignInScope.NOBODY || passwords == PasswordSignInScope.STAFF) {
-            return Optional.of(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
+            return Optional.of(new Failure.FeatureDisabled(Failure.Feature.PASSWORDS));
         }
         return sender.isEmpty()
-                ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL))
+                ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL))
                 : gateway.checkLevel(Behaviour.PASSWORD_RESETS);
     }
 

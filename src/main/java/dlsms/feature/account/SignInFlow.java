@@ -196,7 +196,7 @@ public final class SignInFlow {
                     case STAFF -> user.isPrivileged();
                     case NOBODY -> false;
                 };
-        return isAllowed ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Feature.PASSWORDS));
+        return isAllowed ? Result.ok(user) : Result.failed(new Failure.FeatureDisabled(Failure.Feature.PASSWORDS));
     }
 
     public CompletableFuture<Result<SignedIn>> signIn(Call call, CallOrigin origin, String studentId, String password) {
@@ -262,7 +262,7 @@ public final class SignInFlow {
         if (config.passwords() != PasswordSignInScope.EVERYBODY
                 && !MachineAccountIds.isScreen(registration.studentId())) {
             return CompletableFuture.completedFuture(
-                    Result.failed(new Failure.SwitchedOff(Failure.Feature.REGISTRATION)));
+                    Result.failed(new Failure.FeatureDisabled(Failure.Feature.REGISTRATION)));
         }
         return accounts.validate(call, registration).then(ok -> switch (attempts.beginRegistration(origin.address())) {
             case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));

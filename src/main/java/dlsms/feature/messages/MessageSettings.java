@@ -102,7 +102,7 @@ public final class MessageSettings {
                         requireOwnAccount(call, user),
                         Inputs.required(TextRule.EMAIL, email),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
-                        mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Feature.MAIL)) : Optional.empty(),
+                        mails.isEmpty() ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL)) : Optional.empty(),
                         checkLimit(EmailCodes.Limit.SENT, user))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))

@@ -116,7 +116,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                             .thenCompose(tried -> reservations.withDetails(incoming.read(), tried))
                             .thenApply(
                                     tried -> tried.map(detail -> ReservationProtos.ofDryRun(detail, trial.entered())))))
-                    .thenApply(result -> Accounts.mayLearnName(incoming.read(), request.getUser(), user)
+                    .thenApply(result -> Accounts.maySeeName(incoming.read(), request.getUser(), user)
                             ? result
                             : result.map(tried -> tried.toBuilder()
                                     .clearUserName()

@@ -100,7 +100,7 @@ final class Invalidator implements AutoCloseable {
                 remaining.remove(each.getKey());
             }
             return true;
-        } catch (RedisTroubleException e) {
+        } catch (RedisFailureException e) {
             LOG.debug("event=invalidation-later scopes={} why={}", remaining.size(), e.getMessage());
             requeue(remaining);
             return false;
@@ -112,7 +112,7 @@ final class Invalidator implements AutoCloseable {
     }
 
     private void clear(Invalidation invalidation) {
-        var commands = connections.commands().orElseThrow(() -> new RedisTroubleException("Redis is away"));
+        var commands = connections.commands().orElseThrow(() -> new RedisFailureException("Redis is away"));
         while (deleteBatch(commands, invalidation) == BATCH_KEYS_MAX) {
             // A full batch was deleted, so there may be more keys.
         }
@@ -126,7 +126,7 @@ final class Invalidator implements AutoCloseable {
         List<byte[]> names;
         try {
             names = await(commands.zrangebyscore(index, older, Limit.create(0, BATCH_KEYS_MAX)));
-        } catch (RedisTroubleException e) {
+        } catch (RedisFailureException e) {
             if (!e.isWrongType()) {
                 throw e;
             }
@@ -153,14 +153,14 @@ final class Invalidator implements AutoCloseable {
         try {
             return command.toCompletableFuture().get(COMMAND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new RedisTroubleException(e.getCause());
+            throw new RedisFailureException(e.getCause());
         } catch (CancellationException e) {
-            throw new RedisTroubleException("the connection was let go");
+            throw new RedisFailureException("the connection was let go");
         } catch (TimeoutException e) {
-            throw new RedisTroubleException("no answer within " + COMMAND_TIMEOUT.toMillis() + " ms");
+            throw new RedisFailureException("no answer within " + COMMAND_TIMEOUT.toMillis() + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new RedisTroubleException("the node is closing");
+            throw new RedisFailureException("the node is closing");
         }
     }
 

@@ -57,7 +57,7 @@ final class DirectoryRoleResolver {
             return Optional.of(Role.of(
                     isMember(connection, entry, mapping.staffGroup()),
                     isMember(connection, entry, mapping.operatorGroup())));
-        } catch (LDAPException | UnclearException e) {
+        } catch (LDAPException | AmbiguousIdentityException e) {
             LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
             return Optional.empty();
         }
@@ -72,7 +72,7 @@ final class DirectoryRoleResolver {
                     memberships.add(group);
                 }
             }
-        } catch (LDAPException | UnclearException e) {
+        } catch (LDAPException | AmbiguousIdentityException e) {
             LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ final class DirectoryRoleResolver {
     }
 
     private boolean isMember(LDAPConnection connection, SearchResultEntry entry, Optional<String> group)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         if (group.isEmpty()) {
             return false;
         }
@@ -122,7 +122,7 @@ final class DirectoryRoleResolver {
 
     /** Throws if the group shows no members, which is also how a group appears to a caller without read access. */
     private static void requireVisibleMembers(LDAPConnection connection, DN group)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         var request = new SearchRequest(
                 group.toString(),
                 SearchScope.BASE,
@@ -133,7 +133,7 @@ final class DirectoryRoleResolver {
         request.setTypesOnly(true);
         SearchResultEntry found = connection.searchForEntry(request);
         if (found == null || found.getAttributes().isEmpty()) {
-            throw new UnclearException("the group " + group + " "
+            throw new AmbiguousIdentityException("the group " + group + " "
                     + (found == null ? "doesn't exist, or may not be read" : "shows no members"));
         }
     }

@@ -37,7 +37,7 @@ final class PersonEntryFinder {
     }
 
     /** Returns the entry that matches the filter, or empty if none does. */
-    Optional<SearchResultEntry> findMatching(Filter filter) throws LDAPException, UnclearException {
+    Optional<SearchResultEntry> findMatching(Filter filter) throws LDAPException, AmbiguousIdentityException {
         var request = new SearchRequest(baseDn.toString(), SearchScope.SUB, filter, attributes);
         request.setSizeLimit(ENTRIES_MAX);
         List<SearchResultEntry> found;
@@ -50,7 +50,7 @@ final class PersonEntryFinder {
             found = e.getSearchEntries();
         }
         if (found.size() > 1) {
-            throw new UnclearException("more than one entry below '" + baseDn + "' matches " + filter);
+            throw new AmbiguousIdentityException("more than one entry below '" + baseDn + "' matches " + filter);
         }
         return found.stream().findFirst();
     }
@@ -62,7 +62,7 @@ final class PersonEntryFinder {
      *
      * @param loginName the name used for the bind
      */
-    SearchResultEntry findBoundEntry(String loginName) throws LDAPException, UnclearException {
+    SearchResultEntry findBoundEntry(String loginName) throws LDAPException, AmbiguousIdentityException {
         String identity = whoAmI(loginName);
         if (identity.startsWith(DN_PREFIX)) {
             return findByDn(identity.substring(DN_PREFIX.length()).strip());
@@ -70,7 +70,7 @@ final class PersonEntryFinder {
         if (identity.startsWith(USER_PREFIX)) {
             return findByAccount(identity.substring(USER_PREFIX.length()));
         }
-        throw new UnclearException("the directory accepted the password, but answers to 'Who am I?': '" + identity
+        throw new AmbiguousIdentityException("the directory accepted the password, but answers to 'Who am I?': '" + identity
                 + "'; name a search account with --ldap-search-login");
     }
 
@@ -95,10 +95,10 @@ final class PersonEntryFinder {
         return DN.isValidDN(loginName) ? DN_PREFIX + loginName : error;
     }
 
-    private SearchResultEntry findByDn(String name) throws LDAPException, UnclearException {
+    private SearchResultEntry findByDn(String name) throws LDAPException, AmbiguousIdentityException {
         SearchResultEntry found = name.isEmpty() ? null : connection.getEntry(name, attributes);
         if (found == null) {
-            throw new UnclearException("people may not read their own entry '" + name
+            throw new AmbiguousIdentityException("people may not read their own entry '" + name
                     + "': allow it, or name a search account with --ldap-search-login");
         }
         return found;
@@ -108,17 +108,17 @@ final class PersonEntryFinder {
      * Finds the entry for an Active Directory identity, which is either a domain and account name or a SID ([MS-ADTS]
      * 3.1.1.3.4.2.4).
      */
-    private SearchResultEntry findByAccount(String name) throws LDAPException, UnclearException {
+    private SearchResultEntry findByAccount(String name) throws LDAPException, AmbiguousIdentityException {
         int domainEnd = name.indexOf('\\');
         var found = findMatching(
                         domainEnd < 0
                                 ? Filter.createEqualityFilter("objectSid", name)
                                 : Filter.createEqualityFilter("sAMAccountName", name.substring(domainEnd + 1)))
-                .orElseThrow(() -> new UnclearException(name + " signed in, but has no entry below '" + baseDn + "'"));
+                .orElseThrow(() -> new AmbiguousIdentityException(name + " signed in, but has no entry below '" + baseDn + "'"));
         String principal = found.getAttributeValue(PRINCIPAL_ATTRIBUTE);
         // Account names are unique within a domain, but not across a forest.
         if (domainEnd >= 0 && principal != null && !principal.equalsIgnoreCase(name)) {
-            throw new UnclearException(name + " signed in, but below the base DN there is only " + principal);
+            throw new AmbiguousIdentityException(name + " signed in, but below the base DN there is only " + principal);
         }
         return found;
     }

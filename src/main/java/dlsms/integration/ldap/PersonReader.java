@@ -59,7 +59,7 @@ final class PersonReader {
         return all;
     }
 
-    Person read(SearchResultEntry entry, Optional<Role> role) throws LDAPException, UnclearException {
+    Person read(SearchResultEntry entry, Optional<Role> role) throws LDAPException, AmbiguousIdentityException {
         String id = studentId(entry);
         return new Person(
                 subject(entry).map(subject -> new ExternalIdentity(issuer(entry), subject)),
@@ -74,10 +74,10 @@ final class PersonReader {
      * Returns the student ID. If the attribute has several values, which are unordered, uses the value in the entry's
      * RDN.
      */
-    private String studentId(SearchResultEntry entry) throws LDAPException, UnclearException {
+    private String studentId(SearchResultEntry entry) throws LDAPException, AmbiguousIdentityException {
         List<String> names = mapping.idAttribute().map(List::of).orElse(ID_ATTRIBUTES);
         Attribute id = firstAttribute(entry, names)
-                .orElseThrow(() -> new UnclearException("the entry " + entry.getDN() + " has no "
+                .orElseThrow(() -> new AmbiguousIdentityException("the entry " + entry.getDN() + " has no "
                         + String.join(" or ", names) + ": --ldap-id names the attribute with people's IDs"));
         if (id.size() == 1) {
             return id.getValue();
@@ -88,7 +88,7 @@ final class PersonReader {
                 return name.getAttributeValues()[i];
             }
         }
-        throw new UnclearException("the entry " + entry.getDN() + " has several values of " + id.getName());
+        throw new AmbiguousIdentityException("the entry " + entry.getDN() + " has several values of " + id.getName());
     }
 
     /** Returns the person's group. Returns empty if the attribute has several values, because they are unordered. */

@@ -80,7 +80,7 @@ public final class UniversityDirectory {
     /** A blocking request to the directory. */
     private interface DirectoryCall {
 
-        DirectoryResult run() throws LDAPException, UnclearException;
+        DirectoryResult run() throws LDAPException, AmbiguousIdentityException;
     }
 
     private CompletableFuture<DirectoryResult> runAsync(DirectoryCall call) {
@@ -91,7 +91,7 @@ public final class UniversityDirectory {
         Threads.named("sign-in").start(() -> {
             try {
                 result.complete(call.run());
-            } catch (UnclearException e) {
+            } catch (AmbiguousIdentityException e) {
                 result.complete(new DirectoryResult.Ambiguous(e.getMessage()));
             } catch (LDAPException e) {
                 result.complete(new DirectoryResult.Unavailable(e.getResultCode() + ": " + e.getMessage()));
@@ -105,7 +105,7 @@ public final class UniversityDirectory {
     }
 
     private DirectoryResult signIn(DirectorySettings.ByLogin lookup, Attempt attempt)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         String name = lookup.bindName(attempt.username());
         try (var userSession = connections.open()) {
             Optional<DirectoryResult> refusal =
@@ -120,7 +120,7 @@ public final class UniversityDirectory {
     }
 
     private DirectoryResult signIn(DirectorySettings.BySearch lookup, Attempt attempt)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         try (var searchSession = connections.open()) {
             lookup.bind(searchSession.connection());
             var entries = new PersonEntryFinder(
@@ -138,7 +138,7 @@ public final class UniversityDirectory {
     }
 
     private DirectoryResult find(DirectorySettings.BySearch lookup, String name)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         try (var searchSession = connections.open()) {
             lookup.bind(searchSession.connection());
             var entries = new PersonEntryFinder(
@@ -174,7 +174,7 @@ public final class UniversityDirectory {
 
     /** @param reader a connection that may read the groups */
     private DirectoryResult authenticated(LDAPConnection reader, SearchResultEntry entry)
-            throws LDAPException, UnclearException {
+            throws LDAPException, AmbiguousIdentityException {
         return new DirectoryResult.Authenticated(
                 personReader.read(entry, roles.role(reader, entry)).withAssignment(roles.assignment(reader, entry)));
     }

@@ -119,7 +119,7 @@ final class Projector implements AutoCloseable {
                 wake.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
             }
             wake.drainPermits();
-        } catch (Superseded e) {
+        } catch (SupersededException e) {
             LOG.info("event=projection-superseded why=\"{}\"", e.getMessage());
             cachedPosition = Optional.empty();
             sleep(BACKOFF_MIN);
@@ -218,7 +218,7 @@ final class Projector implements AutoCloseable {
             LOG.warn("event=projection-missed from={} to={}", position.appliedIndex() + 1, batch.after());
             cachedPosition = Optional.empty();
             if (!context.database().inTransaction(handle -> PositionTable.requestRebuild(handle, position))) {
-                throw new Superseded("the position is no longer " + position.appliedIndex());
+                throw new SupersededException("the position is no longer " + position.appliedIndex());
             }
             return true;
         }
@@ -255,7 +255,7 @@ final class Projector implements AutoCloseable {
         try {
             SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
                 if (!PositionTable.advance(handle, position, next)) {
-                    throw new Superseded("the position is no longer " + position.appliedIndex());
+                    throw new SupersededException("the position is no longer " + position.appliedIndex());
                 }
                 new RowWriter(handle, position.epoch()).write(delta);
                 new HistoryWriter(handle, position.cluster(), context.source().sealer()).write(batch.entries());

@@ -55,7 +55,7 @@ final class Rebuild {
         RecordTable.ALL.forEach(table -> changedIds.put(table, new HashSet<>()));
     }
 
-    /** @throws Superseded if this rebuild cannot continue, such as after a change of leader */
+    /** @throws SupersededException if this rebuild cannot continue, such as after a change of leader */
     void run() {
         begin();
         try (ConsistentView snapshot = context.source().snapshots().get()) {
@@ -66,7 +66,7 @@ final class Rebuild {
                     || !snapshot.clusterId()
                             .filter(startPosition.clusterId()::equals)
                             .isPresent()) {
-                throw new Superseded("the state is not the one that was asked for");
+                throw new SupersededException("the state is not the one that was asked for");
             }
             catchUp();
             write(snapshot);
@@ -114,7 +114,7 @@ final class Rebuild {
 
     private void writeChunk(List<StateRecord> rows) {
         if (!context.source().isLeader().getAsBoolean()) {
-            throw new Superseded("another node leads");
+            throw new SupersededException("another node leads");
         }
         context.database().inTransaction(handle -> {
             requireCurrent(PositionTable.lockRebuild(handle, rebuildEpoch));
@@ -131,10 +131,10 @@ final class Rebuild {
             var limits = context.limits();
             Outbox.Batch batch = context.source().outbox().after(auditedIndex, limits.entriesMax(), limits.bytesMax());
             if (batch.through() <= auditedIndex) {
-                throw new Superseded("the state went back");
+                throw new SupersededException("the state went back");
             }
             if (batch.after() > Math.max(auditedIndex, snapshotIndex)) {
-                throw new Superseded("the outbox has lost what has happened since the rebuild began");
+                throw new SupersededException("the outbox has lost what has happened since the rebuild began");
             }
             write(batch);
         }
@@ -198,7 +198,7 @@ final class Rebuild {
 
     private static void requireCurrent(boolean isCurrent) {
         if (!isCurrent) {
-            throw new Superseded("somebody else goes on with the rebuild");
+            throw new SupersededException("somebody else goes on with the rebuild");
         }
     }
 }

@@ -123,7 +123,7 @@ public final class HolidayFile {
             return read(TextFile.detect(file), window, new ReadBudget());
         } catch (FileLimit.Exceeded e) {
             return new Unreadable(e.getMessage());
-        } catch (TextFile.UnknownEncoding e) {
+        } catch (TextFile.UnknownEncodingException e) {
             return new Unreadable(e.getMessage() + ": save the calendar in UTF-8");
         } catch (IOException e) {
             return new Unreadable("the calendar is damaged: save or download it once more");

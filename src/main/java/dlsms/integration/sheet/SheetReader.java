@@ -104,7 +104,7 @@ public final class SheetReader {
                     : readText(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
-        } catch (TextFile.UnknownEncoding e) {
+        } catch (TextFile.UnknownEncodingException e) {
             return new SheetFile.Unreadable(
                     e.getMessage() + ": save it as .xlsx or as CSV in UTF-8, or name its encoding with --encoding");
         } catch (IOException e) {

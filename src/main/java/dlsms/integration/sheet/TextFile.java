@@ -34,22 +34,22 @@ record TextFile(byte[] bytes, int start, Charset charset) {
     }
 
     /** The file is not in Unicode, and makes sense in none of the encodings that can be detected. */
-    static final class UnknownEncoding extends IOException {
+    static final class UnknownEncodingException extends IOException {
 
         private static final long serialVersionUID = 1;
 
-        private UnknownEncoding() {
+        private UnknownEncodingException() {
             super("the file's encoding is not recognized, so its letters would be wrong");
         }
     }
 
     /** Detects the file's encoding. */
-    static TextFile detect(byte[] file) throws UnknownEncoding {
+    static TextFile detect(byte[] file) throws UnknownEncodingException {
         return detectByByteOrder(file)
                 .or(() -> tryDecode(file, StandardCharsets.UTF_8))
                 .or(() -> detectDamagedUtf8(file))
                 .or(() -> LegacyEncodings.detect(file))
-                .orElseThrow(UnknownEncoding::new);
+                .orElseThrow(UnknownEncodingException::new);
     }
 
     /** Detects an encoding with a byte order mark, or UTF-16 without one. */

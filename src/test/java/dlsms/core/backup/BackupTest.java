@@ -165,11 +165,11 @@ class BackupTest {
     void repeatedRestoresDoNotExhaustIds() {
         int last = 1;
         for (int restores = 0; restores < 1_000; restores++) {
-            last = Math.addExact(last, NewClusterDatabase.skippedAfter(last));
+            last = Math.addExact(last, NewClusterDatabase.idsToSkipAfter(last));
         }
         assertThat(Integer.MAX_VALUE - last).isGreaterThan(100_000);
-        assertThat(NewClusterDatabase.skippedAfter(1_000_000_000)).isEqualTo(10_000_000);
-        assertThat(NewClusterDatabase.skippedAfter(Integer.MAX_VALUE)).isZero();
+        assertThat(NewClusterDatabase.idsToSkipAfter(1_000_000_000)).isEqualTo(10_000_000);
+        assertThat(NewClusterDatabase.idsToSkipAfter(Integer.MAX_VALUE)).isZero();
     }
 
     @Test

@@ -251,7 +251,7 @@ class DisplacedRequestsTest {
         var stay = new ReservationId(1);
         DrawPriority returned = new DrawPriority(3, 0, List.of()).spentOn(stay).refunded(stay, true);
 
-        DrawPriority resumed = returned.withLoss().spentAgain(stay);
+        DrawPriority resumed = returned.withLoss().withRefundReversed(stay);
 
         assertThat(resumed.losses()).isOne();
         assertThat(resumed.refunded(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));

@@ -102,7 +102,7 @@ class GrpcErrorsTest {
             failures.add(new Failure.Unavailable(reason, "why"));
         }
         for (Failure.Feature way : Failure.Feature.values()) {
-            failures.add(new Failure.SwitchedOff(way));
+            failures.add(new Failure.FeatureDisabled(way));
         }
         for (AccountProblem fault : AccountProblem.values()) {
             failures.add(new Failure.UniversityAccount(fault));

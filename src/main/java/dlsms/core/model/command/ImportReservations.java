@@ -137,7 +137,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
          * Returns whether identical rows may be distinct reservations, because several anonymous users can cancel the
          * same slot.
          */
-        public boolean isRepeatable() {
+        public boolean allowsDuplicates() {
             return user.equals(Reservation.ANONYMOUS_USER)
                     && !status.occupiesSeat()
                     && sourceId.equals(Optional.of(""));

@@ -361,7 +361,7 @@ public final class LibraryState {
     /** Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyUse}. */
     public List<Reservation> checkedInEarly(SeatId seat) {
         List<LiveReservation> early = reservations.checkedInEarly(seat);
-        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_OCCUPIES) ? List.of() : reservations(early);
+        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT) ? List.of() : reservations(early);
     }
 
     /** Returns an immutable snapshot of all seats. The cost is proportional to the changes since the last call. */

@@ -151,7 +151,7 @@ public final class RuleBook {
     /** Returns the day whose rules apply at {@code moment}: its opening day or, below level 4, its local date. */
     public LocalDate day(Scope scope, Instant moment) {
         Calendar calendar = state.calendars().at(scope.of(""));
-        return state.has(Behaviour.RULES_OF_EACH_DAY) ? calendar.openingDay(moment) : calendar.day(moment);
+        return state.has(Behaviour.PER_DAY_RULE_CHECKS) ? calendar.openingDay(moment) : calendar.day(moment);
     }
 
     /** Returns the first day that lies in the same date ranges and, if any rule depends on it, has the same weekday. */

@@ -223,14 +223,14 @@ public enum Behaviour {
     /** Adds the booking rule {@code limits_for_desk_staff}. */
     DESK_STAFF_LIMITS(Level.FOUR),
     /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
-    SITTING_DOWN_ONLY_REFUSAL(Level.FOUR),
+    WALK_IN_ONLY_REFUSAL(Level.FOUR),
     /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
-    RETRIES_BY_INPUT(Level.FOUR),
+    DEDUPLICATION_BY_INPUT_HASH(Level.FOUR),
     /**
      * Replacements and offers use the same ranking as requests for any seat, and assign a room only to a party of a
      * suitable size.
      */
-    ONE_SEAT_CHOOSER(Level.FOUR),
+    UNIFIED_SEAT_RANKING(Level.FOUR),
     /**
      * A problem report is stored with the seat, which is not assigned while the report is open. The number of reports
      * per user is limited.
@@ -251,7 +251,7 @@ public enum Behaviour {
     /** A gate entry counts even if it is reported after a later passage. */
     UNORDERED_PASSAGES(Level.FOUR),
     /** An early check-in occupies the seat from that moment. */
-    EARLY_CHECK_IN_OCCUPIES(Level.FOUR),
+    EARLY_CHECK_IN_HOLDS_SEAT(Level.FOUR),
     /** Only a check-in that was not automatic can lead to a penalty for a late return. */
     LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
     /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
@@ -259,7 +259,7 @@ public enum Behaviour {
     /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
     CONTINUATION_CHECKS(Level.FOUR),
     /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
-    RULES_OF_EACH_DAY(Level.FOUR),
+    PER_DAY_RULE_CHECKS(Level.FOUR),
     /** Any session can be revoked individually, and a revoked session never becomes valid again. */
     SESSION_REVOCATION(Level.FOUR),
     /** Keys are recorded, and a credential is revoked when its account gains rights that its issuer lacked. */

@@ -38,7 +38,7 @@ final class HoursGrid {
     }
 
     /** Returns whether the line is a heading or footnote in a grid. */
-    static boolean isNote(SheetFile.Line line) {
+    static boolean isRemarkLine(SheetFile.Line line) {
         List<Column> days = dayColumns(line.cells().keySet());
         return !days.isEmpty() && days.stream().map(line::cell).allMatch(String::isEmpty);
     }

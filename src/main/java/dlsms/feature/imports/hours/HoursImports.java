@@ -55,7 +55,7 @@ public final class HoursImports {
     /** Imports the file, unless it contains an error that may not be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
         var source =
-                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isNote,
+                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine,
                         HoursImports::withMissingPmRemark);
         return queue.submit(
                 call,

@@ -88,7 +88,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public TableSource source() {
-        return new TableSource("PEOPLE", READER, this::isNote, PeopleTable::withUnknownStatuses);
+        return new TableSource("PEOPLE", READER, this::isRemarkLine, PeopleTable::withUnknownStatuses);
     }
 
     /** Names the status words that are not understood, because one of them may say that a person has left. */
@@ -122,7 +122,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public boolean isNote(SheetFile.Line line) {
+    public boolean isRemarkLine(SheetFile.Line line) {
         return RemarkLines.isRemark(line, STUDENT_ID)
                 || (SEVERAL_WORDS.matcher(line.cell(STUDENT_ID)).matches()
                                 || line.cell(STUDENT_ID).isEmpty() && hasColonInName(line))
@@ -233,7 +233,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                     && withValue(lines, column)
                             .map(line -> line.cell(column))
                             .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
-                zeros.forEach(row -> reader.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_PROBLEM));
+                zeros.forEach(row -> reader.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_VALUE_MESSAGE));
             }
         }
     }

@@ -82,7 +82,7 @@ public final class ReservationImports {
      */
     public CompletableFuture<Result<ImportReport>> importFile(
             Call call, Upload upload, boolean validateOnly, Options options) {
-        var source = new TableSource("RESERVATIONS", ReservationColumns.READER, ReservationTable::isNote);
+        var source = new TableSource("RESERVATIONS", ReservationColumns.READER, ReservationTable::isRemarkLine);
         return queue.submit(
                 call,
                 source.kind(),

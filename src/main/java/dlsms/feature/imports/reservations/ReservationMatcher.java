@@ -61,7 +61,7 @@ final class ReservationMatcher {
 
     private void add(ReservationRow entry) {
         Row row = entry.toCommandRow();
-        if (!row.isRepeatable()
+        if (!row.allowsDuplicates()
                 && startingBetween(entry.seat().number(), entry.start(), entry.start())
                         .anyMatch(other -> row.isSameReservation(other.toCommandRow())
                                 && entry.person().equals(other.person()))) {

@@ -121,7 +121,7 @@ final class ReservationTable {
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
-    static boolean isNote(SheetFile.Line line) {
+    static boolean isRemarkLine(SheetFile.Line line) {
         return line.cell(END).isEmpty() && RemarkLines.isRemark(line, PeopleColumns.STUDENT_ID);
     }
 

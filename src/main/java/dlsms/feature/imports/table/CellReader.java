@@ -72,7 +72,7 @@ public final class CellReader {
      */
     private static final Set<String> COLUMNS_ALLOWING_ZERO = Set.of("area", "label", "key", "group");
 
-    public static final String ZERO_PROBLEM =
+    public static final String ZERO_VALUE_MESSAGE =
             "is what a lookup formula gives for an empty cell: correct it, or empty the cell";
 
     /** Unicode's replacement character, which marks bytes that could not be decoded. */
@@ -175,7 +175,7 @@ public final class CellReader {
             return Optional.of(ErrorValues.ERROR_MESSAGE);
         }
         if (!COLUMNS_ALLOWING_ZERO.contains(column.name()) && ZERO.matcher(cell).matches()) {
-            return Optional.of(ZERO_PROBLEM);
+            return Optional.of(ZERO_VALUE_MESSAGE);
         }
         return cell.indexOf(REPLACEMENT_CHARACTER) < 0
                 ? Optional.empty()

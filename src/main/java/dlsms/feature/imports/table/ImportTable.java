@@ -34,7 +34,7 @@ public interface ImportTable<W, R extends StateRecord> {
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
-    boolean isNote(SheetFile.Line line);
+    boolean isRemarkLine(SheetFile.Line line);
 
     /** Returns the line with obvious spreadsheet reformatting of its values undone. */
     default SheetFile.Line repair(SheetFile.Line line) {

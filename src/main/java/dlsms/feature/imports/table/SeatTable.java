@@ -137,7 +137,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public TableSource source() {
-        return new TableSource("SEATS", READER, this::isNote, SeatTable::withoutContainers);
+        return new TableSource("SEATS", READER, this::isRemarkLine, SeatTable::withoutContainers);
     }
 
     private static SheetFile.Table withoutContainers(SheetFile.Table table) {
@@ -166,7 +166,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     @Override
-    public boolean isNote(SheetFile.Line line) {
+    public boolean isRemarkLine(SheetFile.Line line) {
         if (line.cells().containsKey(BRANCH.name())) {
             return RemarkLines.isRemark(line, BRANCH);
         }

@@ -20,16 +20,16 @@ import org.slf4j.LoggerFactory;
  * Turns an uploaded file and its mapping into a table with known columns. Every import reads its file in this way.
  *
  * @param kind the kind of records, in the log and in {@link ProductMappings}
- * @param isNote recognizes remark lines, before words are replaced and fixed values are added
+ * @param isRemarkLine recognizes remark lines, before words are replaced and fixed values are added
  * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
  */
 public record TableSource(
-        String kind, SheetReader reader, Predicate<SheetFile.Line> isNote, UnaryOperator<SheetFile.Table> prepare) {
+        String kind, SheetReader reader, Predicate<SheetFile.Line> isRemarkLine, UnaryOperator<SheetFile.Table> prepare) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
 
-    public TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isNote) {
-        this(kind, reader, isNote, UnaryOperator.identity());
+    public TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isRemarkLine) {
+        this(kind, reader, isRemarkLine, UnaryOperator.identity());
     }
 
     /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
@@ -102,7 +102,7 @@ public record TableSource(
         if (!(file instanceof SheetFile.Table found)) {
             return file;
         }
-        SheetFile.Table table = found.withoutRows(isNote);
+        SheetFile.Table table = found.withoutRows(isRemarkLine);
         return mapping.columns().isEmpty() ? table : table.withDefaultProduct(ProductMappings.forUnknownProduct(kind));
     }
 

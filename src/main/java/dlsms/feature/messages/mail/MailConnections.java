@@ -38,11 +38,11 @@ final class MailConnections implements AutoCloseable {
     private record Connection(Transport transport, long lastUsedNanos) {}
 
     /** The connection broke during an email, which doesn't mean that the server is down. */
-    static final class BrokenConnection extends MessagingException {
+    static final class BrokenConnectionException extends MessagingException {
 
         private static final long serialVersionUID = 1;
 
-        BrokenConnection(MessagingException cause) {
+        BrokenConnectionException(MessagingException cause) {
             super(cause.getMessage(), cause);
         }
     }
@@ -68,7 +68,7 @@ final class MailConnections implements AutoCloseable {
             isUsable = true; // the server did respond
             throw e;
         } catch (MessagingException e) {
-            throw new BrokenConnection(e);
+            throw new BrokenConnectionException(e);
         } finally {
             // Don't reuse the connection after a timeout: the next email would read this email's response.
             if (!isUsable || !release(transport)) {

@@ -89,7 +89,7 @@ record MailFault(DeliveryResult delivery, Scope scope) {
                     settings.server() + " accepts no more mail from this sender today: " + overQuota.get(),
                     QUOTA_RETRY_DELAY);
         }
-        if (failure instanceof MailConnections.BrokenConnection) {
+        if (failure instanceof MailConnections.BrokenConnectionException) {
             return ofBrokenConnection(rootCauseText(causes), settings);
         }
         return findCause(causes, SMTPAddressFailedException.class)

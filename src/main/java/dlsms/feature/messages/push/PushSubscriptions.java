@@ -89,7 +89,7 @@ public final class PushSubscriptions {
     private Optional<Failure> requireEnabled() {
         return sender.isPresent()
                 ? Optional.empty()
-                : Optional.of(new Failure.SwitchedOff(Failure.Feature.NOTIFICATIONS));
+                : Optional.of(new Failure.FeatureDisabled(Failure.Feature.NOTIFICATIONS));
     }
 
     private Optional<Failure> checkTestRate(UserId user) {

@@ -4,11 +4,11 @@ package dlsms.integration.ldap;
  * Thrown when the directory accepted a password but doesn't identify its owner unambiguously. The message is for the
  * log.
  */
-final class UnclearException extends Exception {
+final class AmbiguousIdentityException extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    UnclearException(String message) {
+    AmbiguousIdentityException(String message) {
         super(message);
     }
 }

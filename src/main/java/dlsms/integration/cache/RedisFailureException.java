@@ -1,15 +1,15 @@
 package dlsms.integration.cache;
 
 /** Thrown when a Redis command fails. Never propagates outside this package. */
-final class RedisTroubleException extends RuntimeException {
+final class RedisFailureException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    RedisTroubleException(String why) {
+    RedisFailureException(String why) {
         super(why);
     }
 
-    RedisTroubleException(Throwable why) {
+    RedisFailureException(Throwable why) {
         super(why.toString(), why);
     }
 
