@@ -62,7 +62,7 @@ final class ClusterOptions {
         return open(timeout(LONG_TIMEOUT_SECONDS));
     }
 
-    /** Opens a client for an import, which may be large and have to wait for others. */
+    /** Opens a client with a long timeout, because an import may be large or be queued behind other imports. */
     LibraryClient openForImport() {
         try (LibraryClient probe = open()) {
             // Use the import timeout only if a node is serving, so that an unreachable cluster is reported sooner.
@@ -75,7 +75,7 @@ final class ClusterOptions {
         return open(timeout());
     }
 
-    /** Opens a client that gives each node the whole timeout. */
+    /** Opens a client whose timeout for a single attempt is as long as its overall timeout. */
     LibraryClient openForSlowNode() {
         Duration timeout = timeout(2 * DEFAULT_TIMEOUT_SECONDS);
         ClientSettings defaults = settings(timeout);

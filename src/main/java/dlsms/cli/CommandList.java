@@ -71,8 +71,8 @@ final class CommandList {
 
     /**
      * Adds the command named in the arguments, with all its options. The other commands are skipped, because building
-     * them all takes longer than running most commands. If the command name is not the first argument, their names and
-     * descriptions are still added for the help text.
+     * them all takes longer than running most commands. If the command name is not the first argument, the names and
+     * descriptions of the other commands are still added for the help text.
      */
     static void addNeeded(CommandLine main, String... arguments) {
         String named = Stream.of(arguments)

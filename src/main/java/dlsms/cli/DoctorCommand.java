@@ -46,7 +46,7 @@ final class DoctorCommand implements Callable<Integer> {
 
     private static String line(Finding finding) {
         String nodes = finding.getNodesCount() == 0 ? "" : String.join(", ", finding.getNodesList()) + ": ";
-        // The text can quote other servers, which must not control the terminal.
+        // Remove control characters: the text may quote another server, which could send terminal escape sequences.
         String text = nodes + finding.getText().replaceAll("\\p{Cc}", " ");
         String severity = finding.getSeverity();
         return severity.equals(PROBLEM) || severity.equals(WARNING)

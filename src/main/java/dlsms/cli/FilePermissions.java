@@ -16,7 +16,7 @@ final class FilePermissions {
 
     private FilePermissions() {}
 
-    /** Restricts an existing file to its owner, or warns if that fails, as it does for another account's file. */
+    /** Restricts an existing file to its owner. Prints a warning on failure, for example if another user owns it. */
     static void restrict(Output output, Path file) {
         try {
             Files.setPosixFilePermissions(file, OWNER_ONLY.value());

@@ -81,12 +81,15 @@ final class HolidaysCommand implements Callable<Integer> {
         return found;
     }
 
-    /** Scripts are never asked, because earlier releases didn't ask for confirmation. */
+    /** Returns whether to prompt. Scripts get no prompt, for compatibility with earlier releases. */
     private boolean needsConfirmation() {
         return !yes && dates.isEmpty() && !output.isJson() && Confirmation.hasTerminal();
     }
 
-    /** If no day is preselected, there is nothing to confirm, and the server explains what to do. */
+    /**
+     * Asks for confirmation. Skips the prompt if no day is preselected, so that the server's error can explain what to
+     * do.
+     */
     private boolean isConfirmed(FindHolidaysResponse found) {
         long days = found.getHolidaysList().stream().filter(Holiday::getClosed).count();
         String place = branch.isEmpty() ? "the library" : branch;

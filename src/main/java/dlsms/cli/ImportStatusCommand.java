@@ -66,8 +66,8 @@ final class ImportStatusCommand implements Callable<Integer> {
     }
 
     /**
-     * Looks for the import on every node, because only the node that received it knows it. If several nodes have an
-     * attempt, prefers one that has not failed.
+     * Looks for the import on every node, because only the receiving node stores its status. If the import was tried on
+     * several nodes, prefers an attempt that has not failed.
      */
     static Optional<Import> find(LibraryClient client, String id) {
         return client.nodes().stream()

@@ -101,7 +101,6 @@ final class LibraryDetailsCommand {
         }
     }
 
-    /** Returns the picture as a data URL. */
     private static String dataUrl(String file) {
         if (file.isEmpty()) {
             return "";

@@ -22,8 +22,8 @@ record LocalNodes(List<Path> roots) {
     private static final Path DEFAULT_DATA_DIR = Path.of("/var/lib/dlsms");
 
     /**
-     * Creates an instance that searches the installed node's data folder and those passed by the start scripts: the
-     * checkout's folder and the one used by {@code dlsms-cluster}.
+     * Creates an instance that searches the data folders of the installed node, the source checkout and
+     * {@code dlsms-cluster}. The start scripts pass the last two locations.
      */
     static LocalNodes ofThisProcess() {
         Stream<Path> folders = Stream.of(
@@ -37,7 +37,7 @@ record LocalNodes(List<Path> roots) {
         return new LocalNodes(folders.map(Path::toAbsolutePath).distinct().toList());
     }
 
-    /** Returns DLSMS_DATA from the environment or the package's settings, or else the usual folder. */
+    /** Returns DLSMS_DATA from the environment or the package's settings, or else the default folder. */
     private static Path installedDataDir() {
         String variable = NodeOption.DATA.variable();
         return Optional.ofNullable(System.getenv(variable))

@@ -40,7 +40,7 @@ public final class Main {
         int exitCode = commandLineFor(rewritten).execute(rewritten);
         System.out.flush();
         System.err.flush();
-        // System.exit would scan all libraries for a System.Logger just to log the exit.
+        // Use halt, because System.exit would scan the whole class path for a System.Logger just to log the exit.
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -57,7 +57,7 @@ public final class Main {
      * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL.
      *
      * <p>Call this before the first lookup. The start scripts already set the properties, because setting them here
-     * makes the JVM scan all libraries.
+     * makes the JVM scan the whole class path.
      */
     static void disableDnsCache() {
         for (String property : DNS_CACHE_PROPERTIES) {

@@ -43,10 +43,9 @@ final class TableFiles {
     private static final List<String> PROBLEMS_HEADER = List.of("ROW", "COLUMN", "PROBLEM");
     private static final List<String> ROWS_HEADER = List.of("ROW", "", "WHO OR WHAT", "DETAILS");
 
-    /** The maximum number of rows to print. */
     private static final int LINES_MAX = 50;
 
-    /** The size up to which an import usually ends before anybody could interrupt it and need its id. */
+    /** No import id is printed in advance for files up to this size: they usually finish too fast to be interrupted. */
     private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
@@ -146,7 +145,7 @@ final class TableFiles {
                 ImportReport done =
                         send(client, method, request.setValidateOnly(false).build());
                 codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
-                // The answer to a retry has no file.
+                // The response to a retried import lacks the file of skipped rows, so use the file from the dry run.
                 ImportReport withFile = done.getSkippedRowsFile().isEmpty() ? report : done;
                 if (done.getSkippedCount() > 0) {
                     options.skipped.ifPresent(path -> writeSkipped(path, withFile));

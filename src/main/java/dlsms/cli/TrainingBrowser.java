@@ -21,7 +21,7 @@ final class TrainingBrowser {
 
     private static final String BRANCH_PATH = "/v1/branches/Main%20Library";
 
-    /** The requests of apps and older pages, which don't use the overview. */
+    /** The paths that apps and older pages request one by one, instead of calling the overview endpoint. */
     private static final List<String> SEPARATE_READS = List.of(
             "/",
             "/v1/library",

@@ -418,7 +418,8 @@ final class UserCommand {
                     ? staffRoleName
                     : user.getRole().name().toLowerCase(Locale.ROOT);
         }
-        // Print "staff of" for managers, as scripts expect, and for older nodes, which send no staff role.
+        // Managers are shown as "staff of", because scripts expect that text. The same text is used if an older node
+        // sends no staff role.
         boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
         return (showsRoleName ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }

@@ -52,7 +52,6 @@ public final class Backup implements AutoCloseable {
         return new Backup(reader, info);
     }
 
-    /** Describes the backup. */
     public BackupInfo info() {
         return info;
     }

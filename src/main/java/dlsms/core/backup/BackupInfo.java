@@ -15,7 +15,7 @@ import java.time.Instant;
  * @param clusterId id of the cluster
  * @param node the node that made the backup
  * @param snapshotId the snapshot id that all its chunks carry
- * @param base last entry that it contains
+ * @param base the last log entry that the backup includes
  * @param createdAt when it was made, by the node's clock
  * @param members the cluster's members at that time
  */

@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Withdraws keys in a restored database before a node serves it: those that any newer state no longer accepts, or all
- * of them. Passwords and rights are never copied from the newer state, because an intruder may have set them.
+ * Withdraws keys in a restored database before a node serves it. Depending on the options, withdraws either all keys or
+ * only the keys that a newer state no longer accepts. Passwords and rights are never copied from the newer state,
+ * because an intruder may have set them.
  */
 final class KeyWithdrawals {
 
@@ -69,7 +70,7 @@ final class KeyWithdrawals {
             batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
         }
         staged.write(batch);
-        // The state of a successor cluster may itself be missing some withdrawals.
+        // A restored or recovered cluster may have lost withdrawals, so only the original cluster's state is complete.
         boolean isComplete = !newerStates.isEmpty()
                 && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.AccessChanges(
@@ -134,7 +135,8 @@ final class KeyWithdrawals {
                         && later.details().access().calendarRenewals() > 0;
     }
 
-    // Keys are bound to the exact time of the last sign-out, so copying it also keeps their replacements valid.
+    // Copies the exact time of the newer sign-out. Keys are bound to that time, so keys issued before the sign-out
+    // become invalid and keys issued after it stay valid.
     private AccountDetails mergeRevocations(AccountDetails restored, AccountDetails later) {
         AccountDetails signedOut = later.signedOutTime()
                 .filter(time -> restored.signedOutTime().stream().allMatch(time::isAfter))
@@ -163,7 +165,7 @@ final class KeyWithdrawals {
                 : limited;
     }
 
-    /** Merges in what was recorded after the backup: ended sessions, used codes, keys and their origins. */
+    /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their origins. */
     private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity later) {
         return security.with(security.revokedSessions().merge(later.revokedSessions(), now))
                 .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())

@@ -56,7 +56,7 @@ public final class NewClusterDatabase {
         return Math.min(IDS_SKIPPED_MAX, (Integer.MAX_VALUE - last) / SKIPPED_SHARE_DIVISOR);
     }
 
-    /** @throws DiskException if it can't be written */
+    /** @throws DiskException if the chunk can't be written */
     void addChunk(SnapshotChunk chunk) {
         RocksBatch batch = staged.batch();
         new RecordAssembler(staged, this::put).put(batch, chunk.parts());

@@ -37,7 +37,8 @@ import java.util.function.Function;
  * gets a new id, because the old cluster may still be running, and a new secret for signing. The old secret is kept
  * to verify the keys of the accounts in the backup.
  *
- * <p>Whatever the old cluster did after the backup is lost, but its ids are not reused; see {@link NewClusterDatabase}.
+ * <p>The old cluster's changes after the backup are lost, but the ids that they used are not reused; see
+ * {@link NewClusterDatabase}.
  */
 public final class Restore {
 
@@ -57,9 +58,9 @@ public final class Restore {
     public record Target(Path dataDir, NodeId self, String address, boolean overwrite) {}
 
     /**
-     * What happens to the old cluster's keys.
+     * Selects which of the old cluster's keys are withdrawn.
      *
-     * @param withdrawAll whether all of them are withdrawn
+     * @param withdrawAll whether all keys are withdrawn
      * @param newerFolders the data folders that may record later withdrawals; unreadable or unrelated ones are ignored
      */
     public record KeyOptions(boolean withdrawAll, List<Path> newerFolders) {}
@@ -176,7 +177,7 @@ public final class Restore {
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
-        // A level 0 backup has no keys, and can't record the withdrawal of keys that were issued later.
+        // Don't keep the secret of a level 0 backup: it has no keys, and can't record the withdrawal of later keys.
         if (renew || !old.applied().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }

@@ -8,7 +8,7 @@ import dlsms.wire.command.NoteUse;
 import dlsms.wire.command.ReviewAccounts;
 import java.util.List;
 
-/** Encodes and describes the commands for ending accounts. */
+/** Encodes and describes the commands for account expiry. */
 final class AccountExpiryCodec {
 
     private AccountExpiryCodec() {}

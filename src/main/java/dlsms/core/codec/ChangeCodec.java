@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes record changes for the outbox. Each level 0 cause keeps its own field, which holds the new record, because
- * nodes running different releases compare the bytes during an upgrade. All later causes share one field, which also
- * holds the old record. Thread-safe.
+ * Encodes record changes for the outbox. Each cause that existed at level 0 has its own protobuf field, which holds the
+ * new record. This encoding must not change, because nodes of different releases compare the bytes during an upgrade.
+ * All later causes share one field, which also holds the old record. Thread-safe.
  */
 public final class ChangeCodec {
 

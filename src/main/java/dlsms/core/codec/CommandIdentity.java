@@ -31,7 +31,7 @@ public final class CommandIdentity {
      * @param encoded the whole request as it is stored in the log
      */
     public static byte[] of(byte[] encoded, Request request) {
-        // Most commands need no re-encoding: their bytes are all that follows the request id and the actor.
+        // Most commands need no re-encoding: it is enough to strip the leading request id and actor fields.
         return variesBetweenAttempts(request.command()) || !request.inputHash().isEmpty()
                 ? withoutVaryingParts(request.command())
                 : Arrays.copyOfRange(encoded, bodyOffset(encoded), encoded.length);

@@ -6,7 +6,7 @@ import dlsms.wire.command.SetTexts;
 import dlsms.wire.command.StoredTexts;
 import java.util.TreeMap;
 
-/** Encodes and decodes the library's own texts. */
+/** Encodes and decodes the library's custom texts. */
 final class CustomTextCodec {
 
     private CustomTextCodec() {}

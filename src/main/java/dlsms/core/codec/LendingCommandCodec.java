@@ -164,8 +164,8 @@ final class LendingCommandCodec {
     }
 
     /**
-     * Descriptions omit applicants' preferences and the number entered for the draw, because staff may read the log
-     * before the draw.
+     * Describes a command for the log. Omits applicants' preferences and the number entered for the draw, because staff
+     * may read the log before the draw.
      */
     static String describe(LendingCommand command) {
         return switch (command) {

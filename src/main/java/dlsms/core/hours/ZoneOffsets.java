@@ -29,7 +29,7 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
         }
     }
 
-    /** From {@code at} on, local time is {@code seconds} ahead of UTC. */
+    /** An offset transition. From {@code at} on, local time is {@code seconds} ahead of UTC. */
     public record Change(Instant at, int seconds) {}
 
     /** Returns the UTC offset in seconds at an epoch second. Offsets change only at whole seconds. */

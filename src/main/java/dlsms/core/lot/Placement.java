@@ -5,9 +5,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Assigns free places to tickets. The first ticket in the draw order that can improve takes its most preferred free
- * place, and its old place becomes free. This repeats until no ticket can improve, so nobody is ever moved to a less
- * preferred place. docs/using/allocations.md publishes this method, so it must never change.
+ * Assigns free places to tickets. The first ticket in the draw order that can get a better place takes its most
+ * preferred free place, and its old place becomes free. This repeats until no ticket can improve, so nobody is ever
+ * moved to a less preferred place. docs/using/allocations.md publishes this method, so it must never change.
  */
 public final class Placement {
 

@@ -38,9 +38,9 @@ public final class SeededOrder {
     }
 
     /**
-     * Returns the first {@code max} participants in order, where some share a lot.
+     * Returns the first {@code max} participants in order. Members of a group share one random rank.
      *
-     * @param group returns the same number for the participants who share a lot
+     * @param group returns the same number for all members of a group
      */
     public static <T> List<T> first(
             int max, long seed, List<T> all, ToIntFunction<T> group, ToIntFunction<T> id, ToIntFunction<T> priority) {

@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  * @param emailChanges how often an email address was replaced or removed since level 3
  * @param endedSessions empty below level 3
  * @param terms empty if the user has never accepted terms of use, and below level 3
- * @param emailUntrusted whether the user set their address without their password, so that it can't reset the password
+ * @param emailUntrusted whether the user set the email address without entering the password. Such an address can't be
+ *     used for a password reset
  */
 public record AccountAccess(
         Assignment assignment,

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The facts from a user's past that the rules need, other than no-shows.
+ * The historical data about a user that the rules need, other than no-shows.
  *
  * @param uses the usage counted in the most recent periods, ordered by kind of period and then by time
  * @param pauses the suspensions of the last year; recorded only if repeated suspensions get longer
@@ -74,7 +74,7 @@ public record AccountHistory(
         missedMeetings = List.copyOf(missedMeetings);
     }
 
-    /** Creates a history without the facts that need level 4. */
+    /** Creates a history without the fields that need level 4. */
     public AccountHistory(
             List<PeriodUsage> uses,
             List<Slot> pauses,
@@ -170,7 +170,7 @@ public record AccountHistory(
         return copyWith(copy -> copy.missedMeetings = latest);
     }
 
-    /** Returns the missed meetings that an arrival at this time may concern. */
+    /** Returns the missed meetings that end after the given arrival time. */
     public Stream<ReservationId> missedMeetingsAt(Instant arrival) {
         return missedMeetings.stream()
                 .filter(each -> arrival.isBefore(each.end()))

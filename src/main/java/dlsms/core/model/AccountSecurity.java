@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known about an account's credentials, from level 4 on.
+ * The security state of an account's credentials. Stored from level 4 on.
  *
  * @param knownToAdministrator whether an administrator may know the password or hold a key
  * @param renamedByAdministrator whether an administrator chose the ID, so that the linked university identity may

@@ -96,7 +96,9 @@ public record Allocation(
                 .toList();
     }
 
-    /** Returns the time after which nothing depends on the allocation. */
+    /**
+     * Returns the end of the loan period, or the time of cancellation if the allocation was cancelled before the draw.
+     */
     public Instant end() {
         return cancelled.isPresent() && !isDrawn() ? cancelled.get().time() : period.end();
     }

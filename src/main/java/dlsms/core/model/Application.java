@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * public number.
  *
  * @param user the applicant, or {@link LoanRecord#ANONYMOUS_USER} once the retention period for names has passed
- * @param keptAfter the number of completed rounds each time the user chose to keep a place
+ * @param keptAfter one element for each time that the user chose to keep a place: the number of rounds completed by
+ *     then
  */
 public record Application(
         int number,

@@ -120,7 +120,7 @@ public enum BookingRule {
 
     /** The minimum time between two reservations of one user. */
     GAP_MINUTES(0, 1_440),
-    /** How many local days before its day a seat must be reserved. */
+    /** The minimum number of local days between making a reservation and its start. */
     RESERVE_BEFORE_DAYS(0, 366),
     /** The first day of the week, from 1 for Monday to 7 for Sunday. */
     WEEK_START(1, 7),
@@ -138,7 +138,7 @@ public enum BookingRule {
     NO_SHOWS_USE_QUOTA(Kind.FLAG),
     /** Quotas and suspensions also apply to guests who confirm an invitation. */
     LIMITS_FOR_GUESTS(Kind.FLAG),
-    /** A day's seats are drawn among the entries when {@link #AHEAD_DAYS_MAX} releases the day. */
+    /** Seats are assigned by a draw when a day opens for reservations under {@link #AHEAD_DAYS_MAX}. */
     DAILY_DRAW(Kind.FLAG),
     /** A question that users may answer when they reserve a room. */
     ROOM_QUESTION(RuleTextFormat.QUESTION),

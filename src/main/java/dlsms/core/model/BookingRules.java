@@ -67,7 +67,7 @@ public record BookingRules(
         return positiveValue(flag).isPresent();
     }
 
-    /** Returns whether every start is either too late or too early to reserve, so that users can only sit down. */
+    /** Returns whether only walk-ins are possible, because the rules both forbid and require reserving in advance. */
     public boolean allowsOnlyWalkIns() {
         return isEnabled(BookingRule.ONLY_FOR_NOW) && isEnabled(BookingRule.RESERVE_BEFORE_MINUTES);
     }

@@ -65,13 +65,11 @@ public enum Cause {
     SESSION_ENDED,
     /** Staff exported the user's personal data. The account is unchanged. */
     DATA_EXPORTED,
-    /**
-     * Usage that later decisions depend on was recorded in the account: quota usage, a seat report or a missed meeting.
-     */
+    /** Quota usage, a seat report or a missed meeting was recorded in the account. */
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,
-    /** Staff changed the library's own texts in a language. */
+    /** Staff changed the library's custom texts in a language. */
     TEXTS_SET,
     /** A waitlist entry cannot be satisfied. The entry is removed if its seats are permanently gone. */
     WAIT_HOPELESS,
@@ -205,13 +203,13 @@ public enum Cause {
     APPLICATION_FORGOTTEN,
     /** The period of a waitlist entry has ended. */
     WAIT_EXPIRED,
-    /** An entry in the daily draw was made, changed or repeated. */
+    /** An entry in the daily draw was created, changed or repeated. */
     DRAW_ENTERED,
-    /** An entry was removed without being drawn. */
+    /** A draw entry was removed without being drawn. */
     DRAW_LEFT,
-    /** An entry has won. The next event adds its reservation. */
+    /** A draw entry has won. The next event adds its reservation. */
     DRAW_WON,
-    /** No seat was left for an entry. */
+    /** No seat was left for a draw entry. */
     DRAW_LOST,
     /** The rules didn't allow an entry's reservation at the time of the draw. */
     DRAW_REFUSED,
@@ -221,7 +219,7 @@ public enum Cause {
     DRAW_LOSSES_COUNTED,
     /** The totals of a daily draw were updated or deleted. */
     DRAW_COUNTED,
-    /** A reservation that is not over was imported from another system. */
+    /** A current or future reservation was imported from another system. */
     UPCOMING_IMPORTED,
     /** An imported reservation was deleted, because a later import corrects or omits it. */
     IMPORT_WITHDRAWN,
@@ -243,7 +241,7 @@ public enum Cause {
     DRAW_CHANGED,
     /** A draw entry is excluded from a day's draw, because the place is closed or the rules don't allow it. */
     DRAW_SKIPPED,
-    /** An entry got no room, because its party already has one for that time. */
+    /** A draw entry got no room, because its party already has one for that time. */
     DRAW_PARTY_WON,
     /** The user signed out on one device. */
     OWN_SESSION_ENDED,

@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The library's own texts in one language. They override the bundled texts, or add a language. Record numbers are
+ * The library's custom texts in one language. They override the bundled texts, or add a language. Record numbers are
  * reused.
  *
  * @param texts the texts by section and key, such as {@code email:paragraph}

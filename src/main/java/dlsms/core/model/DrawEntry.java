@@ -81,7 +81,7 @@ public record DrawEntry(
         return requested.map(times -> times.in(zone)).orElse(criteria.slot());
     }
 
-    /** Returns a copy that asks for {@code times}, of which {@code possible} can be reserved. */
+    /** Returns a copy with the requested period {@code times} and its reservable part {@code possible}. */
     public DrawEntry withPeriod(Slot possible, LocalPeriod times, ZoneOffsets zone) {
         Optional<LocalPeriod> other =
                 times.equals(LocalPeriod.of(possible, zone)) ? Optional.empty() : Optional.of(times);

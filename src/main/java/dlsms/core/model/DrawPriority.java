@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * A user's priority in the daily draw.
  *
  * @param losses the number of draws lost since the last win
- * @param accessibleLosses the number of draws lost by entries that accepted only accessible desks. They count only for
- *     such desks, so that nobody can gain priority for other desks by losing on purpose. Needs level 4
+ * @param accessibleLosses the number of draws lost by entries that accepted only accessible desks. These losses count
+ *     only for accessible desks, so that nobody can gain priority for other desks by losing on purpose. Needs level 4
  * @param spent the priority that recent wins have used up, oldest first. Needs level 4
  */
 public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) {
@@ -24,7 +24,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     /**
      * The priority that was spent to win a stay. It is refunded if the library takes the seat away.
      *
-     * @param isRefunded true if it was refunded, but the user can still resume the stay
+     * @param isRefunded true if the priority was refunded, but the user can still resume the stay
      */
     public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isRefunded) {}
 

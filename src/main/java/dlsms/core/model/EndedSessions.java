@@ -14,7 +14,10 @@ public record EndedSessions(List<Instant> signIns) {
 
     public static final EndedSessions NONE = new EndedSessions(List.of());
 
-    /** The maximum number of entries. A full list also revokes all older sessions, so none becomes valid again. */
+    /**
+     * The maximum number of entries. If the list is full, all older sessions count as revoked, so dropping an entry
+     * never makes a session valid again.
+     */
     public static final int SESSIONS_MAX = 16;
 
     /** How long an entry is needed: the lifetime of a token, plus a margin for clock skew. */

@@ -4,8 +4,9 @@ import dlsms.core.model.value.UserId;
 import java.util.Optional;
 
 /**
- * An entry of a reservation's guest list. From level 3 on, a user has one entry for each identifier that the host
- * entered, because merging them would reveal that they belong to one person. At most one of them has an answer.
+ * An entry of a reservation's guest list. From level 3 on, a user who is invited by both email address and student ID
+ * has two entries. Merging the entries would reveal to the host that both identifiers belong to one person. At most one
+ * entry has an answer.
  *
  * @param byEmail true if the host entered the guest's email address, false for the student ID. The host sees only the
  *     identifier that they entered
@@ -37,7 +38,7 @@ public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean
         return new Guest(user, byEmail, revision, Optional.of(accepts));
     }
 
-    /** Returns the entry without its answer, which identifies it within a guest list. */
+    /** Returns a copy without the answer. The copy serves as the entry's key within a guest list. */
     public Guest withoutAnswer() {
         return new Guest(user, byEmail, revision, Optional.empty());
     }

@@ -9,13 +9,14 @@ import java.util.Optional;
  * Records the removal of confirmed guests from a party while its room was in use, from level 4 on. A delayed gate
  * report may still show that they were present when the host left.
  *
- * @param time when the latest of them left the party
- * @param guestPresentUntil the latest time at which one of them is known to have been there as a member
- * @param hostLeft the host's exit that began the current break
+ * @param time when a guest was last removed
+ * @param guestPresentUntil the latest time at which a removed guest is known to have been present while still in the
+ *     party
+ * @param hostLeft the time of the host's exit that began the current break
  */
 public record GuestRemoval(Instant time, Optional<Instant> guestPresentUntil, Optional<Instant> hostLeft) {
 
-    /** Returns whether the host left while one of these guests was still there. */
+    /** Returns whether the host left while a removed guest was still present. */
     public boolean excusesHost() {
         return hostLeft.flatMap(exit -> guestPresentUntil.filter(exit::isBefore))
                 .isPresent();

@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * What a later import needs to know about an imported reservation. Needs level 3.
+ * The origin of an imported reservation, which lets a later import match and update it. Needs level 3.
  *
  * @param id the booking's id in the other system, or an empty string. Several reservations may share it
  * @param originalEnd the reservation's original end, if it was still open when it was imported
@@ -23,7 +23,7 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     public static boolean isReplaceable(Reservation reservation) {
         ReservationDetails details = reservation.details();
         if (details.source().isEmpty()) {
-            // Level 2 sets the same flag for imported reservations and walk-ins.
+            // Level 2 stores no source, and sets the uncounted flag for both imported reservations and walk-ins.
             return details.equals(ReservationDetails.DEFAULT.withUncounted(true))
                     && !reservation.status().isOpen()
                     && !mayBeWalkIn(reservation);

@@ -28,8 +28,8 @@ public enum LibraryDetail implements NamedField {
     TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
     TERMS_URL(500, LibraryDetail.LINK_PATTERN, "an address such as https://library.example.org/terms"),
     /**
-     * A marker that is set from level 4 on. The audit log shows the details only if it is present, so that the seals of
-     * older rows stay valid.
+     * Enables the library's details in the audit log; set from level 4 on. Older audit rows must keep their text
+     * without the details, so that their integrity checks still pass.
      */
     AUDITED(1, "1", "1"),
     /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */

@@ -70,7 +70,7 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
     }
 
     /**
-     * Returns whether the loan has expired with its key still out, and an extension could still make it active again.
+     * Returns whether an expired loan can still be extended: its key is out, and the extension would end in the future.
      */
     public boolean canBeExtendedLate(Instant now) {
         return isOverdue(now)

@@ -94,7 +94,10 @@ public record Party(
                         .toList();
     }
 
-    /** Returns the guest list with an invited user's answer. Only one entry gets it, so that it counts once. */
+    /**
+     * Returns the guest list with an invited user's answer. If the user has several entries, only one is updated, so
+     * that the answer counts once.
+     */
     public List<Guest> guestsWithAnswer(UserId user, boolean accepts) {
         Guest own = guest(user).orElseThrow();
         return guests.stream()
@@ -160,7 +163,7 @@ public record Party(
                 .withPresence(guest, false);
     }
 
-    /** Returns a copy in which the member is, or is no longer, known to be there. */
+    /** Returns a copy with the member marked as present or absent. */
     public Party withPresence(UserId member, boolean isPresent) {
         Stream<UserId> others = present.stream().filter(each -> !each.equals(member));
         return withPresent((isPresent ? Stream.concat(others, Stream.of(member)) : others)

@@ -40,7 +40,8 @@ public record PersonalNotice(
         Optional<ReservationId> replaces) {
 
     public PersonalNotice {
-        // Notices also go to guests and webhooks, and may still be queued when the host is erased.
+        // Remove the host's room answer, because notices also go to guests and webhooks, and may still be queued when
+        // the host is erased.
         reservation = reservation.map(Reservation::withoutRoomAnswer);
     }
 
@@ -106,7 +107,6 @@ public record PersonalNotice(
         return loan.filter(update -> update.step().isBeforeDraw()).isEmpty();
     }
 
-    /** Returns a copy with a different {@code until} time. */
     public PersonalNotice until(Instant moment) {
         return new PersonalNotice(
                 id,
@@ -129,7 +129,6 @@ public record PersonalNotice(
                 id, user, other, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
     }
 
-    /** Returns a copy for another recipient. */
     public PersonalNotice withRecipient(UserId other) {
         return new PersonalNotice(
                 id, other, kind, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
@@ -318,8 +317,8 @@ public record PersonalNotice(
         }
 
         /**
-         * Returns whether the kind was added after level 2. Nodes of a lower level can't queue it, and existing
-         * receivers don't expect it, so a webhook gets it only on request.
+         * Returns whether webhooks receive this kind only if they opt in. These kinds were added after level 2, so
+         * existing receivers don't expect them and nodes of a lower level can't queue them.
          */
         public boolean isOptional() {
             return switch (this) {

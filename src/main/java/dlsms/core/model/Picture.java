@@ -16,7 +16,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
 
     public static final Picture NONE = new Picture(File.NONE, Collections.emptySortedMap());
 
-    /** In Base64, a file of this size fits into an ordinary HTTP request. */
+    /** The maximum file size, chosen so that the Base64-encoded file fits into an ordinary HTTP request. */
     public static final int FILE_BYTES_MAX = 700_000;
 
     /** The maximum size of the files of all areas and seats together. */
@@ -64,7 +64,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
 
     public record Upload(File file, Content content) {
 
-        /** Removes the file. */
+        /** An empty upload, which removes the current file. */
         public static final Upload NONE = new Upload(File.NONE, Content.NONE);
     }
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param contact the contact for questions; may be empty
  * @param plan the shapes on an area's floor plan, other than seats
  * @param library the library-wide details; empty for branches and areas
- * @param screenOutage the most recent period in which an area needed no code because its screens were offline
+ * @param screenOutage the most recent period in which an area needed no check-in code because its screens were offline
  * @param translatedNames translations of {@code name}, by language tag
  * @param picture the picture behind an area's floor plan
  */

@@ -8,15 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The languages whose place names have a field of their own, such as {@code name_de}. Level 2 knows only these, so they
- * keep their encoding. Never add a constant: all other languages are stored by tag.
+ * The languages whose place names have a field of their own, such as {@code name_de}. Level 2 supports only these
+ * languages, so their encoding must not change. Never add a constant: all other languages are stored by tag.
  */
 public enum PlaceNameField implements NamedField {
     EN,
     DE,
     ZH;
 
-    /** Returns the names that have a field of their own. */
+    /** Returns the names whose language has a dedicated field. */
     public static SortedMap<PlaceNameField, String> namesWithField(Map<String, String> names) {
         var fields = new TreeMap<PlaceNameField, String>();
         for (PlaceNameField each : values()) {
@@ -27,7 +27,7 @@ public enum PlaceNameField implements NamedField {
         return fields;
     }
 
-    /** Returns the names that have no field of their own, and so need level 3. */
+    /** Returns the names whose language has no dedicated field. These names need level 3. */
     public static SortedMap<String, String> namesWithoutField(Map<String, String> names) {
         var others = new TreeMap<>(names);
         Stream.of(values()).map(PlaceNameField::language).forEach(others::remove);

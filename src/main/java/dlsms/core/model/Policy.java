@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param noShowGrace the time after the start at which a reservation without a check-in is released
  * @param liveReservationsMax the maximum number of reservations in memory, about 200 bytes each
  * @param waitlistEntriesMax the maximum number of waitlist entries of all users together
- * @param waitlistEntriesPerUserMax the limit per user, at which the oldest notified entry makes room for a new one
+ * @param waitlistEntriesPerUserMax the limit per user. At the limit, a new entry replaces the oldest notified one
  * @param duePerTickMax how many reservations one {@code LibraryCommand.Tick} releases or completes
  * @param forgottenPerEntryMax how many completed reservations one log entry evicts from memory
  * @param droppedPerEntryMax how many reservation numbers one {@code LibraryCommand.DropHistory} examines

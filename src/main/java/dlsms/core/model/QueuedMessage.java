@@ -33,7 +33,6 @@ public record QueuedMessage(
         this(id, channel, target, notice, 0, notice.time(), usefulUntil, "");
     }
 
-    /** Returns the message after a failed attempt. */
     public QueuedMessage postponed(Instant until, String failure) {
         return new QueuedMessage(id, channel, target, notice, attempts + 1, until, usefulUntil, failure);
     }

@@ -33,7 +33,10 @@ public enum QuotaPeriod {
                 ALL.stream().flatMap(period -> Stream.of(period.minutesRule, period.reservationsRule)));
     }
 
-    /** Returns a duration that is longer than a day and than any period for which the rules set a quota. */
+    /**
+     * Returns how long usage must be kept: one day more than the longest period that has a quota, and at least two
+     * days.
+     */
     public static Duration retentionFor(BookingRules rules) {
         int days = ALL.stream()
                 .filter(period -> period.isLimitedBy(rules))

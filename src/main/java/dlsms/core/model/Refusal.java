@@ -284,7 +284,7 @@ public enum Refusal {
     LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s"),
     /** The rules leave no time at which a seat can be reserved. */
     ONLY_SITTING_DOWN(Kind.PRECONDITION, "Seats can't be reserved here: sit down at a free one"),
-    /** A new ID would turn a person's account into that of a program or a screen, or the reverse. */
+    /** The new student ID would change a personal account into a program's or screen's account, or vice versa. */
     ACCOUNT_KIND_FIXED(Kind.PRECONDITION, "Programs have keys and people have passwords; an account can't be both"),
     SECOND_FACTOR_NEEDED(Kind.PERMISSION, "Also send the code from the authenticator app"),
     SECOND_FACTOR_WRONG(Kind.PERMISSION, "The code from the authenticator app is wrong, or was already used"),
@@ -381,7 +381,7 @@ public enum Refusal {
         return new Outcome.Rejected(LIMIT_REACHED, Optional.empty(), Optional.empty(), reached);
     }
 
-    /** A limit and its value. */
+    /** The name and value of a limit. */
     public record Limit(String name, long max) {}
 
     /** A string-valued rule or request field. */

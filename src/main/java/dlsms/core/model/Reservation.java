@@ -120,7 +120,9 @@ public record Reservation(
         return created.isAfter(slot.start()) ? created : slot.start();
     }
 
-    /** Returns the part of the slot that counts towards quotas, unless the whole reservation is uncounted. */
+    /**
+     * Returns the part of the slot that counts towards quotas. Doesn't check whether the whole reservation is exempt.
+     */
     public Slot countedSlot() {
         return details.countedFrom().map(slot::from).orElse(slot);
     }
@@ -211,8 +213,9 @@ public record Reservation(
     }
 
     /**
-     * Returns the time until which the room is held for approval, even without a check-in. Empty for a stay that moved
-     * here after its start, because users could otherwise renew their check-in deadline by moving in and out.
+     * Returns the time until which the room is held for approval, even without a check-in. Returns empty if the stay
+     * was moved to this room after it began. Otherwise users could renew their check-in deadline by moving back and
+     * forth.
      */
     public Optional<Instant> heldForApprovalUntil() {
         return details.stay().start().isEmpty() ? party().approveBy() : Optional.empty();

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
  * @param problem the user's latest report of a problem with this reservation's seat
  * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
- * @param countedFrom the end of an uncounted reservation that its user then extended. Quotas count only the time after
- *     it; needs level 4
+ * @param countedFrom the time from which quotas count the reservation. Set to the old end when a user extends an
+ *     uncounted reservation; needs level 4
  */
 public record ReservationDetails(
         Optional<Origin> origin,

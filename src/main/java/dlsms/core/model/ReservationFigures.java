@@ -42,7 +42,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         }
     }
 
-    /** Counts a stay once, with its last reservation. */
+    /** Adds 1 to the figure if this is the stay's last reservation, so that each stay is counted once. */
     private void count(LocalDate day, Reservation reservation, Figure figure, int key) {
         if (!reservation.isContinued()) {
             tally.add(day, figure, key, 1);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param allUntil all sessions started up to this time are revoked
  * @param universityUntil all university sessions started up to this time are revoked
  * @param persistentUntil all "Stay signed in" sessions started up to this time are revoked
- * @param rightsLostAt when the account last lost all its rights, which a strict installation needs to know
+ * @param rightsLostAt when the account last lost all its rights; used by strict installations
  */
 public record RevokedSessions(
         List<Session> sessions,
@@ -30,7 +30,10 @@ public record RevokedSessions(
     public static final RevokedSessions NONE =
             new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
 
-    /** The maximum number of entries. Beyond it the oldest one is dropped, and all sessions before it end too. */
+    /**
+     * The maximum number of entries. If it is exceeded, the oldest entry is dropped and all sessions up to that one are
+     * revoked.
+     */
     public static final int SESSIONS_MAX = 500;
 
     /** An account with permissions must sign in again after this time, even with "Stay signed in". */

@@ -94,7 +94,7 @@ public record Seat(
                         .findFirst();
     }
 
-    /** Returns the period of the closure that this seat has and its earlier version {@code before} lacks. */
+    /** Returns the period of a closure that was added since the earlier version {@code before} of this seat. */
     public Optional<Slot> closureAddedSince(Seat before) {
         return details.closings().stream()
                 .map(SeatDetails.Closure::slot)

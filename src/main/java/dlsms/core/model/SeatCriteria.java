@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A request for any seat that fits.
+ * A request for any seat that matches one of the user's preferences.
  *
  * @param preferences the acceptable seats, best first, all in one branch
  */

@@ -102,8 +102,8 @@ public record SeatDetails(
         public static final Position NONE = new Position(0, 0);
 
         /**
-         * Returns the distance on a plan with this picture. Unlike {@code Math.hypot}, a square root is the same on
-         * every machine.
+         * Returns the distance on a plan with this picture. Uses {@code Math.sqrt}, because {@code Math.hypot} may give
+         * different results on different machines.
          */
         public double distanceTo(Position other, Picture.File picture) {
             double dx = (x - other.x) * picture.relativeWidth();
@@ -129,10 +129,10 @@ public record SeatDetails(
      */
     public record Closure(Slot slot, String reason) {
 
-        /** In a change, removes all of a seat's closures. */
+        /** A marker value in a seat change that removes all closures. */
         public static final Closure NONE = removalOf(Instant.EPOCH);
 
-        /** Returns the value that, in a change, removes the closure with this start. */
+        /** Returns a marker value for a seat change that removes the closure with this start. */
         public static Closure removalOf(Instant start) {
             return new Closure(new Slot(start, start), "");
         }

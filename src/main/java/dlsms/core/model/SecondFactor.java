@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * A user's authenticator app (RFC 6238).
  *
- * @param seed the value from which nodes derive the app's secret with the cluster's secret
+ * @param seed nodes derive the app's secret from this value and the cluster's secret
  * @param lastStep the time step of the last accepted code. No code of this or an earlier step is accepted again
  * @param failures the number of wrong codes since then
  * @param lockedUntil no code is checked before this time

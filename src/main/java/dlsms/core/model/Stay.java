@@ -26,7 +26,7 @@ public record Stay(
         Optional<Instant> lastArrival,
         Optional<Instant> releasedUntil) {
 
-    /** The value for a reservation that is the whole stay. */
+    /** The value for a stay that consists of a single reservation. */
     public static final Stay WHOLE = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     public Stay(

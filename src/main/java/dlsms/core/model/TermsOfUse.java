@@ -11,13 +11,14 @@ import java.util.stream.Collectors;
  * The terms that users must accept. They are stored with the library's details.
  *
  * @param version the latest version. It is kept when the terms are removed, so that a number is never reused
- * @param storedTranslations the {@link #translations} as they are stored, because most readers don't need them
+ * @param storedTranslations the {@link #translations} in encoded form. They are decoded on demand, because most callers
+ *     don't need them
  */
 public record TermsOfUse(int version, String text, String url, String storedTranslations) {
 
     public static final TermsOfUse NONE = new TermsOfUse(0, "", "");
 
-    /** Separates the stored tags and translations, which can't contain this control character. */
+    /** The separator between stored language tags and translations. Neither can contain this control character. */
     private static final String SEPARATOR = "\u001f";
 
     public TermsOfUse(int version, String text, String url) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param notified when the user was notified of a free seat, or empty if still waiting
  * @param offer the user's offer, present until the seat may be offered to the next user
  * @param area the requested area if no seat is given; empty for any area
- * @param requirements present if the entry results from a {@link SeatCriteria} that no seat fitted. Such an entry is
+ * @param requirements present if the entry results from a {@link SeatCriteria} that no seat matched. Such an entry is
  *     removed when its period ends
  */
 public record WaitlistEntry(

@@ -11,7 +11,7 @@ import java.util.List;
  * @param secret the key that signs the messages, so that the receiver can verify the sender
  * @param problem why the webhook was disabled; empty if it is enabled
  * @param extraKinds the {@linkplain PersonalNotice.Kind#isOptional optional} kinds of notice that it receives
- * @param ownActions whether it receives what users {@linkplain PersonalNotice.Kind#isOwnAction do themselves}
+ * @param ownActions whether it receives notices about users' {@linkplain PersonalNotice.Kind#isOwnAction own actions}
  * @param token the bearer token that the receiver requires; empty for none
  */
 public record Webhook(

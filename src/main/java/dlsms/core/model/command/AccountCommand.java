@@ -18,6 +18,6 @@ public sealed interface AccountCommand extends LibraryCommand.FeatureCommand, Li
     /** Announces that these accounts will end after the given number of days. */
     record EndAccounts(List<UserId> users, int days) implements AccountCommand {}
 
-    /** Performs each account's due step: announces or cancels its expiry, or erases and removes it. */
+    /** Advances the expiry of each account: announces the expiry, cancels it, or erases and removes the account. */
     record ReviewAccounts(List<UserId> users) implements AccountCommand {}
 }

@@ -12,9 +12,9 @@ import dlsms.core.model.value.Level;
 import java.util.Optional;
 
 /**
- * Determines which {@link Behaviour} each command needs. A node stops on a command that it doesn't know, and ignores a
- * field that it doesn't know, so a command with a newer field needs that field's behaviour. The newest behaviour is
- * checked first.
+ * Determines which {@link Behaviour} each command needs. An older node stops on an unknown command but silently ignores
+ * an unknown field. A command that sets a newer field therefore needs the behaviour that introduced the field. The
+ * newest behaviour is checked first.
  */
 final class CommandLevels {
 

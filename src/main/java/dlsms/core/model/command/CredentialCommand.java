@@ -20,7 +20,7 @@ public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand,
     /**
      * Marks a code as used, or counts a failed attempt.
      *
-     * @param step the time step at which the app with this seed shows the code, or 0 if there is none
+     * @param step the time step whose code matches the entered code, or 0 if none matches
      */
     record UseSecondFactor(UserId user, String seed, long step) implements CredentialCommand {}
 

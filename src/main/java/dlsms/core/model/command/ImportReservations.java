@@ -17,8 +17,8 @@ import java.util.Optional;
 /**
  * Imports reservations atomically. Rows that already exist are skipped.
  *
- * @param comparedUpTo the proposer has compared the rows with all reservations up to this number, and the rules compare
- *     them with the newer ones. The main loop can't search the whole history on disk
+ * @param comparedUpTo the highest reservation number that the proposing node has compared with the rows. The rules
+ *     compare only newer reservations, because the main loop can't search the whole history on disk
  * @param withdrawn imported reservations that are deleted first. Those that no longer exist are skipped
  */
 public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)

@@ -49,7 +49,7 @@ public sealed interface LibraryCommand {
         return this;
     }
 
-    /** A command that belongs to the sealed group of one feature. */
+    /** The supertype of the sealed interfaces that each group the commands of one feature. */
     sealed interface FeatureCommand extends LibraryCommand
             permits MessageSettingsCommand,
                     MessagingCommand,
@@ -74,7 +74,7 @@ public sealed interface LibraryCommand {
         ReservationId reservation();
     }
 
-    /** A command that changes one account, which an administrator may issue too. */
+    /** A command that changes one account. Users with the administrator role may also issue it. */
     interface AccountScoped {
         UserId user();
     }
@@ -170,14 +170,14 @@ public sealed interface LibraryCommand {
     record End(ReservationId reservation) implements LibraryCommand, ReservationScoped {}
 
     /**
-     * Reports that the reserved seat can't be used. It checks the user in, and moves them to an equivalent seat if one
-     * is free.
+     * Reports that the reserved seat can't be used. Also checks the user in, and moves them to an equivalent seat if
+     * one is free.
      */
     record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof)
             implements LibraryCommand, ReservationScoped {}
 
     /**
-     * Ends the open report of a seat. Desk staff may issue it.
+     * Ends the open report of a seat. Desk staff may issue this command.
      *
      * @param closeForToday true to also close the seat for the rest of the day, and move its reservations
      */
@@ -255,7 +255,7 @@ public sealed interface LibraryCommand {
     enum WhenReserved {
         /** Refuse to close the seat. */
         REFUSE,
-        /** Shorten the reservations, or cancel them if too little remains. */
+        /** Shorten the reservations, or cancel them if too little time remains. */
         CANCEL,
         /** Move the reservations to equivalent seats in the same area, or else shorten or cancel them. */
         MOVE
@@ -338,8 +338,8 @@ public sealed interface LibraryCommand {
     record SetPicture(Scope area, Optional<SeatId> seat, Picture.Change change) implements LibraryCommand, StaffOnly {}
 
     /**
-     * Changes the library's own texts in a language. They are validated outside the state machine, because
-     * the valid keys depend on the release.
+     * Changes the library's custom texts in a language. They are validated outside the state machine, because the valid
+     * keys depend on the release.
      *
      * @param texts the new texts; an empty one is removed
      * @param replace true to remove all other texts of the language

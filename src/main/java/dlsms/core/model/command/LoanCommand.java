@@ -22,7 +22,7 @@ public sealed interface LoanCommand extends LendingCommand
         int loan();
     }
 
-    /** Adds lockers or carrels by their labels, or seats. Places that exist already are skipped. */
+    /** Adds loan places: lockers or carrels by label, or seats by id. Places that exist already are skipped. */
     record AddLoanPlaces(String branch, String area, LoanPlace.Kind kind, List<String> labels, List<SeatId> seats)
             implements LoanCommand, LibraryCommand.StaffOnly {
 
@@ -32,7 +32,10 @@ public sealed interface LoanCommand extends LendingCommand
         }
     }
 
-    /** Marks a place as out of order, which ends its loans and removes it from allocations, or as repaired. */
+    /**
+     * Marks a place as out of order or as repaired. Marking it as out of order ends its loans and removes it from
+     * allocations.
+     */
     record SetOutOfOrder(int place, boolean outOfOrder) implements PlaceScoped, LibraryCommand.StaffOnly {}
 
     /** Removes a place to which no loan or allocation refers. */

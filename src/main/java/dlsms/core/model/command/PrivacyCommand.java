@@ -13,7 +13,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
     record RenewCalendar(UserId user) implements PrivacyCommand {}
 
     /**
-     * Revokes the session that began at {@code signIn}, and nothing else.
+     * Revokes the session that began at {@code signIn}. The user's other sessions stay valid.
      *
      * @param until when the session's last token expires. Empty below level 4, where only one-day sessions can be
      *     revoked

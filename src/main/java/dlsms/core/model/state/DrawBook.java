@@ -32,7 +32,7 @@ public final class DrawBook {
     private final Map<Pool, Map<Integer, DrawEntry>> pools =
             new TreeMap<>(Comparator.comparing(Pool::day).thenComparing(Pool::area));
     private final NavigableMap<Integer, DrawResult> results = new TreeMap<>();
-    private Optional<Instant> cachedNextDue = Optional.empty(); // a cache
+    private Optional<Instant> cachedNextDue = Optional.empty();
 
     /** Identifies the entries that share a release time. */
     private record Pool(Scope area, LocalDate day) {
@@ -91,8 +91,8 @@ public final class DrawBook {
     }
 
     /**
-     * Returns when the entries are drawn, which is when their day is released, even if staff have since disabled the
-     * draw.
+     * Returns when existing entries are drawn: the time at which their day opens for reservations. This applies even if
+     * staff have since disabled the draw.
      */
     public Instant servedAt(Scope area, LocalDate day) {
         return rules(area, day).releaseTime(state.calendars().at(area), day).orElse(Instant.EPOCH);

@@ -196,7 +196,10 @@ public final class LibraryState {
                 .toList();
     }
 
-    /** Returns the library's own texts by record number. The list is immutable, and replaced only if they change. */
+    /**
+     * Returns the library's custom texts, ordered by record number. Returns the same immutable list until the texts
+     * change.
+     */
     public List<CustomTexts> customTexts() {
         return customTexts;
     }
@@ -329,7 +332,10 @@ public final class LibraryState {
         return places;
     }
 
-    /** Returns whether a place that {@link PlaceNames#find} has returned exists. An area needs seats or settings. */
+    /**
+     * Returns whether the place exists. An area exists if it has seats or settings. The argument must be a result of
+     * {@link PlaceNames#find}.
+     */
     public boolean hasPlace(Scope place) {
         return place.area().isEmpty() || seats().stream().anyMatch(place::contains) || places().hasSettings(place);
     }
@@ -392,8 +398,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns when a member of the party entered the building through a gate, if one is still inside. The reservation
-     * is then checked in at its start. Below level 4 only the host counts.
+     * If a member of the party is inside the building, returns when they entered through a gate. The reservation is
+     * then checked in at its start. Below level 4 only the host counts.
      */
     public Optional<Instant> insideSince(Reservation reservation) {
         if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)

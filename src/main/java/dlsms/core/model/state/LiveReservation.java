@@ -130,8 +130,8 @@ public final class LiveReservation {
     }
 
     /**
-     * Returns the time, in microseconds, from which the reservation is waiting for somebody to act. It waits from its
-     * start, during the last minutes before a confirmation or approval deadline, and throughout a break.
+     * Returns the time, in microseconds, from which the reservation needs somebody to act. This is the start, or the
+     * grace period before a confirmation or approval deadline if that is earlier. Returns 0 during a break.
      */
     long awaitedSince(long graceMicros) {
         if (status != Reservation.Status.CONFIRMED) {

@@ -25,7 +25,7 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> openByDeadline = new NumberMap<>();
     private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
     private final NumberMap<LiveReservation> awaited = new NumberMap<>();
-    private final NumberMap<LiveReservation> checkedInEarly = new NumberMap<>(); // by seat
+    private final NumberMap<LiveReservation> checkedInEarly = new NumberMap<>();
     private final PartyIndex parties = new PartyIndex();
 
     LiveReservations(Policy policy) {

@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 /** Holds loan places, loans, allocations and applications. Read-only outside this package. Not thread-safe. */
 public final class LoanBook {
 
-    /** This many hashes take about a millisecond before the JIT compiler has warmed up. */
+    /**
+     * The batch size for precomputing a draw order. One batch takes about a millisecond before the JIT compiler has
+     * warmed up.
+     */
     private static final int HASHES_PER_CALL_MAX = 100;
 
     private final NavigableMap<Integer, LoanPlace> places = new TreeMap<>();
@@ -43,7 +46,8 @@ public final class LoanBook {
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
     private final SortedMap<Integer, Long> versions = new TreeMap<>();
-    // The likely public number of each allocation whose draw order has not been precomputed yet.
+    // The drawn or most recently entered public number of each allocation whose draw order has not been precomputed
+    // yet.
     private final NavigableMap<Integer, String> pendingOrders = new TreeMap<>();
 
     private final NavigableSet<LoanTask> tasks = new TreeSet<>();

@@ -48,7 +48,7 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
      * Returns the next step for a loan, or empty if its key is still out and no more reminders are due.
      *
      * @param keepsKey true if the holder's next loan takes over the key
-     * @param calendar postpones reminders until the key can be returned
+     * @param calendar the opening hours; a reminder is postponed until the branch is open
      */
     static Optional<LoanTask> of(Loan loan, NameRetention names, boolean keepsKey, Calendar calendar) {
         if (keepsKey && loan.key().isOut()) {

@@ -16,12 +16,16 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Determines which seats of an area are neighbours: those at one table if the plan has shared tables, otherwise those
- * that are adjacent on the plan. Without a complete plan, seats are adjacent in the order of their numbers.
+ * Determines which seats of an area are neighbours. If the floor plan has shared tables, the seats at one table are
+ * neighbours. Otherwise adjacent seats on the plan are. Without a complete plan, seats are adjacent in the order of
+ * their numbers.
  */
 final class Neighbours {
 
-    /** Adjacent seats are at most this multiple of the typical spacing apart, which leaves no room for a third seat. */
+    /**
+     * The maximum distance between adjacent seats, as a multiple of the typical spacing. It is below 2, so that no
+     * third seat fits between them.
+     */
     private static final double SPACING_FACTOR_MAX = 1.95;
 
     private static final int SPACING_SAMPLES = 15;

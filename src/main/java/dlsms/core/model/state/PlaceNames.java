@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Resolves typed branch and area names to one stored spelling. The oldest release treated each spelling as a different
- * branch or area, so names added by that release keep their own spelling.
+ * Resolves user-entered branch and area names to one stored spelling. The oldest release treated each spelling as a
+ * different branch or area, so names added by that release keep their own spelling.
  */
 public final class PlaceNames {
 

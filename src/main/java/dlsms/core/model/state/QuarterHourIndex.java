@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Records which seats are reserved at each full quarter of an hour, so that a search skips them 64 at a time. It is a
- * cache: only the days that were searched recently are indexed. Not thread-safe.
+ * Records which seats are reserved at each full quarter of an hour, in bit sets, so that a search can skip 64 seats at
+ * a time. The index is a cache: only the days that were searched recently are indexed. Not thread-safe.
  */
 final class QuarterHourIndex {
 

@@ -26,8 +26,8 @@ import java.util.TreeSet;
 
 /**
  * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
- * a date range override undated rules, and a range that begins later overrides an earlier one. Among rules for the
- * same dates, those for fewer weekdays override those for more. Not thread-safe.
+ * a date range override undated rules, and a range that begins later overrides an earlier one. Among rules for the same
+ * dates, the rule that covers fewer weekdays wins. Not thread-safe.
  */
 public final class RuleBook {
 
@@ -154,7 +154,10 @@ public final class RuleBook {
         return state.has(Behaviour.PER_DAY_RULE_CHECKS) ? calendar.openingDay(moment) : calendar.day(moment);
     }
 
-    /** Returns the first day that lies in the same date ranges and, if any rule depends on it, has the same weekday. */
+    /**
+     * Returns the day's cache key: the first day that lies in the same date ranges. If any rule depends on the weekday,
+     * the key also has the same weekday.
+     */
     private LocalDate firstEquivalentDay(LocalDate day) {
         LocalDate first = Optional.ofNullable(boundaryDays.floor(day)).orElse(LocalDate.MIN);
         return hasWeekdays ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;

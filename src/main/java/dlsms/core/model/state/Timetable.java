@@ -82,7 +82,7 @@ public final class Timetable {
     Timetable with(List<SeatSchedule> changed) {
         var next = new TreeMap<>(pages);
         int added = 0;
-        int copied = -1; // the page that was copied last
+        int copied = -1;
         for (SeatSchedule seat : changed) {
             int number = seat.seat().id().value();
             int page = number / PAGE_SEATS;

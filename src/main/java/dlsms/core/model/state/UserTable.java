@@ -66,7 +66,7 @@ public final class UserTable {
         return erasedCount;
     }
 
-    /** Returns the number of accounts whose end is announced. */
+    /** Returns the number of accounts whose expiry has been announced. */
     public int expiringCount() {
         return expiringCount;
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The waitlist, with one queue per seat, area and branch. Entries for a specific seat take precedence over entries for
- * its area, and those over entries for its branch.
+ * its area, and entries for an area over entries for its branch.
  */
 public final class WaitlistIndex {
 
@@ -40,7 +40,7 @@ public final class WaitlistIndex {
                     .thenComparing(WaitlistEntry::id));
     private int spanEntryCount;
 
-    /** Adds the entry, or replaces the one with its number. */
+    /** Adds the entry, or replaces the entry with the same id. */
     void put(WaitlistEntry entry) {
         remove(entry.id());
         entries.put(entry.id(), entry);

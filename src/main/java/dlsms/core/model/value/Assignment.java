@@ -42,8 +42,8 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
     }
 
     /**
-     * Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}. All assignments do, except a manager's for
-     * specific branches.
+     * Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}. Only the manager role in specific branches
+     * works without that behaviour.
      */
     public boolean needsStaffRoles() {
         return role != StaffRole.MANAGER || everywhere;

@@ -9,7 +9,7 @@ public enum Behaviour {
     STORED_LEVEL(Level.ONE),
     /** A command and its events carry the reason that the caller gave. */
     CHANGE_REASONS(Level.ONE),
-    /** The rows of the audit log in PostgreSQL are sealed with the cluster's secret. */
+    /** The rows of the audit log in PostgreSQL are protected against tampering with the cluster's secret. */
     SEALED_AUDIT_LOG(Level.ONE),
     /** Operators can set the cluster's time back. */
     CLOCK_SET_BACK(Level.ONE),
@@ -17,11 +17,11 @@ public enum Behaviour {
     ACCOUNT_MANAGEMENT(Level.ONE),
     /** An account stores when its tokens and keys were last revoked. */
     SIGN_OUT_EVERYWHERE(Level.ONE),
-    /** A student ID is taken if another account has it in any spelling. */
+    /** A student ID is taken if another account has an equivalent spelling of it. */
     NORMALIZED_STUDENT_IDS(Level.ONE),
     /** Seats can be changed and imported, and have labels, features, a capacity and a closure. */
     SEAT_DETAILS(Level.ONE),
-    /** Branches and areas have details of their own. */
+    /** Branches and areas can have details such as a display name and a contact. */
     PLACE_DETAILS(Level.ONE),
     /** A typed branch or area name is replaced by its stored spelling. */
     STORED_PLACE_SPELLING(Level.ONE),
@@ -29,7 +29,7 @@ public enum Behaviour {
     OPENING_HOURS(Level.ONE),
     /** Staff can set booking rules. */
     BOOKING_RULES(Level.ONE),
-    /** The refusal of a request that comes too early says when it becomes possible. */
+    /** If a request is too early, the refusal reports the earliest time at which it would succeed. */
     EARLIEST_TIME_IN_REFUSALS(Level.ONE),
     /** One command can make several reservations atomically. */
     SEVERAL_RESERVATIONS_AT_ONCE(Level.ONE),
@@ -77,15 +77,23 @@ public enum Behaviour {
     EXTENDED_BOOKING_RULES(Level.TWO),
     /** A limit counts only the reservations and the usage in the place that sets it. */
     LIMITS_PER_PLACE(Level.TWO),
-    /** The limit on simultaneous seats also applies if it is set at another seat that the user holds. */
+    /**
+     * A reservation must also respect the limit on simultaneous seats that applies to each of the user's other seats.
+     */
     SEAT_LIMIT_OF_HELD_SEATS(Level.TWO),
     /** The steps of start times are counted from local midnight instead of midnight in UTC. */
     LOCAL_START_STEPS(Level.TWO),
     /** The limit on days in advance applies to the opening day on which a slot ends. */
     ADVANCE_LIMIT_BY_LAST_OPENING_DAY(Level.TWO),
-    /** A reservation past its check-in deadline is refused unless marked late; a late one is never a no-show. */
+    /**
+     * A reservation whose check-in deadline has already passed is refused, unless the request sets {@code late}. Such a
+     * reservation never counts as a no-show.
+     */
     LATE_RESERVATIONS_REFUSED(Level.TWO),
-    /** A slot that has begun starts when the seat became free, and its length is compared in whole minutes. */
+    /**
+     * If a requested slot has already begun, its start is moved to the time when the seat became free. Its length is
+     * compared in whole minutes.
+     */
     STARTED_SLOTS_ADJUSTED(Level.TWO),
     /** A reservation that results from a move keeps the origin and details of the one that it replaces. */
     MOVES_CONTINUE_STAYS(Level.TWO),
@@ -95,10 +103,10 @@ public enum Behaviour {
     SUSPENSION_KEEPS_ITS_NO_SHOWS(Level.TWO),
     /** A waitlist entry can ask for any seat of an area. */
     WAITLIST_FOR_AREAS(Level.TWO),
-    /** Waiting users are notified when staff close or disallow what they wait for. */
+    /** Waiting users are notified when staff close or disallow the requested seats or times. */
     UNSATISFIABLE_WAIT_NOTICES(Level.TWO),
 
-    /** The state hash is computed from the records' fields instead of their texts. */
+    /** The state hash is computed from the records' fields instead of their string representations. */
     FIELD_BASED_HASH(Level.THREE),
     /** Staff can have a role other than manager, and an assignment to all branches. */
     STAFF_ROLES(Level.THREE),
@@ -160,7 +168,7 @@ public enum Behaviour {
     CHECK_IN_DEADLINE_OF_NEW_SEAT(Level.THREE),
     /** Checking in succeeds if the reservation was checked in automatically or by another member of the group. */
     REPEATED_CHECK_IN_ACCEPTED(Level.THREE),
-    /** A user whom a gate has seen enter is checked in when a reservation starts. */
+    /** A user who has entered through a gate is checked in when a reservation starts. */
     CHECK_IN_WHILE_INSIDE(Level.THREE),
     /**
      * A passage that a gate reports late takes effect at the time when it happened, even if that precedes the resulting
@@ -222,9 +230,12 @@ public enum Behaviour {
     WEEKDAY_RULES(Level.FOUR),
     /** Adds the booking rule {@code limits_for_desk_staff}. */
     DESK_STAFF_LIMITS(Level.FOUR),
-    /** Where the rules leave no time at which a seat can be reserved, the refusal says to sit down instead. */
+    /** If the rules allow only walk-ins, the refusal of a reservation tells the user to take a free seat instead. */
     WALK_IN_ONLY_REFUSAL(Level.FOUR),
-    /** A retry is also recognized by the hash of what the caller sent, even if it results in another command. */
+    /**
+     * A retry is also recognized by the hash of the caller's input, even if that input now produces a different
+     * command.
+     */
     DEDUPLICATION_BY_INPUT_HASH(Level.FOUR),
     /**
      * Replacements and offers use the same ranking as requests for any seat, and assign a room only to a party of a
@@ -236,9 +247,12 @@ public enum Behaviour {
      * per user is limited.
      */
     SEAT_REPORTS(Level.FOUR),
-    /** Draws and offers give accessible desks first to those who ask for them, and count their lost draws. */
+    /**
+     * In draws and offers, users who request an accessible desk have precedence for such desks. Their lost draws are
+     * counted.
+     */
     ACCESSIBLE_DESKS_FIRST(Level.FOUR),
-    /** The draw entries of one party share a lot, and win at most one room at a time. */
+    /** The draw entries of one party share one random rank, and win at most one room at a time. */
     ONE_CHANCE_PER_PARTY(Level.FOUR),
     /** A blocked account can't confirm an invitation, and its confirmations are withdrawn. */
     BLOCKED_GUESTS_EXCLUDED(Level.FOUR),
@@ -256,7 +270,10 @@ public enum Behaviour {
     LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
     /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
     LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
-    /** An undo is not checked as a new reservation, and an exemption covers only its own seat and time. */
+    /**
+     * An undo is not checked as a new reservation. A reservation's exemption from the rules covers only its original
+     * seat and time.
+     */
     CONTINUATION_CHECKS(Level.FOUR),
     /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
     PER_DAY_RULE_CHECKS(Level.FOUR),
