@@ -8,10 +8,13 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Shows an error to somebody who has opened an address in a browser. nginx.conf has the same page for its errors. */
+/** Renders an error as an HTML page for browsers. nginx.conf has the same page for its errors. */
 final class ErrorPage {
 
-    /** A browser's Accept header for a page. Old Java programs also ask for HTML first, followed by image/gif. */
+    /**
+     * Matches the Accept header of a browser navigation. Excludes old Java clients, whose default header starts with
+     * "text/html, image/gif".
+     */
     private static final Pattern BROWSER_ACCEPT_HEADER = Pattern.compile("text/html(?!, image/gif)");
 
     private static final String CONTEXT_KEY = "error-page";
@@ -30,7 +33,7 @@ final class ErrorPage {
         this.translations = translations;
     }
 
-    /** Makes this page the format of a request's errors, if the request is a browser's navigation. */
+    /** Enables HTML error pages for the request if it is a browser navigation. */
     void enableForBrowser(RoutingContext context) {
         String accepted = context.request().getHeader(HttpHeaders.ACCEPT);
         if (accepted != null && BROWSER_ACCEPT_HEADER.matcher(accepted).lookingAt()) {
@@ -42,7 +45,7 @@ final class ErrorPage {
         return context.get(CONTEXT_KEY) != null;
     }
 
-    /** @param detail the text that a program would get */
+    /** @param detail the error message that an API client would receive */
     static void send(RoutingContext context, int status, String detail) {
         Language language = context.<ErrorPage>get(CONTEXT_KEY)
                 .translations

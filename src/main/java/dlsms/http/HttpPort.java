@@ -262,8 +262,8 @@ public final class HttpPort implements AutoCloseable {
         return apiRouter;
     }
 
-    // Adds a handler for API calls. Its route matches everything, so it must precede the routes that have a path: a
-    // later match would turn their 405 into 404.
+    // Adds a handler for API calls. The route matches every path, so it must be ordered before the path-specific
+    // routes. Otherwise Vert.x would answer 404 instead of 405 for a wrong HTTP method on those paths.
     private static void handleCalls(Router router, Handler<RoutingContext> handler) {
         router.route().order(StaticPages.ROUTE_ORDER).handler(context -> {
             String path = context.normalizedPath();

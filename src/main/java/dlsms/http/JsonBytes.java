@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A growing JSON text in UTF-8. Strings and times are written as protobuf's JsonFormat writes them. */
+/** A growable buffer of UTF-8 JSON. Strings and times are written as protobuf's JsonFormat writes them. */
 final class JsonBytes {
 
     private byte[] bytes = new byte[512];
@@ -122,7 +122,7 @@ final class JsonBytes {
         size += count;
     }
 
-    /** Returns the text and starts a new one. */
+    /** Returns the contents and clears the buffer. */
     byte[] take() {
         byte[] text = Arrays.copyOf(bytes, size);
         size = 0;

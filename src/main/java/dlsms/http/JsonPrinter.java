@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Prints messages in protobuf's JSON format, with the original field names and with default values. It translates the
- * wire format, in which generated code writes the fields in the order of their numbers, and so needs no reflection.
+ * Prints messages in protobuf's JSON format, with the original field names and with default values. To avoid
+ * reflection, it converts the serialized bytes directly. This relies on generated code writing fields in field number
+ * order.
  */
 final class JsonPrinter {
 

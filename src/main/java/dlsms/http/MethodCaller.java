@@ -67,7 +67,10 @@ public final class MethodCaller {
         return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(event.apply(message)));
     }
 
-    /** Creates a caller for old clients. It has its own caches, because the same message has another encoding. */
+    /**
+     * Creates a caller for old clients. It needs separate caches, because old clients get a different encoding of the
+     * same message.
+     */
     static MethodCaller of(DirectCalls calls, OldClients clients) {
         Function<Message, Optional<ResponseBody>> encode =
                 message -> clients.print(message).map(ResponseBody::of);
@@ -128,8 +131,8 @@ public final class MethodCaller {
     }
 
     /**
-     * Calls a unary method for the sender of a request, without answering that request. Must be called on the event
-     * loop, where one of the two consumers runs later.
+     * Calls a unary method with the credentials of an HTTP request, but passes the result to a callback instead of
+     * sending it. Must be called on the event loop. The callbacks also run there.
      */
     public static void callInternally(
             DirectCalls calls,

@@ -40,7 +40,7 @@ public final class OldClients {
     private final LongAdder calls = new LongAdder();
 
     /**
-     * A pinned field. The resources describe the notation.
+     * A field of a pinned schema. Its text format is documented in the schemas-*.txt resources.
      *
      * @param schema the schema of the field's objects, or empty if it has none
      * @param values the enum values, or empty if the field is not an enum
@@ -106,7 +106,7 @@ public final class OldClients {
         return calls.sum();
     }
 
-    /** Returns the JSON of an error as the sender of the request can read it. */
+    /** Restricts an error's JSON to the pinned schema if the request is from an old client. */
     static String restrictProblem(HttpServerRequest request, String json) {
         return isSenderOf(request) ? ERROR_SCHEMAS.restrict("Problem", json).orElse(json) : json;
     }
@@ -146,8 +146,8 @@ public final class OldClients {
                 : Optional.of(json); // the response of a method that the release did not have
     }
 
-    // No known value can stand in for an unknown one: a seat in a new state is neither free nor reserved. So the value
-    // is omitted, and with it each enclosing object that requires it.
+    // An enum value that the client doesn't know is omitted, because any substitute would be wrong. If the field is
+    // required, its enclosing object is omitted too, and so on upwards.
     private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
         var known = new JsonObject();

@@ -120,7 +120,8 @@ final class OpenApiSchemas {
         return schema;
     }
 
-    // This is the default of JSON Schema, but openapi-generator's clients refuse unknown fields unless it is explicit.
+    // JSON Schema allows unknown fields by default, but openapi-generator's clients refuse them unless the schema says
+    // so explicitly.
     private static void allowUnknownFields(JsonObject schema) {
         schema.addProperty("additionalProperties", true);
     }

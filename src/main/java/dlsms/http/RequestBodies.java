@@ -29,9 +29,9 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads a request body of any content type and decompresses gzip. The bytes count against a limit until the response is
- * sent: the per-address limit, or for a spreadsheet the limit on uploads. Only authorized callers may send a
- * spreadsheet.
+ * Reads a request body of any content type and decompresses gzip. Until the response is sent, the body counts against a
+ * memory limit. Spreadsheets use the upload limit, and other bodies the per-address limit. Only authorized callers may
+ * send a spreadsheet.
  */
 final class RequestBodies {
 

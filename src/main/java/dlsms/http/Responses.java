@@ -175,7 +175,7 @@ public final class Responses {
         return file.getContentType().startsWith("image/");
     }
 
-    /** Sends one piece after the other, so that a slow caller doesn't keep a copy of the file in memory. */
+    /** Sends the file one chunk at a time, so that a slow download does not hold a full copy in memory. */
     private static void sendFrom(int start, HttpBody file, HttpServerResponse response) {
         int end = Math.min(start + CHUNK_BYTES, file.getData().size());
         Buffer chunk = Buffer.buffer(file.getData().substring(start, end).toByteArray());

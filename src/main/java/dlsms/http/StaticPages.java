@@ -26,7 +26,10 @@ final class StaticPages {
     private static final Pattern PATH_PATTERN =
             Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
-    /** The path prefix of the unbundled modules. The paths without it, from release 0.4, only re-export them. */
+    /**
+     * The path prefix of the unbundled modules. The unprefixed paths of release 0.4 serve stubs that re-export these
+     * modules.
+     */
     private static final String MODULES_PREFIX = "/modules";
 
     private static final Pattern MODULE_STATEMENT = Pattern.compile("^(?:import|export) ", Pattern.MULTILINE);

@@ -68,8 +68,8 @@ public final class NoticeFeed implements AutoCloseable {
     public interface Listener {
 
         /**
-         * Returns whether the listener can take another notice. If not, it calls {@link Subscription#resume} once it
-         * can.
+         * Returns whether the listener can take another notice. After returning false, the listener must call {@link
+         * Subscription#resume} when it is ready again.
          */
         boolean isReady();
 

@@ -53,7 +53,7 @@ public final class NoticeList {
     private final Deque<PersonalNotice> cache = new ArrayDeque<>();
     private long readTo;
 
-    // The cached notices of each user, newest first, complete up to indexedTo. Only writers need the lock.
+    // The cached notices of each user, newest first, complete up to the log index below. Only writers need the lock.
     private final Map<UserId, Deque<PersonalNotice>> byUser = new ConcurrentHashMap<>();
     private volatile long indexedTo;
     private final AtomicBoolean isLoading = new AtomicBoolean();
@@ -74,7 +74,10 @@ public final class NoticeList {
                 .thenCompose(reader -> list(call, reader, max));
     }
 
-    /** Returns the notices as of an earlier read. Needs no further read if there are none. */
+    /**
+     * Lists the notices for a reader that was captured by an earlier read. The state is read again only if notices are
+     * found.
+     */
     public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, Result<Optional<Reader>> read, int max) {
         return read.then(reader -> reader.map(this::load)
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()))
@@ -141,7 +144,10 @@ public final class NoticeList {
         }
     }
 
-    /** Returns the notices that the reader may see. Invitations get the host's current name, which may be erased. */
+    /**
+     * Returns the notices that the reader may see. The host's name in an invitation is looked up again, because the
+     * host may have been erased.
+     */
     private static List<PersonalNotice> visibleNotices(
             LibraryState state, Actor reader, UserId user, List<PersonalNotice> found, int max) {
         return found.stream()
@@ -176,8 +182,8 @@ public final class NoticeList {
     }
 
     /**
-     * Returns the period's waitlist waiting times that ended with a free seat and are not yet in the totals. Reads from
-     * disk.
+     * Returns how long users had been on the waitlist when they were offered a seat during the period. Excludes waits
+     * that are already in the anonymous totals. Reads from disk.
      */
     public synchronized List<NameRetentionCommand.Wait> waitingTimes(long applied, Slot period) {
         readUpTo(applied);

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Collects the data of a student's first view from one state. Thread-safe. */
+/** Collects the data for a student's start page from one consistent read of the state. Thread-safe. */
 public final class Overviews {
 
     private final Gateway gateway;

@@ -43,7 +43,8 @@ final class PlaceCatalogue {
     /**
      * Returns the area to show, or the whole library if it has no seats.
      *
-     * @param preferences best first; the first existing branch is chosen, and then the first existing area in it
+     * @param preferences the preferred places, best first. They determine first the branch and then the area within it;
+     *     places without seats are skipped
      */
     Scope choose(List<Scope> preferences) {
         return Stream.concat(

@@ -12,11 +12,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What all users of one group see of an area on one day. Immutable.
+ * An area's opening hours and rules for one user group on one day. Immutable.
  *
  * @param ruleDay the day whose rules apply now
- * @param upcomingRules the rules of the days, from today on, on which they change
- * @param otherAreas the rules of the branch's areas in which they differ from {@code rules}
+ * @param upcomingRules the rule changes from today on, keyed by the day on which they take effect
+ * @param otherAreas the rules of the branch's other areas, where different from {@code rules}
  */
 record PlaceView(
         PlaceCatalogue catalogue,
@@ -56,7 +56,7 @@ record PlaceView(
         return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreas);
     }
 
-    /** Returns whether the view is still of the current day. */
+    /** Returns whether the day is unchanged since this view was created. */
     boolean isCurrent(LibraryState state, Instant now) {
         return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().day(area, now));
     }

@@ -12,7 +12,7 @@ final class PlaceViewCache {
     /** The maximum number of cached combinations of area and user group. */
     static final int CACHED_VIEWS_MAX = 256;
 
-    // Installing a snapshot replaces the state, and the old one must not stay in memory.
+    // Weak, so that the old state can be garbage-collected after a snapshot is installed.
     private final WeakReference<LibraryState> source;
     private final long version;
     private final PlaceCatalogue catalogue;

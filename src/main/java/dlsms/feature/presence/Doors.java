@@ -38,7 +38,7 @@ final class Doors {
     private record AccessCheck(DeviceKeys.RoomDevice lock, Optional<User> holder, DoorAccess access) {}
 
     CompletableFuture<Result<DoorAccess.Reason>> open(Call call, String key, String card) {
-        // A check-in is refused if the reservation has changed since the read. A second read then finds the answer.
+        // A check-in is refused if the reservation has changed since the read. In that case, read again and retry once.
         return find(call, key, card)
                 .thenCompose(read -> read.then(found -> checkIn(call, found)
                         .thenCompose(result -> isRefused(result)

@@ -65,7 +65,7 @@ public final class Gates {
      * @param reservations the user's reservations
      * @param seats all seats of the library
      * @param needsGate whether a rule of the branch requires check-in at the desk or a gate
-     * @param isGuest whether the user has confirmed a meeting for which their passage can count
+     * @param isGuest whether the user is a guest of a meeting that this passage may affect
      */
     private record PassageContext(
             DeviceKeys.Device gate,
@@ -136,7 +136,7 @@ public final class Gates {
 
     /**
      * Handles a passage. It is stored only if it can affect a seat, to avoid recording people's movements needlessly.
-     * From level 3 on every entry can, because it checks in the reservations that the user makes later.
+     * From level 3 on, this includes every entry, because reservations that the user makes while inside are checked in.
      */
     private CompletableFuture<Result<Effect>> recordPassage(
             Call call, PassageContext found, User user, PassageReport report) {

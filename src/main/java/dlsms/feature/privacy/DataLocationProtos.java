@@ -182,8 +182,8 @@ final class DataLocationProtos {
     }
 
     /**
-     * Describes door locks and room calendars. They are listed if any program has an account, because keys are not
-     * stored and any program may have a key for a room.
+     * Describes door locks and room calendars. Their keys are not stored, so it is unknown whether any exist. They are
+     * therefore listed whenever a program account exists.
      */
     private static DataPlace roomDevices() {
         return place(

@@ -116,8 +116,8 @@ public final class NameSweeper implements AutoCloseable {
         List<NameRetentionCommand.Wait> waits =
                 notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, snapshot.cutoff()));
         search.run(snapshot, waits, command -> joinOrAbort(gateway.propose(call(), command, CommandAnswer::outcome)));
-        // Search again if fewer names were dropped than expected: the rules use the log entry's timestamp, which may be
-        // earlier.
+        // The rules derive the cutoff from the log entry's timestamp, so it may be earlier than the cutoff used here.
+        // In that case some expired names remain, and the search must be repeated.
         if (gateway.machine().history().nameRetention().droppedBefore().isBefore(snapshot.cutoff())) {
             search = new ExpiredDataSearch(gateway.machine());
         } else {

@@ -31,14 +31,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Collects what the nodes store about one person. Thread-safe. */
+/** Collects the data that the nodes store about one person. Thread-safe. */
 public final class PersonalDataCollector {
 
     /** The maximum number of reservations, and of invitations, returned for one person. */
     public static final int LISTED_MAX = 5_000;
 
     /**
-     * The scan limit for a user's own request. Past reservations must be scanned because they have no index by guest.
+     * The scan limit for a user's own request. Finding past invitations requires a scan, because past reservations are
+     * not indexed by guest.
      */
     private static final int USER_SCAN_MAX = 200_000;
 

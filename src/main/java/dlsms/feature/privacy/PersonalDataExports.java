@@ -11,7 +11,7 @@ import dlsms.service.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Combines what the nodes and PostgreSQL store about one person into an export. Thread-safe. */
+/** Exports one person's data from the nodes and from PostgreSQL. Thread-safe. */
 public final class PersonalDataExports {
 
     /** The maximum number of audit log rows in one export. */

@@ -8,7 +8,7 @@ import dlsms.core.model.state.UnusedAccountExpiry;
  *
  * @param retentionDays the days from the end of a reservation until it is deleted
  * @param namesDays the days from the end of a reservation until only anonymous totals remain
- * @param unusedMonths the months from the last use of an account until its end is announced
+ * @param unusedMonths the months from the last use of an account until its owner is warned that it will expire
  */
 public record RetentionPeriods(int retentionDays, int namesDays, int unusedMonths) {
 

@@ -92,7 +92,6 @@ public final class BranchReport {
             return (int) sum(Figure.RESERVATIONS);
         }
 
-        /** Returns the number of reservations that were checked in. */
         public int used() {
             return (int) sum(Figure.USED);
         }

@@ -129,7 +129,7 @@ public enum ReportTable {
         }
     };
 
-    /** All other columns have numbers. */
+    /** The columns that hold text. All others are numeric. */
     private static final Set<String> TEXT_COLUMNS = Set.of("area", "weekday", "first_day", "last_day", "kind");
 
     private final List<String> header;

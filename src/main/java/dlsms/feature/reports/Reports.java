@@ -48,7 +48,8 @@ public final class Reports {
     private static final int RETRIES_MAX = 3;
 
     /**
-     * How many days before a period to look for totals, which prove that its reservations were counted before deletion.
+     * How many days before a period are searched for daily totals. If any exist, totals were already being kept, so the
+     * period's deleted reservations have been counted.
      */
     private static final int TOTALS_LOOKBACK_DAYS = 14;
 

@@ -42,7 +42,6 @@ public final class SeatMinutes {
         return open;
     }
 
-    /** Returns the open minutes that have already elapsed. */
     public long pastOpen() {
         return pastOpen;
     }
@@ -56,7 +55,6 @@ public final class SeatMinutes {
         return pastLent;
     }
 
-    /** Returns the minutes in which seats were reserved. */
     public long reserved() {
         return reserved;
     }

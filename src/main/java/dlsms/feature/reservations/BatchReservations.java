@@ -24,7 +24,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes one or more reservations atomically: given seats, the same every week, or any that fit. Thread-safe. */
+/**
+ * Makes several reservations atomically. The request names either specific seats, optionally repeated weekly, or
+ * criteria for choosing seats. Thread-safe.
+ */
 public final class BatchReservations {
 
     private final Gateway gateway;
@@ -53,7 +56,7 @@ public final class BatchReservations {
                 (state, outcome) -> toAnySeatResult(state, outcome).reservations());
     }
 
-    /** The reservations of the seats that fit, or else the user's place on the waitlist. */
+    /** The new reservations, or the user's waitlist entry if no matching seats were free. */
     public record AnySeatResult(List<Reservations.Detail> reservations, Optional<Waitlist.EntryView> waitlistEntry) {}
 
     public CompletableFuture<Result<AnySeatResult>> reserveAny(Call call, LibraryCommand.ReserveAny command) {

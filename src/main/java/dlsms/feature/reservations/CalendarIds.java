@@ -14,7 +14,8 @@ import java.util.UUID;
  * Assigns the UIDs of calendar events. A stay has the same UID in all feeds and emails, for the host and the guests.
  *
  * @param installation identifies the installation across restores
- * @param lastNumbered the last stay whose UID is only its number, because an earlier release may have published it
+ * @param lastNumbered the highest stay id that keeps its number-based UID, which an earlier release may already have
+ *     published
  */
 public record CalendarIds(String installation, int lastNumbered) {
 
@@ -34,7 +35,7 @@ public record CalendarIds(String installation, int lastNumbered) {
         if (number <= lastNumbered) {
             return CalendarFile.legacyReservationUid(number);
         }
-        // The time distinguishes stays that get the same number in two restores of one backup.
+        // Include the creation time, because stay numbers can be reused after a backup is restored.
         String name = installation + "/" + number + "/" + Micros.of(origin.created());
         return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Enters, leaves and shows the daily draws. Thread-safe. */
+/** Creates and removes entries in the daily draws, and reports the draws' status. Thread-safe. */
 public final class DailyDraws {
 
     private static final SeatRequirements ANY_SEAT = new SeatRequirements(List.of(), 1, true);
@@ -41,7 +41,7 @@ public final class DailyDraws {
     /**
      * An entry with the time of its draw, and its guests as the user entered them.
      *
-     * @param requested the period that the user asked for, if the entry has another one
+     * @param requested the period that the user asked for, if it differs from the entry's current period
      */
     public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requested) {
 

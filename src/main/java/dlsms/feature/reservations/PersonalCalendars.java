@@ -28,8 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Serves a user's reservations and confirmed invitations as a calendar feed. The feed's URL is all that calendar apps
- * send to identify it. Thread-safe.
+ * Serves a user's reservations and confirmed invitations as a calendar feed. Calendar apps send no credentials, so the
+ * URL alone grants access. Thread-safe.
  */
 public final class PersonalCalendars {
 
@@ -53,7 +53,10 @@ public final class PersonalCalendars {
         this.reservations = reservations;
     }
 
-    /** Returns the URL of the page that shows a stay, also after a move, or an empty string without a site. */
+    /**
+     * Returns the URL of a stay's page, which remains valid after a move. Returns an empty string if no base URL is
+     * configured.
+     */
     public static String link(String site, Reservation reservation) {
         return site.isEmpty()
                 ? ""

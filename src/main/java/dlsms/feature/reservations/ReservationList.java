@@ -26,7 +26,6 @@ public final class ReservationList {
     /** The default number of reservations in a list. */
     public static final int LIMIT_DEFAULT = 100;
 
-    /** The upper bound for offset plus limit. */
     public static final int LISTED_MAX = 10_000;
 
     /** The maximum number of past reservations scanned. It is high because the requested status may be rare. */
@@ -141,7 +140,8 @@ public final class ReservationList {
             this.max = max;
         }
 
-        // Adds a reservation. If it has ended since the state was read, the earlier version in the list is kept.
+        // Adds a reservation. One that ended during the search is found both in memory and on disk; the version added
+        // first is kept.
         void add(Reservation reservation) {
             if (statuses.isEmpty() || statuses.contains(reservation.status())) {
                 found.putIfAbsent(reservation.id(), reservation);

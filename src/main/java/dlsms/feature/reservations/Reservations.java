@@ -311,8 +311,8 @@ public final class Reservations {
 
         static UserSnapshot of(LibraryState state, UserId user) {
             LiveReservations inMemory = LiveReservations.of(state, user);
-            // Look up the guests per reservation. Otherwise, inviting a student ID would make that user's email address
-            // appear in a past reservation.
+            // Keep a separate guest list for each reservation. With a shared list, a host could invite a student ID and
+            // then see that user's email address in a past reservation.
             Map<ReservationId, List<User>> guests = new TreeMap<>();
             inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
             return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);

@@ -94,7 +94,10 @@ public final class RoomCalendars {
                 now);
     }
 
-    /** Returns the host's name until the reservation is over, so that no feed outlasts the retention of names. */
+    /**
+     * Returns the host's name, or empty once the reservation is over. This keeps feeds from showing a name beyond its
+     * retention period.
+     */
     private static Optional<String> host(LibraryState state, Reservation reservation) {
         return state.user(reservation.user())
                 .filter(user -> reservation.status().isOpen() && !user.isErased())

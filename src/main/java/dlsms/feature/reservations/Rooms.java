@@ -65,7 +65,7 @@ public final class Rooms {
     private record ResolvedGuest(String identifier, Guest guest) {}
 
     /**
-     * What the host has entered for a new reservation.
+     * The host's input about the party of a new reservation.
      *
      * @param people the size of the party; 0 to count the host and the guests
      * @param guests the guests' student IDs or email addresses
@@ -108,8 +108,8 @@ public final class Rooms {
     }
 
     /**
-     * Finds the party for a dry run. Its result must not reveal at any level that an ID and an address belong to one
-     * person, so other accounts stand in for all guests.
+     * Builds the party for a dry run, with an arbitrary account in place of each guest. Using the real accounts could
+     * reveal that a student ID and an email address belong to the same person.
      */
     CompletableFuture<Result<DryRunParty>> dryRunParty(Call call, UserId host, PartyInput form) {
         return resolveGuests(call, host, form)
@@ -151,7 +151,10 @@ public final class Rooms {
         return List.copyOf(byKey.values());
     }
 
-    /** Returns what the host sees, and can enter again, in place of an ID or address that has changed. */
+    /**
+     * Returns the placeholder, such as "#2", for a guest whose ID or address has changed since the invitation. The host
+     * sees it in the guest list and can enter it to keep the guest.
+     */
     static String placeholder(Party party, Guest guest) {
         return "#" + (party.guests().indexOf(guest) + 1);
     }
@@ -260,7 +263,7 @@ public final class Rooms {
 
     /**
      * Keeps the guests who have declined, so that they don't count towards the number of people and can't be invited
-     * again. Those whom the host leaves out are dropped only if the list is full.
+     * again. They are kept even if the host omits them, unless the list is full.
      */
     private static PartyRequest keepDeclinedGuests(int people, List<Guest> named, Party before) {
         var all = new LinkedHashMap<Guest, Guest>();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts requests for any seat that fits, and their results, from and to API messages. */
+/** Converts seat preferences and {@code ReserveAnySeat} results to and from API messages. */
 final class SeatPreferenceProtos {
 
     private static final String FIELD = "preferences";

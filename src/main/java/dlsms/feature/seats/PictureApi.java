@@ -71,7 +71,7 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
                 file -> file);
     }
 
-    /** Takes a permit for the current call, and returns the limit that refuses it, if any. */
+    /** Acquires a download permit for the current call. Returns the exceeded limit, or empty on success. */
     private Optional<Limit> takePermit() {
         Permit permit = permits.acquirePictureDownload();
         // The context ends when the response has been written, or when the caller has gone.

@@ -71,7 +71,7 @@ record PictureFormat(String mediaType, int width, int height) {
         return new PictureFormat("image/jpeg", isRotated ? height : width, isRotated ? width : height);
     }
 
-    /** Returns whether the Exif data turns the picture by a quarter, as cameras do for upright photos. */
+    /** Returns whether the Exif data rotates the picture by 90 degrees, as in portrait photos. */
     private static boolean isRotated(ByteBuffer exif) {
         try {
             exif.order(exif.get(0) == 'I' ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);

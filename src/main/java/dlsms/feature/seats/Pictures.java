@@ -45,7 +45,7 @@ public final class Pictures {
         this.files = new PictureFileCache(gateway.machine()::picture, gateway.machine()::picturesVersion);
     }
 
-    /** @param content the new file; no bytes remove the current one */
+    /** @param content the new file, or a zero-length array to remove the current one */
     CompletableFuture<Result<Picture>> set(
             Call call, Scope area, Optional<byte[]> content, Map<String, String> descriptions) {
         return Inputs.check(Inputs.place(area))

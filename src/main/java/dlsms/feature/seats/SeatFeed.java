@@ -43,8 +43,8 @@ public final class SeatFeed implements AutoCloseable {
     static final Duration UPDATE_INTERVAL_MIN = Duration.ofMillis(100);
 
     /**
-     * The maximum number of watchers that lengthen the update interval. Each adds a millisecond, because it costs one
-     * write per update.
+     * Each watcher costs one write per update, so the update interval grows by a millisecond per watcher, up to this
+     * number of watchers.
      */
     private static final int DELAYING_WATCHERS_MAX = 400;
 
@@ -57,14 +57,14 @@ public final class SeatFeed implements AutoCloseable {
     private static final Duration UPDATE_INTERVAL_MAX = Duration.ofSeconds(1);
 
     /**
-     * Under peak load, more watchers than this are split into groups that are updated in turn, so that the updates
-     * don't delay reservations.
+     * The target size of a group of watchers. Under peak load, groups are updated in turn, so that sending updates does
+     * not delay reservations.
      */
     static final int GROUP_WATCHERS_MAX = 500;
 
     private static final int GROUPS_MAX = 3;
 
-    /** With up to this many watchers, a new one causes an immediate update. */
+    /** The maximum number of watchers at which a new subscription triggers an immediate update. */
     private static final int IMMEDIATE_UPDATE_WATCHERS_MAX = 20;
 
     /**
@@ -125,7 +125,10 @@ public final class SeatFeed implements AutoCloseable {
     /** Receives seat updates. Called on the feed's thread, so it must not block. */
     public interface Watcher {
 
-        /** Returns whether the watcher can take another update. If not, it calls {@link Watch#resume} once it can. */
+        /**
+         * Returns whether the watcher can take another update. After returning false, the watcher must call {@link
+         * Watch#resume} when it is ready again.
+         */
         boolean isReady();
 
         void onNotice(Change change);

@@ -32,7 +32,9 @@ final class SeatLists {
      */
     static final int COOLDOWN_MILLIS = 250;
 
-    /** The timeout of a shared read. A caller can share the read only with this much time left after the delay. */
+    /**
+     * The timeout of a shared read. A caller whose remaining time after the cooldown is shorter gets a separate read.
+     */
     private static final Duration SHARED_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final Gateway gateway;

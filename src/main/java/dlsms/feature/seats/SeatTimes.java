@@ -92,7 +92,10 @@ public record SeatTimes(
                 .toList();
     }
 
-    /** Returns the first of the seat's closures that was not over when these times were computed, or else the last. */
+    /**
+     * Returns the current or next closure, as of when these times were computed. If all closures are over, returns the
+     * last one.
+     */
     Optional<SeatDetails.Closure> currentOrNext(List<SeatDetails.Closure> closures) {
         for (SeatDetails.Closure each : closures) {
             boolean isOmitted = moreTakenFrom
@@ -117,7 +120,7 @@ public record SeatTimes(
                 unreservable);
     }
 
-    /** Returns whether a user who has checked in before the start of their reservation has the seat at that moment. */
+    /** Returns whether the seat is occupied at the given time because of an early check-in. */
     static boolean isUsedEarly(SeatSchedule seat, Instant moment) {
         return seat.heldPeriods().stream().anyMatch(slot -> slot.contains(moment) && isEarlyUse(seat, slot));
     }

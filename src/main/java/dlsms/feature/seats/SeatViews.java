@@ -58,7 +58,8 @@ record SeatViews(Instant now, Calendars calendars) {
     }
 
     /**
-     * Returns the matching seats by id. The answer expires when a seat is taken or freed, or a place opens or closes.
+     * Returns the matching seats, ordered by id. The answer expires when a seat is taken or freed, or a place opens or
+     * closes.
      */
     CachedAnswer<SeatList> find(Timetable all, SeatQuery.Find query, long version) {
         var found = new ArrayList<Seats.SeatView>();

@@ -348,7 +348,10 @@ public final class Seats {
                         result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), command.seat())));
     }
 
-    /** Returns what {@link #change} would do to reservations and loans, if it may shorten and cancel reservations. */
+    /**
+     * Previews the effect of {@link #change} on reservations and loans. Affected reservations are treated as moved,
+     * shortened or cancelled instead of causing a refusal.
+     */
     public CompletableFuture<Result<ChangePreview>> preview(Call call, SeatId id, SeatChange change, boolean move) {
         var reserved = move ? LibraryCommand.WhenReserved.MOVE : LibraryCommand.WhenReserved.CANCEL;
         return check(change)
@@ -356,7 +359,8 @@ public final class Seats {
     }
 
     private Result<Inputs.Success> check(SeatChange change) {
-        // Below level 3, any removal would remove the seat's closure regardless of its start.
+        // Removing a specific closure needs level 3. Lower levels ignore the start time and remove whichever closure
+        // the seat has.
         return Inputs.check(
                 validate(change),
                 change.closing()

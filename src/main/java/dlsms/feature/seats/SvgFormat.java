@@ -17,15 +17,18 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Reads the size of an SVG file, and refuses one with scripts. The policy with which it is served would not run them
- * either, but somebody may save the file and open it.
+ * Reads the size of an SVG file, and refuses one with scripts. The content security policy already blocks scripts in a
+ * served file, but not in a copy that a user saves and opens.
  */
 final class SvgFormat extends DefaultHandler {
 
     private static final String NAMESPACE = "http://www.w3.org/2000/svg";
     private static final String NOT_A_PICTURE = "the file is not a PNG, JPEG, WebP or SVG picture";
 
-    /** The length of the longer side. A drawing has no pixels, and its own units may be metres or micrometres. */
+    /**
+     * The nominal length of the longer side. A vector drawing has no pixel size, and its units may be anything from
+     * micrometres to metres.
+     */
     private static final int LONGER_SIDE_PIXELS = 4_000;
 
     private static final String NUMBER = "([-+]?(?:\\d{1,12}(?:\\.\\d*)?|\\.\\d+)(?:[eE][-+]?\\d{1,2})?)";

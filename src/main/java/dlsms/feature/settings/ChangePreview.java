@@ -31,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param reservations the reservations that would be shortened, moved or cancelled, ordered by start
  * @param loans the number of loans whose holders would be notified
- * @param timeZoneChanges the number of reservations that would only get other local times
+ * @param timeZoneChanges the number of reservations whose local times would change only because of a new time zone
  */
 public record ChangePreview(
         List<AffectedStay> reservations, int loans, int timeZoneChanges, DisplacedCounts displacedCounts) {

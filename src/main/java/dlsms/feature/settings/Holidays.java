@@ -88,14 +88,16 @@ public final class Holidays {
                                 .collect(Collectors.toSet())));
     }
 
-    /** Returns the place's branch. A library with only one branch is that branch. */
+    /**
+     * Returns the place's branch. If the place is the whole library and there is only one branch, returns that branch.
+     */
     private static String branchOf(LibraryState state, Scope scope) {
         List<String> branches =
                 state.seats().stream().map(Seat::branch).distinct().limit(2).toList();
         return scope.branch().isEmpty() && branches.size() == 1 ? branches.getFirst() : scope.branch();
     }
 
-    /** Reads one calendar at a time, which bounds the memory, and skips those whose callers have gone meanwhile. */
+    /** Parses a calendar file, unless the call was cancelled while waiting. Synchronized to limit memory use. */
     private synchronized Result<HolidayList> readSerially(Call call, PlaceCalendar place, byte[] calendar) {
         return call.isCancelled().getAsBoolean()
                 ? Result.failed(new Failure.Busy("importsMax"))

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Reads, validates and changes the library's own texts. Thread-safe. */
 public final class LibraryTexts {
 
-    /** In Base64, a file of this size fits into an ordinary HTTP request. */
+    /** The maximum size of a language file, chosen so that its Base64 form fits into an ordinary HTTP request. */
     private static final int FILE_BYTES_MAX = 750_000;
 
     private static final int PROBLEMS_SHOWN_MAX = 10;

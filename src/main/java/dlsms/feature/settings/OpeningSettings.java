@@ -84,7 +84,7 @@ public final class OpeningSettings {
         return weekCommand(scope, regular, special, cancelReservations).then(command -> set(call, command));
     }
 
-    /** Returns what {@link #set} would do to reservations, if it may shorten and cancel them. */
+    /** Previews the effect of {@link #set} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> preview(
             Call call, Scope scope, RegularHoursInput regular, SortedMap<LocalDate, SpecialDay> special) {
         return weekCommand(scope, regular, special, true).then(command -> preview(call, command));
@@ -137,7 +137,7 @@ public final class OpeningSettings {
                         scope, Optional.empty(), special, revertedDates, cancelReservations));
     }
 
-    /** Returns what {@link #setSpecialDays} would do to reservations, if it may shorten and cancel them. */
+    /** Previews the effect of {@link #setSpecialDays} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> previewSpecialDays(
             Call call, Scope scope, SortedMap<LocalDate, SpecialDay> special, SortedSet<LocalDate> revertedDates) {
         return preview(call, new LibraryCommand.SetOpeningHours(scope, Optional.empty(), special, revertedDates, true));

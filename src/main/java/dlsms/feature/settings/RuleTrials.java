@@ -152,7 +152,8 @@ public final class RuleTrials {
             var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
             RuleTerms terms = proposal.terms();
             BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
-            // The saved rules of a future period must cover the same days as the proposal that replaces them.
+            // If the proposal is for a future period, it was extended to the trial's days. Extend the saved rules that
+            // it replaces in the same way, so that the two are comparable.
             var unchanged = new LibraryCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
@@ -195,7 +196,8 @@ public final class RuleTrials {
     }
 
     /**
-     * Applies rules for future days to all days of the trial, because those days have few reservations yet.
+     * Extends a proposal for a future period to all days of the trial, because the future period has too few
+     * reservations to replay. Other proposals are returned unchanged.
      *
      * @param position the number of earlier proposals, which keeps their periods distinct
      */

@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /**
  * Builds tables of time zone offsets from this node's JDK, because the state machine has no time zone data of its own.
- * The leader renews the tables in use years before they end, or when it has newer data. Only one thread may call {@link
- * #renewIfDue}.
+ * The leader replaces a stored table years before it runs out, or as soon as its own JDK has newer time zone data. Only
+ * one thread may call {@link #renewIfDue}.
  */
 public final class TimeZones {
 

@@ -31,7 +31,10 @@ final class OidcSignOut {
 
     private static final String TOO_LONG_MARKER = "-";
 
-    /** If the kiosk's sign-out takes longer, its user may have left, so the kiosk starts again. */
+    /**
+     * How long the kiosk's sign-in result is kept during the sign-out. After that, the user may have left, so the kiosk
+     * returns to its start screen.
+     */
     private static final Duration KIOSK_SIGN_OUT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Pattern KIOSK_RESULT = Pattern.compile("/hall\\?kiosk&(signed-in|refused=\\w+)");
@@ -91,8 +94,8 @@ final class OidcSignOut {
 
     /**
      * Ends the session that a sign-in at the kiosk has created at the account service. The browser is sent there only
-     * if the service is known to redirect back without a prompt; otherwise this node calls the service. @return the
-     * redirect that must follow the sign-in
+     * if the service is known to redirect back without a prompt; otherwise this node calls the service. Returns the
+     * redirect that must follow the sign-in.
      */
     CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult visitor, String page) {
         SignInCookie.LEFT.set(context);

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 /**
  * Signs in users who have been authenticated by a reverse proxy in front of the nodes, and signs them out there.
  *
- * <p>A SAML module can end the identity provider's session only while it has a session of its own, which it loses after
- * a timeout, a restart or many other sign-ins. So a sign-out first visits a path that requires authentication, where
- * the module gets a new session from the provider if necessary.
+ * <p>The proxy's SAML module needs a session of its own to end the identity provider's session. The module's session
+ * can be lost through a timeout, a restart or many other sign-ins. So a sign-out first visits a path that requires
+ * authentication, where the module gets a new session from the provider if necessary.
  */
 final class ProxySignIn {
 

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The cookies that track sign-in attempts ("visits") at the university's account service. Each visit has its own
- * cookie, because users open several tabs. A visit's {@code state} ends with the page on which it began, so the page is
- * known even without the cookie.
+ * The cookies that track sign-in attempts at the university's account service. Each attempt has its own cookie, because
+ * users open several tabs. An attempt's {@code state} ends with the path of the page where the sign-in began, so the
+ * page is known even without the cookie.
  */
 final class SignInAttemptCookies {
 
@@ -27,7 +27,7 @@ final class SignInAttemptCookies {
     private static final String COOKIE_PREFIX = LATEST_COOKIE + "_";
     private static final Pattern STATE_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-    /** The beginning of a visit's {@code state} if the user wants to stay signed in. */
+    /** The prefix of an attempt's {@code state} if the user wants to stay signed in. */
     private static final String STAY_SIGNED_IN_PREFIX = "stay-signed-in_";
 
     /** The cookie lifetime. Users may need a while to find their second factor. */

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Slows down password guessing and mass registration. Only failed sign-ins count, so a whole campus can sign in from
- * one address. Other people's failures can't lock an owner out at an address that the account has used before: every
- * password from that address is checked, but responses are delayed after many failures. Thread-safe.
+ * one address. An account is never locked out at an address from which it has been used before, so others cannot lock
+ * out its owner. Repeated failures from such an address only delay the responses. Thread-safe.
  */
 public final class AttemptLimiter {
 

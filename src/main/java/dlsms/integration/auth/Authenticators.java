@@ -22,7 +22,8 @@ import org.bouncycastle.util.encoders.Base32;
 
 /**
  * Creates the secrets of authenticator apps and checks their codes (RFC 6238 with SHA-1, six digits and 30 seconds). A
- * secret is derived from the cluster's secret and a random seed, so the log and the events contain none. Thread-safe.
+ * secret is derived from the cluster's secret and a random seed, so it never appears in the log or the events.
+ * Thread-safe.
  */
 public final class Authenticators {
 
@@ -42,7 +43,7 @@ public final class Authenticators {
     }
 
     /**
-     * What an app needs.
+     * The data for setting up an authenticator app.
      *
      * @param secret in Base32, for typing
      * @param uri the {@code otpauth} URI, for scanning

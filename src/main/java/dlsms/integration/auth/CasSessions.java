@@ -40,7 +40,7 @@ public final class CasSessions {
 
     /** Creates the name of a session. Returns empty if there is no secret yet. */
     public Optional<String> createName(Session casSession) {
-        // A time with a fraction of a second is written in microseconds, which earlier releases can't read.
+        // Write whole seconds where possible, because earlier releases can't read the microsecond format.
         Instant end = casSession.signIn().plus(LIFETIME);
         String session = casSession.user().value() + "-" + (end.getNano() == 0 ? end.getEpochSecond() : Micros.of(end));
         return secrets.get().stream().findFirst().map(secret -> sign(session, secret));

@@ -54,7 +54,7 @@ public final class DeviceKeys {
     /** The content of a door lock's or a calendar's key. */
     public record RoomDevice(Kind kind, User account, SeatId room, Instant expiresAt) {}
 
-    /** A verified key, with the parts that say where it is valid. */
+    /** A verified key. Its location is either a branch and an area, or a room's id. */
     private record VerifiedKey(User account, Instant expiresAt, List<String> location) {}
 
     public String issue(Device device) {

@@ -13,7 +13,7 @@ public final class QrCodes {
 
     private QrCodes() {}
 
-    /** Returns the SVG image of an address. */
+    /** Returns the QR code of a URL as an SVG image. */
     public static String svg(String url) {
         ByteMatrix modules = modules(url);
         int size = modules.getWidth() + 2 * QUIET_ZONE_MODULES;

@@ -32,14 +32,13 @@ public final class ResetCodes {
 
     /**
      * @param secret the cluster's secret
-     * @param includesChangeCounters whether a code stays invalid when a change of email address or role is reverted.
-     *     Nodes below
-     * level 4
-     *     would compute other codes
+     * @param includesChangeCounters whether a code stays invalid after a change of email address or role is reverted.
+     *     Requires level 4, because nodes at lower levels compute different codes
      */
     public ResetCodes(byte[] secret, boolean includesChangeCounters) {
         this.includesChangeCounters = includesChangeCounters;
-        // A separate key, because administrators choose the request ids from which their codes are derived.
+        // Use a separate key. Administrators choose the request ids from which sign-in codes are derived, so with a
+        // shared key they could reproduce a reset code.
         this.codes = new OneTimeCodes(Hmac.of(secret, "password reset"));
     }
 

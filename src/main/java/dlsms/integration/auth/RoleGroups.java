@@ -36,8 +36,8 @@ public record RoleGroups(List<Group> groups) {
     }
 
     /**
-     * Returns the highest role that a person's groups give, in all branches for which they give it. Returns empty if no
-     * groups are configured.
+     * Returns the highest role granted by a person's groups, with all branches in which that role is granted. Returns
+     * empty if no groups are configured.
      */
     public Optional<Assignment> assignment(Predicate<Group> isMember) {
         if (groups.isEmpty()) {

@@ -19,7 +19,7 @@ public final class StrictMode {
     /** The lifetime of a code that staff create for one user. */
     public static final int CODE_LIFETIME_DAYS = 1;
 
-    /** The lifetime of the codes from an import, which have to be handed out first. */
+    /** The lifetime of codes created by an import. It is longer because distributing them takes time. */
     public static final int IMPORT_CODE_LIFETIME_DAYS = 7;
 
     /** The score that zxcvbn gives to a password that takes more than 100 million guesses. */

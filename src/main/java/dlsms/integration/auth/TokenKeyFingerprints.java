@@ -52,7 +52,7 @@ public final class TokenKeyFingerprints {
     public SortedSet<String> mismatchedNodes() {
         SortedSet<String> differing = new TreeSet<>();
         if (byPeer.isEmpty()) {
-            return differing; // avoids local(), which is slow on first use
+            return differing; // computing the local fingerprints is slow on first use
         }
         List<String> ours = local();
         byPeer.forEach((node, theirs) -> {

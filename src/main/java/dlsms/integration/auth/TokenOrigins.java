@@ -16,7 +16,10 @@ import java.util.Optional;
  */
 final class TokenOrigins {
 
-    /** The claim with which a restored cluster marks its tokens, because a configured secret doesn't identify it. */
+    /**
+     * The claim that identifies the restored cluster that issued a token. The signature is not enough, because several
+     * clusters may share a configured secret.
+     */
     static final String CLUSTER_CLAIM = "cluster";
 
     private TokenOrigins() {}
@@ -39,7 +42,8 @@ final class TokenOrigins {
         if (isSigned) {
             return isForSameAccount(cluster, token, content);
         }
-        // An operator who has replaced the cluster's secret with a configured one has revoked the earlier ones too.
+        // Secrets from before a restore count only while the cluster's own secret is in use. Replacing it with a
+        // configured secret revokes them too.
         return keys.keys().stream().anyMatch(key -> Arrays.equals(key.secret(), cluster.tokenSecret()))
                 && isPreRestoreApiKey(cluster, token, content);
     }
@@ -57,7 +61,8 @@ final class TokenOrigins {
                         .anyMatch(mark::equals);
     }
 
-    // Sessions are not accepted, because people can sign in again, and their later sign-outs may be lost.
+    // Only API keys are accepted, not sessions. The restore may have lost a session's sign-out, and users can simply
+    // sign in again.
     private static boolean isPreRestoreApiKey(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
             throws JOSEException {
         if (!MachineAccountIds.isProgram(content.studentId())) {

@@ -53,7 +53,8 @@ public sealed interface TokenStatus {
      * How a token was issued. Tokens of release 0.4 and earlier contain only the sign-in time, in whole seconds.
      *
      * @param signInTime the time of the sign-in to the microsecond, which identifies the session
-     * @param lastSignOut the account's last sign-out on all devices before that. A later sign-out revokes the token
+     * @param lastSignOut the account's last sign-out on all devices before this sign-in. A later sign-out revokes the
+     *     token
      * @param issuer the person who created the API key, or 0
      * @param byAdministrator whether the API key was created with less than full rights
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use

@@ -29,10 +29,10 @@ public final class Tokens {
     /** How long a token is valid. */
     public static final Duration LIFETIME = Duration.ofHours(24);
 
-    /** How long a session that stays signed in lasts without a renewal. */
+    /** How long a persistent ("stay signed in") session lasts without a renewal. */
     public static final Duration IDLE_TIMEOUT = Duration.ofDays(30);
 
-    /** The default for the number of days after which a session that stays signed in ends. */
+    /** The default maximum lifetime of a persistent ("stay signed in") session. */
     public static final int DEFAULT_PERSISTENT_SESSION_DAYS = 90;
 
     /** The minimum length of a secret. HS256 needs a secret at least as long as its hash. */
@@ -76,13 +76,16 @@ public final class Tokens {
      *     signing, and all are used for verifying. Called on every use, so the secrets may change. Each has at least
      *     {@link #SECRET_BYTES_MIN} bytes
      * @param clock the wall clock
-     * @param persistentSessionMax how long after the sign-in a session that stays signed in ends, or zero to allow none
+     * @param persistentSessionMax the maximum lifetime of a persistent session, or zero to disable persistent sessions
      */
     public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock, Duration persistentSessionMax) {
         this(secrets, Optional::empty, clock, persistentSessionMax);
     }
 
-    /** @param cluster supplies the cluster's identity, which decides about tokens from before a restore */
+    /**
+     * @param cluster supplies the cluster's identity, which determines whether tokens from before a restore are
+     *     accepted
+     */
     public Tokens(
             Supplier<List<byte[]>> secrets,
             Supplier<Optional<Cluster>> cluster,
@@ -136,8 +139,9 @@ public final class Tokens {
     }
 
     /**
-     * Issues the next token of a session that stays signed in or ends when idle. It keeps the origin, so a sign-out
-     * revokes it even if this node has not applied that sign-out yet. Returns empty if there is no secret yet.
+     * Renews the token of a persistent session or a session with an idle timeout. The new token keeps the origin of the
+     * old one. It is therefore revoked by the same sign-outs, including any that this node has not applied yet. Returns
+     * empty if there is no secret yet.
      */
     public Optional<String> renew(TokenStatus.Valid session) {
         return sign(

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The message that is published when a cache scope has changed. It is plain text with three fields, so that other
  * programs can read it too.
  *
- * @param index answers of earlier versions are obsolete
+ * @param index the log index of the change; cached answers with a lower version are obsolete
  */
 record Invalidation(String cluster, long index, String scope) {
 

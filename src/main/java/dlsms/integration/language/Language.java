@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 
-/** The texts that readers of one language see. Immutable. */
+/** All user-facing texts in one language. Immutable. */
 public final class Language {
 
     static final String NAME_KEY = "language:name";
@@ -79,14 +79,17 @@ public final class Language {
         return sections.getOrDefault(name, Map.of());
     }
 
-    /** Returns whether readers see English words for lack of a translation. */
+    /** Returns whether the text is shown in English because it has no translation. */
     public boolean isUntranslated(String key) {
         return fallbackKeys.contains(key)
                 && !key.startsWith("language:")
                 && texts.get(key).hasWords();
     }
 
-    /** Returns the keys in a section that need English plural rules. In French, for example, 0 is singular. */
+    /**
+     * Returns the keys of a section's plural texts that fall back to English. These need English plural rules, which
+     * may differ from the language's own: in French, for example, 0 is singular.
+     */
     public List<String> englishPluralKeys(String section) {
         return fallbackKeys.stream()
                 .filter(key -> key.startsWith(section + ":") && texts.get(key).isPlural())

@@ -45,8 +45,9 @@ public final class MessageFactory {
     private static final Duration FREE_SEAT_LIFETIME = Duration.ofHours(1);
 
     /**
-     * The queue limit for webhook messages. At this size, a webhook that has used up its share gets no new messages, so
-     * an unreachable receiver delays neither people nor other receivers. Operators can replay the skipped messages.
+     * The queue limit for webhook messages, shared equally among the webhooks. Once it is reached, new messages are
+     * skipped for each webhook that has used up its share. This keeps an unreachable receiver from delaying other
+     * messages. Operators can replay the skipped messages.
      */
     static final int WEBHOOK_MESSAGES_MAX = 20_000;
 
@@ -64,8 +65,8 @@ public final class MessageFactory {
     }
 
     /**
-     * Prefixes an id with the cluster's id, because another cluster, such as a test installation, uses the same
-     * numbers.
+     * Prefixes a message id with the start of the cluster's id. Otherwise two clusters, such as production and test,
+     * would generate the same message ids.
      */
     public static String withClusterPrefix(Optional<Cluster> cluster, String id) {
         return cluster.map(known -> known.id()
@@ -96,7 +97,7 @@ public final class MessageFactory {
                         .flatMap(current -> Stream.concat(create(user, current, id), toWebhooks(current, id))));
     }
 
-    /** Returns the notice without the fields that nodes of this level would lose. */
+    /** Returns the notice without the fields that the given cluster level does not support. */
     public static PersonalNotice forLevel(PersonalNotice notice, Level level) {
         return level.has(Behaviour.EXTENDED_NOTICES) ? notice : notice.replacing(Optional.empty());
     }
@@ -147,7 +148,7 @@ public final class MessageFactory {
      * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
      */
     public static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
-        // A webhook message names the user whom it concerns.
+        // For a staff notice, the webhook gets the reservation's owner as the user.
         PersonalNotice sent = notice.isForStaff()
                 ? notice.withRecipient(notice.reservation().orElseThrow().user())
                 : notice;

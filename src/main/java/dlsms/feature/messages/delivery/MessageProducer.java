@@ -51,7 +51,7 @@ public final class MessageProducer implements AutoCloseable {
     private static final long ROUND_DELAY_MILLIS = 1; // short, because each round already lasts ROUND_MILLIS
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
-    /** The maximum number of notice batches per round. At 20,000 reservations per second, a round has two. */
+    /** The maximum number of notice batches per round. A load of 20,000 reservations per second needs two. */
     private static final int BATCHES_PER_ROUND_MAX = 100;
 
     /** The read position is stored after at most this many entries, so that a new leader has little to reread. */

@@ -16,7 +16,7 @@ public final class RetryAfter {
 
     /**
      * Returns the delay that a response asks for, between {@code min} and {@link QueuedMessage#RETRY_DELAY_MAX}. The
-     * queue would attribute a longer delay to a wrong clock, and retry at once.
+     * cap is needed because the queue treats a longer delay as a clock error and retries immediately.
      */
     public static Duration of(HttpResponse<?> response, Instant now, Duration min) {
         return response.headers()

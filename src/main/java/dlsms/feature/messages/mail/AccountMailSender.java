@@ -25,7 +25,7 @@ public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AccountMailSender.class);
 
-    /** How long a node that stops waits for the emails that are being sent. */
+    /** How long shutdown waits for emails that are still being sent. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final ExecutorService executor =

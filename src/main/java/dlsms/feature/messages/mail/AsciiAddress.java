@@ -5,7 +5,10 @@ import jakarta.mail.internet.InternetAddress;
 import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 
-/** Converts email addresses to ASCII. SMTP would otherwise send only the low byte of each letter: another address. */
+/**
+ * Converts email addresses to ASCII. Without this, only the low byte of each character would be sent, and the email
+ * would go to a different address.
+ */
 final class AsciiAddress {
 
     private AsciiAddress() {}

@@ -54,7 +54,10 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
         };
     }
 
-    /** Returns whether the guest has confirmed, or was removed from the list, so that their answer is unknown. */
+    /**
+     * Returns whether the guest's calendar may contain the meeting. This is true for a confirmed guest, and is assumed
+     * for a removed guest, whose answer is no longer stored.
+     */
     private static boolean mayBeInCalendar(PersonalNotice notice) {
         return notice.reservation()
                 .flatMap(room -> room.party().guest(notice.user()))

@@ -30,22 +30,28 @@ record DeliveryReport(String token, List<String> failures) {
     /** The number of bytes read from each email. The rest is ignored. */
     static final int MAIL_BYTES_MAX = 256 << 10;
 
-    /** An email with more lines that may start a MIME part is not a report. */
+    /** The maximum number of possible MIME boundary lines in a report. Emails with more are ignored. */
     static final int BOUNDARY_LINES_MAX = 1_000;
 
     /** The number of characters used from the human-readable explanation. */
     private static final int EXPLANATION_CHARS_MAX = 10_000;
 
-    /** An email with a longer content type is not a report. The parser takes quadratic time for a long boundary. */
+    /**
+     * The maximum length of a content type. Emails that exceed it are ignored, because parsing a long MIME boundary
+     * takes quadratic time.
+     */
     static final int CONTENT_TYPE_CHARS_MAX = 2_000;
 
-    /** An email whose status has more blocks (one per recipient, and one for the server) is not a report. */
+    /** The maximum number of status blocks in a report, which has one per recipient and one for the server. */
     static final int STATUS_BLOCKS_MAX = 100;
 
     /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
     private static final int DEPTH_MAX = 4;
 
-    /** The start of Google's explanation for an unknown address. Its status only quotes the recipient's server. */
+    /**
+     * The start of Google's explanation for an unknown address. The explanation is needed because Google's status part
+     * only quotes the recipient's server.
+     */
     private static final String GOOGLE_UNKNOWN_ADDRESS = "** Address not found **";
 
     private static final Session SESSION = Session.getInstance(new Properties());
@@ -73,7 +79,10 @@ record DeliveryReport(String token, List<String> failures) {
         return !failures.isEmpty() && failures.stream().allMatch(UnknownAddress::isIndicatedBy);
     }
 
-    /** Counts the lines that start with two hyphens, because the parser builds all parts before it can count them. */
+    /**
+     * Counts the lines that start with two hyphens, as an upper bound on the number of MIME parts. The parser cannot
+     * count parts without building them all.
+     */
     private static long countBoundaryLines(byte[] mail, int length) {
         return IntStream.range(0, length - 2)
                 .filter(at -> (mail[at] == '\n' || mail[at] == '\r') && mail[at + 1] == '-' && mail[at + 2] == '-')

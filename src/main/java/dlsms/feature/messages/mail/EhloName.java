@@ -20,7 +20,10 @@ public record EhloName(Optional<String> configured, Optional<String> siteHost) {
     private static final Pattern ADDRESS_LITERAL =
             Pattern.compile("\\[(\\d{1,3}(\\.\\d{1,3}){3}|IPv6:[\\p{XDigit}:.]+)]");
 
-    /** Used if even the sender has no domain, which only a mail server on the same machine accepts. */
+    /**
+     * The fallback if no qualified name is available, not even the sender's domain. Only a mail server on the same
+     * machine accepts such a sender.
+     */
     private static final String LOOPBACK = "[127.0.0.1]";
 
     /** @throws IllegalArgumentException if the configured name is invalid */

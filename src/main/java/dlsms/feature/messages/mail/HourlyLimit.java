@@ -14,7 +14,7 @@ final class HourlyLimit {
     private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
     private final LongSupplier nanoClock;
-    // A ring buffer of the most recent send times. The oldest is at index {@code sent % length}.
+    // A ring buffer of the most recent send times. The oldest is at index {@code sentCount % length}.
     private final long[] sendTimes;
     private long sentCount;
 

@@ -16,7 +16,7 @@ final class MailCircuitBreaker {
 
     private static final Duration RETRY_DELAY_MAX = Duration.ofMinutes(2);
 
-    /** The number of different recipients, without a success in between, after which the server is blamed. */
+    /** The server is considered faulty once emails to this many different recipients have failed in a row. */
     private static final int FAILED_RECIPIENTS_MAX = 3;
 
     private final LongSupplier nanoClock;

@@ -37,7 +37,7 @@ final class MailConnections implements AutoCloseable {
 
     private record Connection(Transport transport, long lastUsedNanos) {}
 
-    /** The connection broke during an email, which doesn't mean that the server is down. */
+    /** Thrown if the connection breaks while an email is being sent. The server may still be up. */
     static final class BrokenConnectionException extends MessagingException {
 
         private static final long serialVersionUID = 1;

@@ -35,7 +35,7 @@ record MailFault(DeliveryResult delivery, Scope scope) {
          * The server refuses the sender's settings. If it accepted other emails with them, only this email is affected.
          */
         SETTINGS,
-        /** Either this email or the server is at fault. Only other emails can show which. */
+        /** The cause may be this email or the server. If other emails fail too, it is the server. */
         UNCLEAR,
         SERVER
     }

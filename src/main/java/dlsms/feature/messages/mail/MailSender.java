@@ -117,8 +117,8 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     /**
-     * Returns why no emails can be sent. Unless an outage is known, it signs in to the server, because a follower may
-     * not have sent anything for days. Concurrent callers share one connection.
+     * Returns the problem that prevents sending, if any. If no problem is known, this signs in to the server as a test,
+     * because a follower may not have sent an email for days. Concurrent callers share one connection.
      */
     public synchronized CompletableFuture<Optional<String>> check() {
         if (lastCheck.isDone()) {

@@ -31,7 +31,10 @@ final class PushIdentity {
     /** How long a token is reused. Apple asks senders not to renew it more than once an hour. */
     private static final Duration TOKEN_REUSE_PERIOD = Duration.ofHours(6);
 
-    /** The limit on cached tokens. Browsers can name any subdomain of some push services. */
+    /**
+     * The maximum number of cached tokens. Each origin needs a token, and wildcards in the allowlist permit any number
+     * of origins.
+     */
     private static final int CACHED_TOKENS_MAX = 1_000;
 
     /** The curve order's 256 bits plus 64, which makes all keys equally likely (FIPS 186-5, appendix A.2.1). */

@@ -55,7 +55,10 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     private static final int GONE = 410;
     private static final int SERVER_ERROR = 500;
 
-    /** Client errors that are retried: throttling by Windows, a proxy's sign-in, a timeout, and throttling. */
+    /**
+     * The 4xx statuses that are retried: 406 (throttling by Windows), 407 (proxy authentication), 408 (timeout) and 429
+     * (throttling).
+     */
     private static final Set<Integer> RETRYABLE_STATUSES = Set.of(406, 407, 408, 429);
 
     private static final int RESPONSE_BYTES_MAX = 16_384;

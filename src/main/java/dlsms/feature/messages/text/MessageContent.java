@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param place empty if the notice is not about a seat
  * @param links the message's links; the first is shown as a button
  * @param loan present if the notice is about a loan or an application
- * @param roomAnswer the answer to the question for rooms in an email to an approver; otherwise empty
+ * @param roomAnswer the host's answer to the library's question about room reservations; empty except in emails to
+ *     approvers
  */
 public record MessageContent(
         String id,

@@ -14,7 +14,10 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Creates a message's links: the reader's available actions or, failing that, a link to a details page. */
+/**
+ * Creates a message's links: one for each action that the recipient can take, or a link to a page if there are no
+ * actions.
+ */
 public final class MessageLinks implements BiFunction<User, PersonalNotice, List<MessageContent.Link>> {
 
     private final String site;

@@ -160,7 +160,7 @@ public record MessageText(Language language, String subject, String advice, List
         return values;
     }
 
-    /** Removes the words that mail programs would turn into links, because users write these texts. */
+    /** Removes everything from user-written text that an email client would display as a link. */
     private static String withoutLinks(String text) {
         return LINK.matcher(text).replaceAll("…");
     }

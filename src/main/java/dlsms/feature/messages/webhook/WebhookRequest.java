@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param extraKinds the names of the optional kinds of notice that it receives, in any case
  * @param ownActions empty to keep the setting of the replaced webhook
- * @param token empty to keep the token of the replaced webhook, which is never sent to another URL
+ * @param token empty to keep the token of the replaced webhook, provided that the URL is unchanged
  */
 public record WebhookRequest(
         String name, String url, List<String> extraKinds, Optional<Boolean> ownActions, Optional<String> token) {
