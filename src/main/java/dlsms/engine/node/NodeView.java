@@ -39,7 +39,7 @@ public record NodeView(
     /**
      * The members according to the newest membership in this node's log.
      *
-     * @param index index of its entry; 0 for the founders
+     * @param index index of the membership's log entry; 0 for the founding members
      * @param committed false while the change is under way and can still be undone
      * @param members the members, by name
      */

@@ -4,10 +4,9 @@ import java.time.Duration;
 
 /**
  * A clock that stops while the whole process is suspended (SIGSTOP, a frozen container, a migrating virtual machine).
- * On the node's clock, a write during such a pause would seem to take as long as the pause, and the disk would be
- * blamed. A thread that doesn't use the disk samples the clock regularly; a long gap between samples means that nothing
- * in this process ran. Before the first sample this clock equals the node's. One thread calls {@link #sample}; any
- * thread may call {@link #nanos}.
+ * It is used to time disk writes, so that such a pause is not mistaken for a slow disk. A thread that doesn't use the
+ * disk samples the clock regularly; a long gap between samples means that nothing in this process ran. Before the first
+ * sample this clock equals the node's. One thread calls {@link #sample}; any thread may call {@link #nanos}.
  */
 final class PauseAwareClock {
 

@@ -134,7 +134,7 @@ final class PendingProposals {
         }
     }
 
-    /** Answers Unknown for proposals whose entries were replaced by a snapshot up to {@code base}. */
+    /** Reports an unknown outcome for the proposals up to {@code base}, whose entries the snapshot replaced. */
     void onSnapshotInstalled(LogPosition base) {
         while (!appended.isEmpty() && appended.firstKey().index() <= base.index()) {
             finish(
@@ -206,8 +206,8 @@ final class PendingProposals {
     }
 
     /**
-     * Answers proposals whose deadline has passed while the main loop hangs. The loop may be processing any of them, so
-     * the answer is Unknown. They count as waiting until the loop resumes and removes them. Thread-safe.
+     * Answers proposals whose deadline has passed while the main loop hangs. The outcome is reported as unknown,
+     * because the loop may be processing them. The proposals stay registered until the loop resumes. Thread-safe.
      */
     void answerOverdue() {
         for (Proposal proposal : waiting.values()) {
@@ -385,8 +385,8 @@ final class PendingProposals {
     }
 
     /**
-     * Answers a proposal at the end of the turn. Use only for a proposal that a turn has already taken, since no later
-     * turn can take it again.
+     * Answers a proposal at the end of the turn. The proposal must already have left the inbox; otherwise a later turn
+     * could still append it.
      */
     private void answerAfterTurn(Proposal proposal, ProposalOutcome result) {
         unregister(proposal);

@@ -6,8 +6,8 @@ import java.util.Collection;
 /**
  * Groups proposals into batches. Replicating a batch (an append, a sync and an acknowledgement per follower) costs
  * nearly the same for one entry as for a hundred, so new proposals are collected while the previous batch is in flight.
- * After a large batch, the next batch waits briefly for a proposal from each caller that was just answered, because
- * these callers will soon propose again.
+ * Callers usually propose again soon after they are answered. After a large batch, the next batch therefore waits
+ * briefly for those callers.
  *
  * <p>A single caller never waits. The wait for an in-flight batch is bounded; after that the next batch is sent in
  * parallel. Guarded by the inbox's lock.

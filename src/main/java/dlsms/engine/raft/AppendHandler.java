@@ -42,8 +42,8 @@ final class AppendHandler {
         long stored = store(append.entries());
         long lastMatched = previous.index() + stored;
         recordMatch(append.term(), lastMatched);
-        // leaderCommit alone is not enough: beyond the last entry of this request, this log may still hold entries from
-        // another leader (§5.3).
+        // Commit no further than the last entry of this request. Later entries in this log may come from another leader
+        // (§5.3).
         state.log().commitTo(Math.min(Math.max(append.leaderCommit(), reportedCommitIndex), lastMatched));
         if (stored < append.entries().size()) {
             LogPosition local = state.log().positionAt(lastMatched);
@@ -95,7 +95,7 @@ final class AppendHandler {
         }
     }
 
-    // Appends the entries and returns how many of them are now in the log: all, unless the disk is full. <p>The log is
+    // Appends the entries and returns how many of them are now in the log: all, unless the disk is full. The log is
     // truncated only at a conflicting entry, because a delayed or duplicate request may end before entries that are
     // already acknowledged. A NOOP is accepted even on a full disk: it is small, there is only one per election, and
     // without it a new leader can neither commit nor serve reads.

@@ -5,9 +5,9 @@ public enum DiskHealth {
     GOOD,
     /**
      * Free space is too low to accept new data. A leader tries to transfer leadership, but keeps leading until another
-     * node takes over, because reads need a leader. For the same reason a node with a full disk accepts a NOOP, and
-     * campaigns if no leader was elected within a whole timeout. If the new leader's log ends with commands that a
-     * majority can't store, its NOOP and all reads are blocked until space is freed.
+     * node takes over, because reads need a leader. A node with a full disk also accepts a NOOP, and campaigns if no
+     * leader was elected within an election timeout. A new leader's log may end with commands that a majority can't
+     * store. In that case its NOOP and all reads are blocked until space is freed.
      */
     FULL,
     /**

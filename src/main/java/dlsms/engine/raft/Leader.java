@@ -98,8 +98,8 @@ final class Leader implements RaftRole {
     /**
      * Returns whether a majority of the voters answered within the last {@code ticks}; this node counts if it is a
      * voter. A peer that has never answered this leader gets twice as long: it may have just started, and still be
-     * connecting or reading its log. Stepping down earlier would not speed up the election, because the followers that
-     * are in contact with this leader wait just as long.
+     * connecting or reading its log. The extra time doesn't delay an election, because the followers that are in
+     * contact with this leader wait just as long.
      */
     boolean hasActiveMajority(int ticks, long nowTick) {
         int active = isVoter ? 1 : 0;

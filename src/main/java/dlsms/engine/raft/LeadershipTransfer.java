@@ -54,8 +54,8 @@ final class LeadershipTransfer {
         sendTimeoutNow(leader);
     }
 
-    // Returns whether a leader that is no longer a voter must step down. Such a leader stays in office until its
-    // removal and the first entry of its term are both committed.
+    // Returns whether a leader that is no longer a voter must step down. It remains the leader until its removal and
+    // the first entry of its term are both committed.
     private boolean mustStepDown(Leader leader) {
         long until = Math.max(leader.firstIndex(), state.membershipAt().index());
         return !state.isVoter() && until <= state.log().commitIndex();

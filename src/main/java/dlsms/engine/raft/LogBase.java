@@ -16,7 +16,7 @@ public record LogBase(LogPosition position, long chain) {
         return position.index();
     }
 
-    // Implemented explicitly, because generating a record's method at the first call slows down startup.
+    // Written out, because the default record method is generated at its first call, which slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogBase base && position.equals(base.position) && chain == base.chain;

@@ -22,7 +22,7 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return byTerm == 0 ? Long.compare(index, other.index) : byTerm;
     }
 
-    // Implemented explicitly, because generating a record's method at the first call slows down startup.
+    // Written out, because the default record method is generated at its first call, which slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogPosition position && term == position.term && index == position.index;

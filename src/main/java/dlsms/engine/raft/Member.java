@@ -6,7 +6,8 @@ import java.util.Locale;
  * A member of the cluster.
  *
  * @param address address of its peer port, {@code HOST:PORT}; Raft only stores it
- * @param disk id of the data folder whose votes and acknowledgements count; 0 for any
+ * @param disk id of the member's data folder. Votes and acknowledgements from any other folder don't count; 0 accepts
+ *     any folder
  */
 public record Member(NodeId id, String address, Role role, long disk) {
 

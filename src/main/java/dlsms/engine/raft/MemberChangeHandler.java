@@ -51,8 +51,8 @@ final class MemberChangeHandler {
     }
 
     // Returns the reason why a membership change can't start now, if any. The old and new majorities are guaranteed to
-    // overlap only if the memberships differ by one voter and the old membership is known to be committed. Committing
-    // an entry in the leader's own term proves the latter (T§4.1, and its 2015 correction).
+    // overlap only if the memberships differ by one voter and the old membership is known to be committed. The leader
+    // knows this once it has committed an entry of its own term (T§4.1, and its 2015 correction).
     private Optional<String> checkCanChangeNow(Leader leader) {
         if (state.log().commitIndex() < leader.firstIndex()) {
             return Optional.of("the leader has not committed an entry of its own term yet; try again");

@@ -19,7 +19,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
         return value.compareTo(other.value);
     }
 
-    // Implemented explicitly, because generating a record's method at the first call slows down startup.
+    // Written out, because the default record method is generated at its first call, which slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId id && value.equals(id.value);

@@ -217,8 +217,8 @@ final class Progress {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // In these states a rejection only shows that the peer is alive, because the peer has either the requested
-            // position or no usable log.
+            // A rejection gives no new information here: a REFUSING peer is known to have the requested position, and a
+            // SNAPSHOT peer is known to have no usable log.
             case REFUSING, SNAPSHOT -> false;
         };
     }

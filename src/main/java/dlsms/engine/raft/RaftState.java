@@ -93,9 +93,9 @@ final class RaftState {
         return health == DiskHealth.GOOD && mayLead();
     }
 
-    // Returns whether this node may become leader. Besides voters, this includes a voter whose removal isn't committed
-    // yet, and a member whose vote is needed although it doesn't know that it is a voter. Such a node may be the only
-    // electable node, because no other node has its latest entries (T§4.2.2). It counts neither towards its own
+    // Returns whether this node may become leader. Voters may, and so may two kinds of non-voter: a node whose removal
+    // isn't committed yet, and a member that an outdated candidate has asked for its vote. Such a node may have entries
+    // that no other node has, which makes it the only electable node (T§4.2.2). It counts neither towards its own
     // election nor towards commits. A voter whose disk differs from the recorded disk must not lead, because it would
     // wrongly count towards majorities.
     private boolean mayLead() {

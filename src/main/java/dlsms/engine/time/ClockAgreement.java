@@ -33,8 +33,8 @@ public record ClockAgreement(long offsetMicros, int clocks) {
      * clock is correct. The true time lies where the most intervals overlap, provided that they form a majority. The
      * result is the median clock, so a clock at the edge of the overlap has no influence.
      *
-     * <p>A silent clock counts as agreeing with the largest group. If two groups are equally large and neither is a
-     * majority without silent clocks, the group with the node's own clock wins.
+     * <p>A clock that doesn't report its time counts as agreeing with the largest group. If two groups are equally
+     * large and both need such clocks for a majority, the group with the node's own clock wins.
      *
      * @param skewMicrosMax clocks that differ by more than this don't agree
      */

@@ -189,8 +189,8 @@ final class ForwardLink {
     }
 
     /**
-     * Answers Unknown for proposals that were sent, and Refused for those still queued, which were certainly not
-     * appended.
+     * Fails all proposals. Sent proposals get an unknown outcome. Queued proposals are refused, because they can't have
+     * been appended.
      */
     private void failAll(String why) {
         sent.values().removeIf(forwarded -> finish(forwarded, new ProposalOutcome.Unknown(why)));

@@ -38,9 +38,7 @@ public final class MemberDiscovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /**
-     * How long an answer stays valid. For this long after startup, discovery completes only if all nodes have answered.
-     */
+    /** How long an answer stays valid, and how long discovery waits after startup for all nodes to answer. */
     private static final Duration ANSWER_LIFETIME = Duration.ofSeconds(1);
 
     private static final int ROUNDS_PER_LOG_LINE = 50;

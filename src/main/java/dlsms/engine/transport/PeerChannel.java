@@ -29,8 +29,8 @@ final class PeerChannel implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
     /**
-     * The time after which a connection attempt is abandoned, because a new attempt may succeed immediately. Longer
-     * than any round trip.
+     * A connection attempt that takes longer than this counts as stuck, and {@link #connectNow} restarts it. The value
+     * exceeds any round-trip time.
      */
     private static final Duration STUCK_CONNECT_THRESHOLD = Duration.ofMillis(300);
 

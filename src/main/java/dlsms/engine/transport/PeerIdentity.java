@@ -41,8 +41,8 @@ final class PeerIdentity implements ServerInterceptor {
     static final Metadata.Key<String> OTHER_CLUSTER_ID = key("x-dlsms-other-cluster-id");
 
     /**
-     * An additional trailer, sent if the refusing node's cluster was recovered from the caller's cluster without the
-     * caller.
+     * The trailer that tells a caller that its cluster was recovered without it. Nodes of the recovered cluster add it
+     * to their refusals.
      */
     static final Metadata.Key<String> SUPERSEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 

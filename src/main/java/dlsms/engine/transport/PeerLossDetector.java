@@ -7,10 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reports the loss of a peer only once, although a dead peer breaks both the incoming and the outgoing connection.
- * Another loss is reported only after a message from the peer arrives while the outgoing connection is up; a message
- * alone is not enough, because the peer's last messages may be read after the first connection broke. For a peer that
- * is never reachable, only the first loss is reported. Thread-safe.
+ * Reports the loss of a peer only once, although a dead peer breaks both the incoming and the outgoing connection. The
+ * peer counts as recovered when a message from it arrives while the outgoing connection is up. Only then can it be
+ * reported again. A message alone is not enough, because it may have been sent before the loss. For a peer that is
+ * never reachable, only the first loss is reported. Thread-safe.
  */
 final class PeerLossDetector {
 

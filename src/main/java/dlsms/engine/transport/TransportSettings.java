@@ -70,8 +70,8 @@ public record TransportSettings(
          * @param commandBytesMax bytes of the largest command
          */
         public static Limits of(int appendBytesMax, int commandBytesMax) {
-            // The largest Append is smaller than appendBytesMax plus commandBytesMax. An entry's size includes a fixed
-            // overhead for its fields; the largest field values exceed it by 4 bytes, which is less than an eighth.
+            // The largest Append is smaller than appendBytesMax plus commandBytesMax. An entry's counted size includes
+            // a fixed overhead for its fields. The encoded fields can be 4 bytes larger, which an extra eighth covers.
             int entries = Math.addExact(appendBytesMax, appendBytesMax / 8);
             int messageBytesMax = Math.addExact(Math.addExact(entries, commandBytesMax), 64 << 10);
             return new Limits(
@@ -133,7 +133,7 @@ public record TransportSettings(
      *     up to half at random
      * @param backoffMax the longest delay
      * @param connect timeout of a connection attempt
-     * @param vote timeout of a vote request
+     * @param vote timeout of a vote request or another short call
      * @param idle a stream without answers for this long is closed together with its connection
      * @param removedPeerGrace how long the link to a removed node stays open; longer than an election timeout, so that
      *     the node learns of its removal

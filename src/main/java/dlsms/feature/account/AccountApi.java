@@ -267,8 +267,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     /**
-     * Returns the requested assignment. A request without a role keeps the current one, up to manager, so that a client
-     * that knows only branches can't promote anybody by accident.
+     * Returns the requested assignment. If the request has no role, the user keeps their current role, except that an
+     * administrator becomes a manager. A client that is unaware of roles therefore can't promote anybody by accident.
      */
     private CompletableFuture<Result<Optional<Assignment>>> assignment(
             CallContext incoming, UserId user, UpdateUserRequest request) {

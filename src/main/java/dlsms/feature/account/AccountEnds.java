@@ -34,8 +34,8 @@ public final class AccountEnds {
     }
 
     /**
-     * @param unusedMonths the months after which an unused account ends; 0 if unused accounts are kept
-     * @param endingCount the number of accounts that are scheduled to end
+     * @param unusedMonths the number of months after which an unused account expires; 0 if unused accounts are kept
+     * @param endingCount the number of accounts that are scheduled to expire
      */
     public record Overview(int unusedMonths, int endingCount, Capacity capacity) {}
 
@@ -61,7 +61,7 @@ public final class AccountEnds {
                 .thenCompose(done -> gateway.readAfterWrite(call, done, (state, any) -> overview(state)));
     }
 
-    /** Returns the accounts that are scheduled to end, earliest first. */
+    /** Returns the accounts that are scheduled to expire, earliest first. */
     public CompletableFuture<Result<List<User>>> listEnding(Call call) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
@@ -74,9 +74,9 @@ public final class AccountEnds {
     }
 
     /**
-     * Schedules accounts to end.
+     * Schedules accounts to expire.
      *
-     * @param days the number of days until the accounts end; 0 for the default
+     * @param days the number of days until the accounts expire; 0 for the default
      */
     public CompletableFuture<Result<Overview>> scheduleEnd(Call call, List<UserId> users, int days) {
         int daysLeft = days == 0 ? (int) AccountReview.NOTICE_PERIOD.toDays() : days;
@@ -99,7 +99,6 @@ public final class AccountEnds {
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
-    /** Keeps accounts that were scheduled to end. */
     public CompletableFuture<Result<Overview>> cancelEnd(Call call, List<UserId> users) {
         return Inputs.check(validateUserIds(users))
                 .then(valid -> writeInBatches(call, users, AccountCommand.NoteUse::new));

@@ -24,9 +24,10 @@ final class AccountLists {
     }
 
     /**
-     * Returns the matching accounts, ordered by number. Desk staff find only the account with this ID or card.
+     * Returns the matching accounts, ordered by number. For desk staff, the query must be a complete student ID or card
+     * number.
      *
-     * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
+     * @param query parts of a student ID, card number or name, ignoring case; an empty query matches all accounts
      * @param after only accounts with a higher number are returned
      */
     CompletableFuture<Result<List<User>>> find(Call call, String query, AccountFilter filter, UserId after, int max) {

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Writes the account activity that this node has seen to the log and, on the leader, scans for accounts whose review is
- * due. It also measures how full the cluster is. Only one thread may call {@link #startTasks}.
+ * Runs the periodic account tasks. Each node writes the account activity that it has seen to the log, and measures
+ * capacity usage. The leader also scans for accounts whose review is due. Only one thread may call {@link #startTasks}.
  */
 public final class AccountMaintenance {
 
@@ -43,7 +43,7 @@ public final class AccountMaintenance {
         this.watch = gateway.machine().accounts();
     }
 
-    /** Starts each upkeep task that is not already running. Never blocks. */
+    /** Starts each maintenance task that is not already running. Never blocks. */
     public void startTasks() {
         if (activityWrite.isDone()) {
             activityWrite = recordActivity(watch.takeUsed(SCAN_ACCOUNTS_MAX));

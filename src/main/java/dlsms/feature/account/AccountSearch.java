@@ -36,7 +36,7 @@ final class AccountSearch {
 
     /**
      * @param query words that must all match, in any order; an empty query matches every user
-     * @param cardHolder a user who matches in any case
+     * @param cardHolder a user who is included even if the query doesn't match
      */
     List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId after, int max) {
         List<String> words = Stream.of(SearchText.normalize(query).split(" "))

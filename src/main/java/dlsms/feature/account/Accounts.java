@@ -235,7 +235,8 @@ public final class Accounts {
     }
 
     /**
-     * Returns the account that a reference names. Desk staff must know its student ID, because numbers can be guessed.
+     * Returns the account that a reference names. Desk staff must refer to another user by student ID, because account
+     * numbers can be guessed.
      */
     public CompletableFuture<Result<User>> lookUp(Call call, String reference) {
         return resolve(call, reference)
@@ -408,7 +409,8 @@ public final class Accounts {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
                 .thenCompose(result -> result.then(user -> {
-                    // Otherwise an administrator who guesses the request id of full staff could get the same code.
+                    // The code depends on its issuer. Otherwise an administrator could obtain a code that full staff
+                    // issued by guessing its request id.
                     String issuer = gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                             ? "by " + call.actor().user() + "\n"
                             : "";
@@ -476,7 +478,7 @@ public final class Accounts {
                         new LibraryCommand.SetPassword(user.id(), hash, stored),
                         User.class)))
                 .thenApply(result -> result.map(changed -> {
-                    // A password that staff have set is announced by a notice.
+                    // If staff set the password, the user gets a notice instead of this email.
                     if (call.actor().user().equals(user.id()) && !result.basis().replayed()) {
                         passwordMails.notifyOwner(user, changed, proof);
                     }

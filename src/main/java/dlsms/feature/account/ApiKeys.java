@@ -48,7 +48,8 @@ public final class ApiKeys {
     }
 
     /**
-     * Creates a key. The role and the assignment replace those of an existing program, also for its earlier keys.
+     * Creates a key. If the program already has an account, its role and assignment are replaced. This also affects its
+     * earlier keys.
      *
      * @param issuer the person who creates the key, directly or with another key
      * @param assignment empty to leave it unchanged, which scripts that renew a key rely on

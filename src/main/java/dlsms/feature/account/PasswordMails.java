@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 /** Emails the owner of an account about a password that somebody else may have set. Thread-safe. */
 final class PasswordMails {
 
-    /** How long the email about a first password waits for the pages to report their language after the sign-in. */
+    /**
+     * The maximum delay of the email about a first password. The email waits for the user's language, which the browser
+     * reports after the sign-in.
+     */
     static final Duration LANGUAGE_WAIT_MAX = Duration.ofMinutes(1);
 
     private static final int POLL_INTERVAL_SECONDS = 2;
@@ -29,7 +32,7 @@ final class PasswordMails {
 
     private final Gateway gateway;
     private final AccountOwnerMailer mails;
-    // Both are guarded by this.
+    // The two fields below are guarded by this object's lock.
     private final List<User> pending = new ArrayList<>();
     private boolean isStopping;
 

@@ -43,7 +43,10 @@ public final class PasswordResets {
                 : gateway.checkLevel(Behaviour.PASSWORD_RESETS);
     }
 
-    /** Sends a code if the account can have one. The result doesn't depend on the account or wait for the email. */
+    /**
+     * Emails a reset code if the account is eligible. The result is the same for every account, and is returned without
+     * waiting for the email.
+     */
     CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin origin, String studentId) {
         return Inputs.check(
                         Inputs.required(studentId.contains("@") ? TextRule.EMAIL : TextRule.STUDENT_ID, studentId),

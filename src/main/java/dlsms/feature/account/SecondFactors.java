@@ -43,7 +43,7 @@ public final class SecondFactors {
     }
 
     /**
-     * What a user has sent with their password.
+     * The second-factor fields of a sign-in request.
      *
      * @param setupId the seed of an app to add, or empty
      */
@@ -74,7 +74,10 @@ public final class SecondFactors {
                         user, name.isEmpty() || name.length() > LIBRARY_NAME_CHARS_MAX ? "DL-SMS" : name)));
     }
 
-    /** Checks or adds the second factor of a user whose password was checked. Returns the account as it is then. */
+    /**
+     * Checks or adds the second factor of a user whose password was checked. Returns the account, including a newly
+     * added factor.
+     */
     CompletableFuture<Result<User>> check(Call call, User user, Input input) {
         boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(input.setupId()));
         if (!input.setupId().isEmpty() && !isAdded) {
@@ -107,10 +110,7 @@ public final class SecondFactors {
                 .thenApply(this::notifyOwner);
     }
 
-    /**
-     * Verifies a code. Every attempt is written to the log, so that a caller can't learn whether a guess is right
-     * without wrong guesses being counted.
-     */
+    /** Verifies a code. Every attempt is written to the log before it is answered, so no wrong guess goes uncounted. */
     private CompletableFuture<Result<User>> verifyCode(Call call, User user, SecondFactor factor, String code) {
         if (code.isBlank()) {
             return CompletableFuture.completedFuture(

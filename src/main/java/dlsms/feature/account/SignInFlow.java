@@ -276,7 +276,10 @@ public final class SignInFlow {
         });
     }
 
-    /** Returns whether the caller has entered a password. A wrong one is refused, and throttled like a sign-in. */
+    /**
+     * Verifies the caller's own password. Returns false if it is empty, and fails if it is wrong. Attempts are
+     * throttled like sign-ins.
+     */
     public CompletableFuture<Result<Boolean>> checkOwnPassword(Call call, CallOrigin origin, String password) {
         if (password.isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(false));
@@ -402,7 +405,7 @@ public final class SignInFlow {
                         result.then(user -> accounts.setPassword(call, known, password, user.passwordHash())));
     }
 
-    /** Exchanges the token of a session that stays signed in for the next one. */
+    /** Replaces the token of a "stay signed in" session with a new token. */
     CompletableFuture<Result<SignedIn>> renew(Call call, String token) {
         return checkRenewable(token)
                 .then(valid -> accounts.get(

@@ -64,7 +64,10 @@ public final class Terms {
                 .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", stored));
     }
 
-    /** Checks that the tag is a language of the pages or its base language. No other translation would be shown. */
+    /**
+     * Checks that the pages are available in this language or a regional variant of it. Otherwise the translation would
+     * never be shown.
+     */
     private Optional<Failure> validateLanguageAvailable(String tag) {
         Set<String> available = gateway.translations().names().keySet();
         return available.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds or creates the accounts of people whom the university's account service or directory has authenticated. The
- * university identifies a person only by an ID, which may coincide with that of somebody else's account here. So a
- * university sign-in never opens a staff account that has a password, and never grants rights to an account whose
- * password somebody may know. Thread-safe.
+ * university identifies a person only by an ID, which may coincide with that of somebody else's account here. A
+ * university sign-in therefore never gives access to a staff account that has a password. Nor does it grant rights to
+ * an account with a password, which somebody else may know. Thread-safe.
  */
 final class UniversityUsers {
 
@@ -81,7 +81,7 @@ final class UniversityUsers {
                         .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(user)))));
     }
 
-    /** Returns why a university sign-in must not open the account, or empty if it may. */
+    /** Returns why a university sign-in must not access the account, or empty if it may. */
     private static Optional<String> refusalReason(Person person, Optional<User> existing) {
         if (MachineAccountIds.isProgram(person.studentId()) || MachineAccountIds.isScreen(person.studentId())) {
             return Optional.of("the account " + person.studentId() + " belongs to a program or a screen");

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Initializes a cluster: its id and secret, sample data if it is empty, and the first staff account. Each command has
- * its own request id, so a leader change is harmless. A follower proposes the data that its own options request and the
- * leader's do not. Runs on its own thread.
+ * its own request id, so a leader change is harmless. Normally the leader proposes the data. A follower does so only if
+ * its options request data that the leader has not added. Runs on its own thread.
  */
 public final class Bootstrap implements AutoCloseable {
 

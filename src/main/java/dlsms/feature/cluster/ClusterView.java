@@ -109,7 +109,10 @@ public final class ClusterView {
                 projections.status());
     }
 
-    /** Reads the newest log entries from disk. If erasures can't be checked in time, all lines are anonymized. */
+    /**
+     * Reads the newest log entries from disk. Lines about erased users are anonymized. If that check times out, all
+     * lines are anonymized.
+     */
     private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
         NodeView node = gateway.node().view();
         List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The checks of the replicated state. Only the called node runs them. */
+/** The checks of the replicated state. They run only on the node that receives the request. */
 final class ClusterChecks {
 
     private ClusterChecks() {}

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Diagnoses the cluster once a day and emails new findings to the operator. Of the nodes that answer and can send,
- * the one whose name sorts first does this, so no leader is needed. One thread calls {@link #runIfDue} at each
- * {@link #INTERVAL}.
+ * Diagnoses the cluster once a day and emails new findings to the operator. No leader is needed: the task falls to the
+ * first node by name that is reachable and can send emails. One thread calls {@link #runIfDue} at each {@link
+ * #INTERVAL}.
  */
 public final class DailyChecks {
 
@@ -32,7 +32,9 @@ public final class DailyChecks {
     private final HealthFile file;
     private final Optional<Operator> operator;
     private boolean hasRun;
-    /** The keys of the last diagnosis, while one of its findings awaits confirmation. */
+    /**
+     * The keys of the last diagnosis's findings if a new finding must be confirmed by a second run; otherwise empty.
+     */
     private Set<String> unconfirmedKeys = Set.of();
 
     private Instant emailFailedAt = Instant.EPOCH;
@@ -73,7 +75,8 @@ public final class DailyChecks {
         SortedMap<String, Health> peers = cluster.peerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
-            // Diagnose as soon as this node is responsible again, which means that a node or an email has failed.
+            // A node becomes responsible again after another node or an email has failed, so it should then diagnose at
+            // once.
             hasRun = false;
             unconfirmedKeys = Set.of();
         } else if (isDue(now)) {

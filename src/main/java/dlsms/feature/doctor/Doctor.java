@@ -45,7 +45,7 @@ public final class Doctor {
         return history;
     }
 
-    /** Returns what this node knows of the daily checks, for a peer. */
+    /** Encodes this node's record of the daily checks for a peer. */
     public byte[] encodedHealth() {
         return DoctorProtos.encodeHealth(history.current());
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The latest diagnosis, and what the operator has been told.
+ * The latest diagnosis, and the findings that were already emailed to the operator.
  *
  * @param diagnosedAt the time of the diagnosis, whether it was scheduled or somebody asked for it
  * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduledAt}
@@ -19,7 +19,9 @@ public record Health(
 
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(10);
 
-    /** Combines the newer diagnosis with the newer reported findings. */
+    /**
+     * Merges two records. The diagnosis and the reported keys are each taken from the record in which they are newer.
+     */
     Health merge(Health other, Instant now) {
         Health newerDiagnosis = age(other.diagnosedAt, now).compareTo(age(diagnosedAt, now)) < 0 ? other : this;
         Health newerReport = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;

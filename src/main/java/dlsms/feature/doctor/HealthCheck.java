@@ -19,7 +19,10 @@ public final class HealthCheck {
     /** Short enough for a diagnosis of all nodes to finish within the default deadline of a call. */
     static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-    /** Limits the sign-ins at other servers, where a repeated wrong password can lock the account. */
+    /**
+     * How long a remote check's result is cached. Some checks sign in to the other server, and repeating a wrong
+     * password could lock the account.
+     */
     private static final Duration REMOTE_RESULT_TTL = Duration.ofSeconds(30);
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheck.class);
@@ -53,7 +56,7 @@ public final class HealthCheck {
                         + " s. Check that it is running and that no firewall blocks it.");
     }
 
-    /** Creates a check whose result follows from the options. */
+    /** Creates a check that always returns the given finding. */
     public static HealthCheck fixed(Finding finding) {
         return local(finding.topic(), () -> List.of(finding));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Holds this node's {@link Health}. Nodes copy it from each other instead of using the log, because the operator must
- * also hear of a cluster without a majority. Thread-safe.
+ * be notified even when the cluster has no majority. Thread-safe.
  */
 public final class HealthHistory {
 

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the problems and warnings that the operator has not been told yet, and writes the email about them. */
+/** Finds the problems and warnings that have not been reported to the operator yet, and writes the email about them. */
 record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
 
     private static final Pattern CLAUSE_END = Pattern.compile("[.:] ");
@@ -63,7 +63,10 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
                 || finding.severity() == Finding.Severity.WARNING && finding.topic() != CheckTopic.MESSAGES;
     }
 
-    /** Identifies a finding on each node. Measurements and quoted reasons vary, so they are left out. */
+    /**
+     * Returns one key per affected node, which identifies the finding across runs. Keys omit measurements and quoted
+     * reasons, because those vary.
+     */
     private static Stream<String> keys(Diagnosis.Line line) {
         Finding finding = line.finding();
         // The first clause of a finding about sign-in only names the service.

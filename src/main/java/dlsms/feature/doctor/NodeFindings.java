@@ -10,7 +10,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Evaluates a node's measurements. Where a Prometheus alert exists, it has the same threshold or a later one. */
+/**
+ * Evaluates a node's measurements. A problem is reported no later than the corresponding Prometheus alert fires, if
+ * there is one.
+ */
 public final class NodeFindings {
 
     private static final long GIBIBYTE = 1L << 30;

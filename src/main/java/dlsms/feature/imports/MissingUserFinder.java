@@ -29,8 +29,8 @@ public final class MissingUserFinder {
     }
 
     /**
-     * Returns the accounts that are not in the file and can be ended, ordered by number. Accounts that staff have
-     * already ended are left out. Changes nothing.
+     * Returns the accounts that are not in the file and can expire, ordered by number. Accounts whose expiry staff have
+     * already scheduled are left out. Changes nothing.
      */
     public CompletableFuture<Result<List<User>>> find(Call call, Upload upload) {
         return queue.preview(call, upload, MissingUserFinder::find);

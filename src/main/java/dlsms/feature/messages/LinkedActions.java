@@ -93,7 +93,10 @@ public final class LinkedActions {
                         .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linkedAction)))));
     }
 
-    /** Shows a refusal as the link's state, because another user may have acted since the state was read. */
+    /**
+     * Converts a refused command to the link state REFUSED. This can happen if another user has acted since the plan
+     * was made.
+     */
     private static Result<LinkedAction> refusalAsState(LinkedAction linked, Result<LinkedAction> done) {
         return done instanceof Result.Failed<LinkedAction>(Failure.Rejected why, Result.Basis basis)
                 ? new Result.Ok<>(linked.refused(why), basis)

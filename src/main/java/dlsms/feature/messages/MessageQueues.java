@@ -143,7 +143,7 @@ public final class MessageQueues {
     /**
      * Creates or replaces a webhook, and returns it with its new secret.
      *
-     * @param extraKinds the names of the optional kinds of notice that it receives, in any case
+     * @param extraKinds the names of the optional kinds of notice that it receives (case-insensitive)
      */
     public CompletableFuture<Result<Webhook>> setWebhook(Call call, String name, String url, List<String> extraKinds) {
         return setWebhook(call, new WebhookRequest(name, url, extraKinds, Optional.empty(), Optional.empty()));

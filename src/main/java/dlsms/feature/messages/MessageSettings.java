@@ -109,7 +109,7 @@ public final class MessageSettings {
                 .thenCompose(result -> result.then(recipient -> sendCode(mails.orElseThrow(), recipient, address)));
     }
 
-    /** Sends a code. An attempt during an outage doesn't use up the user's limit. */
+    /** Sends a code. If the mail server is down, the attempt doesn't count towards the user's limit. */
     private CompletableFuture<Result<Inputs.Success>> sendCode(EmailCodeSender sender, User recipient, String address) {
         codes.consume(EmailCodes.Limit.SENT, recipient.id());
         return sender.send(recipient, address, codes.code(recipient.id(), address, gateway.now()))
@@ -125,7 +125,8 @@ public final class MessageSettings {
      * Sets the caller's email address if the code is the one that was sent to it.
      *
      * @param email empty to remove the address
-     * @param knowsPassword whether the caller has entered their password, which lets the address reset it
+     * @param knowsPassword whether the caller has entered their password. Only then may the new address be used for
+     *     password resets
      */
     public CompletableFuture<Result<User>> confirmEmail(
             Call call, UserId user, String email, String code, boolean knowsPassword) {

@@ -52,7 +52,7 @@ public final class HoursImports {
      */
     public record Options(boolean validateOnly, boolean cancelReservations) {}
 
-    /** Imports the file, unless it contains an error that may not be skipped. */
+    /** Imports the file. An error prevents the whole import, unless its rows can be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
         var source =
                 new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine,

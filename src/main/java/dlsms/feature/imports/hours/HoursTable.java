@@ -244,8 +244,8 @@ final class HoursTable {
     }
 
     /**
-     * Returns the group key of the weekly hours, which are replaced as a whole, unless the row is for a date. An
-     * invalid day without digits is assumed to be a weekday.
+     * Returns the group key that all of a place's weekly rows share, because weekly hours are replaced as a whole.
+     * Returns no key for a row with a date. An invalid day without digits is assumed to be a weekday.
      */
     private static Stream<String> weekGroupKeys(SheetFile.Line line) {
         boolean isDate = dateCells(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
@@ -314,7 +314,10 @@ final class HoursTable {
                 .toList();
     }
 
-    /** Returns whether the weekday contradicts a single date, or may only name the first day of a closure. */
+    /**
+     * Returns whether a row's weekday is unclear. For a single date, it is unclear if it differs from the date's
+     * weekday. For a closure that starts on that weekday, it could mean just the start or every such day.
+     */
     private static boolean hasAmbiguousWeekday(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
         boolean isOneDay = period.first().equals(period.last());
         boolean startsOnWeekday = weekdays.contains(period.first().getDayOfWeek());

@@ -104,8 +104,9 @@ final class LoanCells {
     }
 
     /**
-     * Finds the person's loan that is open and overlaps these days, or that has the same first or last day. A row
-     * without a first day also matches a loan that was ended early.
+     * Finds the stored loan that a row refers to. The person's loan matches if it has the same first or last day as the
+     * row, or if it is open and overlaps the row's days. A row without a first day also matches a loan that was ended
+     * early.
      */
     private Optional<Loan> match(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
         return stored.loansAt(place).stream()

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The columns of a table of loan places and loans, and the words in them. */
+/** The columns of a table of loan places and loans, and the values that they accept. */
 final class LoanColumns {
 
     static final Column LABEL = Column.of(

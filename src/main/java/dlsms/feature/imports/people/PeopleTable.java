@@ -91,7 +91,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
         return new TableSource("PEOPLE", READER, this::isRemarkLine, PeopleTable::withUnknownStatuses);
     }
 
-    /** Names the status words that are not understood, because one of them may say that a person has left. */
+    /** Adds a remark that lists the unknown status values, because one of them may mean that a person has left. */
     private static SheetFile.Table withUnknownStatuses(SheetFile.Table table) {
         List<String> unknown = withValue(table.lines(), STATUS)
                 .map(line -> line.cell(STATUS))
@@ -220,7 +220,10 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                                         + "': delete the column, or write active or withdrawn")));
     }
 
-    /** Reports the group 0 as the result of a failed lookup, unless the library numbers its groups. */
+    /**
+     * Reports "0" as an invalid group, because a spreadsheet's failed lookup produces it. The value is accepted if the
+     * library uses numbered groups.
+     */
     private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader reader) {
         for (Column column : List.of(GROUP, STATUS)) {
             List<Integer> zeros = withValue(lines, column)
@@ -238,7 +241,10 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
         }
     }
 
-    /** Returns the lines without a group whose status is, or is not, an enrolment status. */
+    /**
+     * Returns the lines that have a status but no group. {@code isEnrolment} selects either the lines with a known
+     * enrolment status or the others.
+     */
     private static Stream<SheetFile.Line> statusLines(List<SheetFile.Line> lines, boolean isEnrolment) {
         return withValue(lines, STATUS)
                 .filter(line -> line.cell(GROUP).isEmpty()

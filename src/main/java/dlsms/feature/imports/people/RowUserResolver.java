@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds a row's account by student ID, email address or card. Names are not unique, so they never match. */
+/** Finds a row's account by student ID, email address or card. Names are not unique, so they are not used. */
 public final class RowUserResolver {
 
     private final UserSeatResolver names;
@@ -89,7 +89,7 @@ public final class RowUserResolver {
         cells.reportProblem(line, column, "'" + line.cell(column) + "' " + text);
     }
 
-    /** Returns what the row says about its person, so that staff can contact somebody who has no account. */
+    /** Returns the row's name, ID, email address and card, so that staff can contact somebody who has no account. */
     public static String describePerson(SheetFile.Line line) {
         return ImportReport.abbreviate(Stream.of(NAME, STUDENT_ID, EMAIL, CARD)
                 .map(line::cell)

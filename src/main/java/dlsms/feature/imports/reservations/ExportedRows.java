@@ -15,7 +15,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Describes reservations as an export does. An import uses the same description to recognize them again. */
+/**
+ * Converts reservations to the rows of an export. An import uses the same conversion to recognize reservations that
+ * already exist.
+ */
 final class ExportedRows {
 
     /** A prime number that limits the suffix of an id to four characters. */
@@ -30,7 +33,7 @@ final class ExportedRows {
                 users.stream().filter(user -> !user.isErased()).collect(Collectors.toMap(User::id, User::studentId));
     }
 
-    /** Returns an empty string for nameless history and erased accounts. */
+    /** Returns an empty string for anonymized reservations and erased accounts. */
     String studentId(UserId user) {
         return studentIds.getOrDefault(user, "");
     }

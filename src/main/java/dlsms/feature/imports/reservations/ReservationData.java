@@ -45,7 +45,8 @@ record ReservationData(
 
     /** Passes on each reservation that ends after {@code from}, and possibly earlier ones. Reads the disk. */
     void scan(LibraryMachine machine, Instant from, Consumer<Reservation> receiver) {
-        // A reservation that has left the memory since the read is also found on the disk.
+        // Skip duplicates: a reservation that was archived after the state was read is in both the timetable and the
+        // history on disk.
         var seen = new BitSet();
         Consumer<Reservation> once = each -> {
             ImportJob.checkCancelled();

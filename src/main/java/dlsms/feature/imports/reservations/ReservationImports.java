@@ -59,12 +59,13 @@ public final class ReservationImports {
     }
 
     /**
-     * What staff have decided after a preview.
+     * The options of an import, which staff choose after a preview.
      *
      * @param skipConflicts whether to leave out future rows that break a rule
-     * @param removeMissing whether to delete reservations that were imported before their end and that the file lacks
-     *     in its period
-     * @param removeAllMissing whether to also delete those outside its period that have not begun
+     * @param removeMissing whether to delete reservations that lie in the file's period but are missing from it.
+     *     Applies only to reservations that an earlier import added before they ended
+     * @param removeAllMissing whether to also delete missing reservations outside the file's period, unless they have
+     *     begun
      */
     public record Options(boolean skipConflicts, boolean removeMissing, boolean removeAllMissing) {
 
@@ -76,7 +77,7 @@ public final class ReservationImports {
     }
 
     /**
-     * Imports the file, unless it contains an error that may not be skipped.
+     * Imports the file. An error prevents the whole import, unless its rows can be skipped.
      *
      * @param validateOnly whether to validate only, without adding anything
      */
@@ -124,7 +125,7 @@ public final class ReservationImports {
 
     private record Preview(ReservationMatcher rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
-    /** @param isOutside whether it lies outside the period from the file's first start to its last end */
+    /** @param isOutside whether the reservation lies outside the period from the file's first start to its last end */
     private record MissingReservation(StoredReservation stored, boolean isOutside, boolean isDeleted) {
 
         boolean isKeptOutside() {
@@ -191,7 +192,7 @@ public final class ReservationImports {
         return parsed;
     }
 
-    /** Compares the rows with the existing reservations, and returns those that the file should have but lacks. */
+    /** Compares the rows with the existing reservations, and returns the reservations missing from the file. */
     private List<MissingReservation> compare(
             ReservationMatcher rows,
             ReservationData data,
@@ -212,7 +213,8 @@ public final class ReservationImports {
         for (StoredReservation each :
                 rows.match(stored -> data.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
             boolean isOutside = each.end() <= first.start() || each.start() >= until;
-            // A file may list only upcoming bookings, so one that has begun outside its period is not missing.
+            // A file may list only upcoming reservations. A reservation that has already begun outside the file's
+            // period therefore doesn't count as missing.
             boolean hasBegunOutside = each.start() <= Micros.of(now)
                     && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
             boolean isMissing = skipped.canFindMissing()
@@ -357,7 +359,10 @@ public final class ReservationImports {
         }
     }
 
-    /** Compares the rows with the reservations above a number, and returns the newest number. */
+    /**
+     * Compares the rows with the reservations added after reservation {@code number}. Returns the number of the newest
+     * reservation.
+     */
     private int compareWithNewer(ImportJob job, ReservationMatcher rows, int number) {
         NewerReservations newer = job.read(state -> NewerReservations.of(state, number));
         Stream<Reservation> past = newer.past().stream().flatMap(id -> gateway.machine().past(id).stream());

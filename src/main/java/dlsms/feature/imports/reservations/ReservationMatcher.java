@@ -35,7 +35,7 @@ final class ReservationMatcher {
     private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
     private final List<StoredReservation> unmatched = new ArrayList<>();
 
-    // These are keyed by row number.
+    // The fields below are keyed by row number.
     private final Map<Integer, StoredReservation> previousVersion = new HashMap<>();
     private final Map<Integer, StoredReservation> collisions = new HashMap<>();
     private final BitSet unchangedRows = new BitSet();
@@ -43,7 +43,7 @@ final class ReservationMatcher {
     private final BitSet submittedRows = new BitSet();
 
     /**
-     * @param mayReplace false below level 3
+     * @param mayReplace whether rows may replace reservations from an earlier import; false below level 3
      * @param hasStatus see {@link ReservationTable#hasStatus}
      * @param exported present if the file is an export of this system
      */
@@ -134,7 +134,7 @@ final class ReservationMatcher {
         return colliding(stored).anyMatch(entry -> !submittedRows.get(entry.row()));
     }
 
-    /** Marks the row that describes the reservation as it is, and returns whether there is one. */
+    /** Marks the row that equals the reservation as unchanged. Returns false if there is no such row. */
     private boolean markIfUnchanged(Row row, StoredReservation stored) {
         Optional<ReservationRow> same = atSeatAndStart(stored)
                 .filter(entry -> entry.toCommandRow().isSameReservation(row))
@@ -172,7 +172,7 @@ final class ReservationMatcher {
     /**
      * Pairs changed rows with the reservations that an earlier import made for them, the most certain pairs first.
      *
-     * @param mayChangePerson whether a seat and a start are enough for a pair
+     * @param mayChangePerson whether to pair by seat and start time even if the users differ
      * @return the reservations without a row, which the caller must either {@link #keep} or delete
      */
     List<StoredReservation> match(Function<StoredReservation, String> branchOf, boolean mayChangePerson) {
@@ -237,7 +237,7 @@ final class ReservationMatcher {
         return previousVersion.values().stream().filter(StoredReservation::isReplaceable);
     }
 
-    /** Describes the reservation or the earlier row that has the row's seat. */
+    /** Describes the reservation or earlier row that occupies this row's seat at the same time, if any. */
     Optional<String> collision(ReservationRow entry) {
         return Optional.ofNullable(collisions.get(entry.row()))
                 .map(other -> "reservation " + other.number() + " has this seat from " + entry.text(other.slot()))

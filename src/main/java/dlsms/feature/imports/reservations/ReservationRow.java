@@ -18,7 +18,7 @@ import java.util.Optional;
  * A valid row of a reservations table. Times are in {@link Micros}, because objects would triple its size.
  *
  * @param row the spreadsheet's row number; 0 in an export
- * @param person names the user; empty for nameless history
+ * @param person identifies the user in reports; empty for an anonymous past reservation
  * @param sourceId see {@link Row#sourceId}
  * @param hasCreated false if the file doesn't say when the reservation was made
  * @param hasPartySize false if the file doesn't give the number of people

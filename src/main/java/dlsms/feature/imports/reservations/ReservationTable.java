@@ -83,7 +83,10 @@ final class ReservationTable {
         TwelveHourClock.check(table, dateParser).ifPresent(cells::reportProblem);
     }
 
-    /** Infers the day/month order from the numbers in the dates, or else from the weekdays of starts without a year. */
+    /**
+     * Creates a parser with the table's day/month order, which is inferred from the dates' values. If they are
+     * ambiguous, it is inferred from the weekdays of start dates that have no year.
+     */
     private static DateTimeCells createDateParser(SheetFile.Table table) {
         List<SheetFile.Line> withoutYear = table.lines().stream()
                 .limit(SAMPLED_ROWS)
@@ -98,7 +101,7 @@ final class ReservationTable {
                                 .isPresent()));
     }
 
-    /** Returns false if the file has no status column, and so can't undo a cancellation or a no-show. */
+    /** Returns whether the file has a status column. Without one, it can't undo a cancellation or a no-show. */
     boolean hasStatus() {
         return hasStatus;
     }

@@ -8,7 +8,7 @@ import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 
 /**
- * An existing reservation in compact form, because an import may replace as many as it has rows.
+ * An existing reservation in compact form. An import may keep one in memory for each of its rows.
  *
  * @param id the booking's id in the other system, or an empty string
  * @param wasOpen whether it was imported before its end

@@ -19,7 +19,10 @@ final class TwelveHourClock {
 
     private TwelveHourClock() {}
 
-    /** Returns an error message if a row runs past one o'clock, and no time shows which half of the day it means. */
+    /**
+     * Returns an error message if the table seems to use a 12-hour clock: a row has times like 11:00 to 1:00, and every
+     * time in the table could be either am or pm.
+     */
     static Optional<String> check(SheetFile.Table table, DateTimeCells dateParser) {
         if (table.lines().size() == 1) {
             return Optional.empty(); // a single row reports its own problem

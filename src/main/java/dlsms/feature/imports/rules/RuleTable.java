@@ -46,7 +46,9 @@ final class RuleTable {
     private static final Column EXPLANATION = Column.of("explanation", "Erklärung", "Begründung", "说明");
     private static final Column WEEKDAYS = Column.of("weekdays", "Weekday", "Wochentage", "Wochentag", "星期");
 
-    /** The columns that say where a rule applies, without the weekdays, which files of release 0.4 don't have. */
+    /**
+     * The columns that define where a rule applies. Excludes the weekdays column, which files from release 0.4 lack.
+     */
     private static final List<Column> TARGET_COLUMNS = List.of(
             SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST_DAY, DayRangeCells.LAST_DAY);
 

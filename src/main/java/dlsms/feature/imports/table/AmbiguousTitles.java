@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides from the values what a title with several meanings stands for, unless the user has mapped it. */
+/** Infers the meaning of an ambiguous column title from the column's values, unless the user has mapped it. */
 final class AmbiguousTitles {
 
     /** What a row's "Seat number" matches among the seats of its branch and area. */

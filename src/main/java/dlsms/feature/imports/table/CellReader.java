@@ -63,7 +63,7 @@ public final class CellReader {
             "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
             "✘", "☐", "-", "–", "—", "non", "faux", "falso", "não", "nee", "onwaar");
 
-    /** Matches what a lookup formula gives for an empty cell. */
+    /** Matches the zero that a lookup formula returns for an empty cell. */
     private static final Pattern ZERO = Pattern.compile("0(?:[.,]0+)?");
 
     /**
@@ -97,7 +97,10 @@ public final class CellReader {
         skipped.shifted().forEach(row -> reportProblem(row, "", ExtraCellDetector.ERROR_MESSAGE));
     }
 
-    /** Returns whether the row must not be read. It still counts for what is inferred from the whole table. */
+    /**
+     * Returns whether the row must not be read. Skipped rows are still used to infer table-wide properties, such as the
+     * date order.
+     */
     public boolean isSkipped(SheetFile.Line line) {
         return skipped.contains(line);
     }
@@ -170,7 +173,7 @@ public final class CellReader {
 
     /** Returns the problem if a cell holds the result of a failed formula, or a letter that could not be decoded. */
     private static Optional<String> corruption(Column column, String cell) {
-        // An existing ID or card may look like an error value, so Digits checks these two columns.
+        // An existing ID or card may look like an error value, so MangledNumbers checks these two columns.
         if (ErrorValues.isError(cell) && column != PeopleColumns.STUDENT_ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.ERROR_MESSAGE);
         }

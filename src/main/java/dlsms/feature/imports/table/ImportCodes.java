@@ -30,8 +30,8 @@ public final class ImportCodes {
     }
 
     /**
-     * Returns the codes of those users who got theirs from this import and have not used or replaced it. Omits users
-     * who have been given a role, which may exceed the importer's.
+     * Returns the codes that this import issued to the users, except used or replaced codes. Omits users who have since
+     * been given a role, because their codes could give the importer more rights.
      */
     public List<ImportReport.AccountCode> codesFor(Stream<User> users) {
         return users.filter(user -> !user.isPrivileged())

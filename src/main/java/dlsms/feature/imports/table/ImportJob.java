@@ -32,8 +32,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * One import or preview, as seen by the code that performs it on the thread of the {@link ImportQueue}. Its reads and
- * writes block, and end the job if they fail. Other threads may use only its accessors.
+ * The context of one import or preview, which runs on a thread of the {@link ImportQueue}. Its reads and writes block,
+ * and end the job if they fail. Other threads may use only its accessors.
  */
 public final class ImportJob {
 
@@ -84,7 +84,7 @@ public final class ImportJob {
         }
     }
 
-    /** Performs the work, and records its end. Interrupting the thread stops it. */
+    /** Runs the work and records its result in the progress. Interrupting the thread stops it. */
     <T> Result<T> run(Function<ImportJob, T> work) {
         Result<T> result =
                 Result.failed(new Failure.Unavailable(Failure.Reason.OUTCOME_UNKNOWN, "the import was stopped"));

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node's imports and previews one at a time, which bounds their memory and CPU. A preview stops when its caller
- * has gone. An import continues, and its result is kept for the caller. Thread-safe.
+ * Runs a node's imports and previews one at a time, which bounds their memory and CPU. A preview stops when its call is
+ * cancelled. An import continues, and its result is kept for the caller. Thread-safe.
  */
 public final class ImportQueue {
 
@@ -59,8 +59,8 @@ public final class ImportQueue {
      * An import that is running or has ended.
      *
      * @param fingerprint identifies the kind of import, its file and its options
-     * @param report the report without one-time codes, which {@link ImportCodes} can derive again, and without the
-     *     file of skipped rows, which a preview gives again
+     * @param report the report without the one-time codes and the file of skipped rows. {@link ImportCodes} can derive
+     *     the codes again, and a preview recreates the file
      */
     private record RetainedImport(
             ImportJob job, List<?> fingerprint, Instant startedAt, CompletableFuture<Result<ImportReport>> report) {
@@ -74,7 +74,9 @@ public final class ImportQueue {
         }
     }
 
-    /** Runs work that changes nothing. Only a failure is kept, because a slow HTTP response cannot report it. */
+    /**
+     * Runs a read-only job. A failure is retained for {@link #progress}, because a slow HTTP response cannot report it.
+     */
     public synchronized <T> CompletableFuture<Result<T>> preview(
             Call call, Upload upload, Function<ImportJob, T> work) {
         return admit(upload.validate()).then(admitted -> {
@@ -93,7 +95,7 @@ public final class ImportQueue {
     }
 
     /**
-     * Runs an export that may need as much memory as a large import. It stops when its caller has gone. It is refused
+     * Runs an export that may need as much memory as a large import. It stops when its call is cancelled. It is refused
      * rather than queued behind a large job, because an idle HTTP download would time out.
      */
     public synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
@@ -131,7 +133,7 @@ public final class ImportQueue {
      * running: importing the file again would change nothing and produce a misleading report.
      *
      * @param kind the kind of records, for the log
-     * @param options the other values that the result depends on. A retry has equal ones
+     * @param options the other values that the result depends on. A retry must have the same values
      */
     public synchronized CompletableFuture<Result<ImportReport>> submit(
             Call call,

@@ -63,7 +63,7 @@ public record ImportReport(
     }
 
     /**
-     * What staff should review in an import. None of it prevents the import.
+     * The conflicts and counts that staff should review. They don't prevent the import.
      *
      * @param conflictCount the number of conflicts, including those that are not listed
      * @param nameless the number of new or changed rows that are stored without a person
@@ -90,7 +90,7 @@ public record ImportReport(
      *
      * @param titles maps each title to the name of the column that it was recognized as, or to an empty string
      * @param known the names of all columns that this kind of table can have
-     * @param words the values of the columns that have few different ones
+     * @param words the distinct values of each column that has only a few
      */
     public record Columns(SequencedMap<String, String> titles, List<String> known, List<Mapping.Word> words) {
 
@@ -124,7 +124,10 @@ public record ImportReport(
             this(row, kind, key, what, "", List.of());
         }
 
-        /** Compares the four components of release 0.4. The remark and the fields only repeat {@code details}. */
+        /**
+         * Ignores {@code remark} and {@code fields}, which were added after release 0.4 and only repeat {@code
+         * details}.
+         */
         @Override
         public boolean equals(Object other) {
             return other instanceof Change change

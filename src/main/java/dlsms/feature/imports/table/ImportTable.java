@@ -41,7 +41,7 @@ public interface ImportTable<W, R extends StateRecord> {
         return line;
     }
 
-    /** Returns the file with the changes to its cells that depend on the existing records. */
+    /** Returns the file with its cells adjusted to the existing records. */
     default SheetFile.Table prepare(SheetFile.Table file, List<R> existing) {
         return file;
     }
@@ -110,7 +110,7 @@ public interface ImportTable<W, R extends StateRecord> {
 
     record Cell(String column, String text) {}
 
-    /** Returns the row with the hash of the one-time code that its record gets if it is new. */
+    /** Adds the hash of a one-time code to the row. The code takes effect only if the row creates a record. */
     default W withCode(W row, ImportCodes codes) {
         return row;
     }

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Groups the rows that an import replaces as a unit: a place's week, date or set of rules. A row whose place or days
- * are unknown is grouped with every unit that it may belong to, so that the file of skipped rows contains only complete
- * units. Not thread-safe.
+ * Groups the rows that an import replaces as a unit: a place's week, date or set of rules. The file of skipped rows
+ * must contain only complete units. A row with an unknown place or unknown days is therefore grouped with every unit
+ * that it may belong to. Not thread-safe.
  */
 public final class PlaceRowGroups {
 

@@ -3,7 +3,7 @@ package dlsms.feature.imports.table;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes what databases and people write for a missing value. Columns with free text have fewer placeholders,
+ * Recognizes placeholders for a missing value, such as NULL or n/a. Columns with free text have fewer placeholders,
  * because such words may be real values there.
  */
 public final class Placeholders {

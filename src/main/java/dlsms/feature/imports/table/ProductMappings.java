@@ -25,7 +25,7 @@ final class ProductMappings {
     /**
      * An entry of the resource. {@code translations} and {@code ownWords} are null if it lacks them.
      *
-     * @param translations the other languages' titles for an English one
+     * @param translations the translations of each English title
      * @param words for each column, regular expressions with their replacements, in order
      * @param ownWords further replacements, which would be wrong in another product's file
      */
@@ -60,7 +60,10 @@ final class ProductMappings {
         return stored(kind).map(Stored::mapping).toList();
     }
 
-    /** Returns the words of all products, for a mapped file, which may be any product's export in another language. */
+    /**
+     * Returns the value replacements of all products combined. Used for a manually mapped file, which may be any
+     * product's export in another language.
+     */
     static ProductMapping forUnknownProduct(String kind) {
         return new ProductMapping(
                 UNKNOWN, List.of(), Map.of(), replacements(stored(kind).map(Stored::words)));

@@ -19,7 +19,7 @@ final class RowGroups {
         }
     }
 
-    /** Returns the row that stands for the row's group. */
+    /** Returns the representative row of this row's group. */
     int groupOf(int row) {
         int group = row;
         while (parents.getOrDefault(group, group) != group) {

@@ -128,7 +128,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     private static final Pattern POSITIVE_INTEGER = Pattern.compile("[1-9][0-9]{0,8}");
 
-    /** Matches labels that begin like a remark. */
+    /** Matches seat labels such as "Row 3", which would otherwise be mistaken for remarks. */
     private static final Pattern ROW_LABEL = Pattern.compile("(?:row|stand) [^:.]+", Pattern.CASE_INSENSITIVE);
 
     /** LibreBooking's last title lacks its closing quotation mark, so spreadsheets append the next row to it. */
@@ -276,7 +276,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     private static Optional<SeatDetails.Closure> closing(SheetFile.Line line, Scope place, CellReader reader) {
-        // An export names the zone, because an empty cluster gets its seats before its time zones.
+        // An export includes the time zone, because seats are imported into a new cluster before time zones are.
         Function<LocalDateTime, Instant> zone = reader.zone(line, CLOSED_ZONE, place);
         Optional<Instant> from = reader.moment(line, CLOSED_FROM, zone, false);
         Optional<Instant> until = reader.moment(line, CLOSED_UNTIL, zone, true);

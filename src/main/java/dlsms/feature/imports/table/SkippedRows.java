@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The rows that an import skips, with their reasons. The table is checked in rounds, each without the rows that had
- * problems in an earlier one, so what is imported is valid without the skipped rows. Not thread-safe.
+ * The rows that an import skips, with their reasons. The table is validated in rounds. Each round omits the rows that
+ * failed earlier, which ensures that the remaining rows are valid on their own. Not thread-safe.
  */
 public final class SkippedRows {
 
@@ -31,7 +31,7 @@ public final class SkippedRows {
     private boolean hasFileProblem;
     private int rounds;
 
-    // These belong to the current round.
+    // The fields below belong to the current round.
     private final SortedMap<Integer, ImportReport.Problem> roundProblems = new TreeMap<>();
     private RowGroups groups = new RowGroups();
     private int membershipCount;
@@ -160,7 +160,7 @@ public final class SkippedRows {
         return skipped.values().stream().limit(ImportReport.LISTED_MAX).toList();
     }
 
-    /** Returns the reason for the file of skipped rows, or empty if the row is not skipped. */
+    /** Returns the row's reason as shown in the file of skipped rows, or empty if the row is not skipped. */
     Optional<String> reason(int row) {
         return Optional.ofNullable(skipped.get(row)).map(problem -> "Row " + row + ": " + withColumn(problem));
     }

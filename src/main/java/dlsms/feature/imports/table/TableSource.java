@@ -32,7 +32,7 @@ public record TableSource(
         this(kind, reader, isRemarkLine, UnaryOperator.identity());
     }
 
-    /** Passes the job's mapped table to an import, and adds to its report how the table was read. */
+    /** Reads the job's file, applies its mapping and runs the import. Adds the recognized columns to the report. */
     public ImportReport runImport(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
         Mapping mapping = job.mapping();
         validateMapping(mapping);
@@ -58,7 +58,10 @@ public record TableSource(
         };
     }
 
-    /** Repeats an import, which changes nothing if it finds problems, until all invalid rows are skipped. */
+    /**
+     * Runs the import repeatedly, skipping more invalid rows each time, until the remaining rows are valid. A run that
+     * finds problems changes nothing.
+     */
     private ImportReport importValidRows(
             ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
         SkippedRows skipped = job.skipped();
@@ -74,8 +77,8 @@ public record TableSource(
             if (refusal.isPresent()) {
                 return report.withFileProblem(refusal.get());
             }
-            // Copy the skipped rows now. The next round may write, and after that the caller must get the report and
-            // the file.
+            // Copy the skipped rows now. Copying can fail, and must not fail after the next round has written to the
+            // log.
             Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
             if (copy.isEmpty()) {
                 return report.withFileProblem(SkippedRowsFile.TOO_LARGE_MESSAGE);
@@ -96,7 +99,7 @@ public record TableSource(
         return reader.withMappings(mapping, ProductMappings.of(kind));
     }
 
-    /** Finds the columns and skips the remark lines. The cells are still those of the file. */
+    /** Finds the columns and skips the remark lines. Cell values are not mapped yet. */
     public SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
         SheetFile file = readerWith(mapping).read(bytes, encoding);
         if (!(file instanceof SheetFile.Table found)) {

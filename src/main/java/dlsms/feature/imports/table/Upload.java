@@ -37,7 +37,10 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
         this(file, encoding, mapping, InvalidRows.REFUSE);
     }
 
-    /** Returns whether this is a short text. A workbook, which begins with "PK", may unpack to far more. */
+    /**
+     * Returns whether this is a small text file. A workbook (a ZIP file, starting with "PK") never counts as small,
+     * because it may be much larger when unpacked.
+     */
     boolean isSmall() {
         return file.size() <= SMALL_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
     }

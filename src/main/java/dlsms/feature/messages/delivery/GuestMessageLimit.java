@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the messages that one host's meetings cause for a guest who has not confirmed them, so that changing or
- * cancelling a meeting again and again can't fill somebody's mailbox. Thread-safe.
+ * Limits the messages that a guest gets about one host's meetings, unless the guest has confirmed the meeting.
+ * Otherwise a host could flood a mailbox by repeatedly changing or cancelling meetings. Thread-safe.
  */
 final class GuestMessageLimit {
 

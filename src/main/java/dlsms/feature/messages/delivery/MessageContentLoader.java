@@ -106,7 +106,7 @@ final class MessageContentLoader {
     }
 
     /**
-     * Returns the host's answer to the question for rooms, for an email to an approver. It is read from the
+     * Returns the answer that the host gave when reserving the room, for an email to an approver. It is read from the
      * reservation, because queued messages must not contain data that an erasure has to remove.
      */
     private String roomAnswer(QueuedMessage message, User reader, Seat room) {
