@@ -109,12 +109,14 @@ final class AccountLinkRules {
                         user.passwordHash().isEmpty() ? command.attributes().assignment() : Optional.empty())
                 .role(command.attributes().role().filter(next -> mayAssignRole(state, user, next)))
                 .studentId(studentId);
-        // The identity is confirmed if the university reports the account's ID, or itself assigns a privileged role.
+        // The identity is confirmed if the university reports the same student ID as the account has, or if the
+        // university assigns a privileged role.
         boolean isConfirmed = TypedText.areEquivalent(studentId.orElse(user.studentId()), command.studentId())
                 || change.role().filter(role -> role != Role.STUDENT).isPresent();
         User after = UserRules.applyChange(
                 context, change, isConfirmed ? withConfirmedIdentity(context, user, command.identity()) : user);
-        // Revoke any earlier sign-in code. The owner could use it to set a password, and so keep the role permanently.
+        // If the account gains rights, revoke its sign-in code. Otherwise the owner could set a password with the code,
+        // and the university could no longer withdraw the role.
         boolean gainsRights = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && !user.grantedRights().includes(after.grantedRights());
         return gainsRights ? after.with(after.details().with(Optional.empty())) : after;

@@ -32,7 +32,7 @@ final class AllocationQueue {
         return draft.allocation(number);
     }
 
-    /** Finds the application that led to a loan, if it still holds that loan. */
+    /** Finds the application whose current award refers to the given loan. */
     Optional<Application> applicationFor(Loan loan) {
         return applications
                 .of(loan.user())

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 /** Rules for staff commands on an allocation. */
 final class AllocationRules {
 
-    /** The maximum number of unconfirmed entries of the draw's public number. The draw needs two that agree. */
+    /**
+     * The maximum number of unconfirmed values stored for a draw's public number. The draw runs once two staff members
+     * have entered the same value.
+     */
     private static final int NUMBER_ENTRIES_MAX = 10;
 
     private final Policy policy;

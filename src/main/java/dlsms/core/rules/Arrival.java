@@ -15,7 +15,10 @@ import java.util.List;
  */
 record Arrival(UserId user, Proof proof, Instant time, List<Reservation> reservations) {
 
-    /** Returns whether a gate entry counts for a group room even if it precedes another member's check-in. */
+    /**
+     * Returns whether this is a gate entry that proves presence for a group room. Such an entry is valid even if it
+     * happened before another party member checked in.
+     */
     boolean countsForParty(RuleContext context, Reservation room) {
         return proof == Proof.GATE
                 && PartyPresence.isTracked(context, room)

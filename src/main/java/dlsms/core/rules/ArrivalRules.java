@@ -116,8 +116,8 @@ final class ArrivalRules {
         var partial = new PartialDecision();
         partial.putUser(after);
         Instant time = context.notAfterNow(passage.time());
-        // Apply the check-ins that are due from the previous passage now. The new passage replaces it, so a later tick
-        // would miss them.
+        // First perform any automatic check-ins that the previous passage justifies. The account stores only the latest
+        // passage, so a later tick could no longer perform them.
         List<LibraryEvent> events = new ArrayList<>();
         var started = new TreeMap<ReservationId, Reservation>();
         for (Reservation each : Stream.concat(
@@ -213,10 +213,7 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
-    /**
-     * Returns the meetings that ended as no-shows and that this guest's arrival may excuse, even if the guest has since
-     * been blocked.
-     */
+    /** Returns the meetings whose no-shows this guest's arrival may withdraw. The guest may have been blocked since. */
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
                 .flatMap(user -> user.details().history().missedMeetingsAt(arrival))
@@ -236,7 +233,7 @@ final class ArrivalRules {
                         missedMeetings(context, command.user(), passage.time())));
     }
 
-    /** Returns those of the user's own reservations and of the given meetings that are at the place, ordered by ID. */
+    /** Returns the user's own reservations and the given meetings, filtered by place and ordered by ID. */
     private List<Reservation> reservationsAt(
             RuleContext context, UserId user, Scope place, List<ReservationId> recent, Stream<Reservation> meetings) {
         Stream<Reservation> own = Stream.concat(
@@ -378,9 +375,9 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the time before which arrivals and departures of a checked-in user are ignored. After a check-in by a
-     * gate none are ignored, because a gate that was offline may have reported the entry only now. The account's latest
-     * passage ensures that passages are applied in order.
+     * Returns the time before which arrivals and departures of a checked-in user are ignored. If a gate checked the
+     * user in, no passage is ignored, because the gate may have been offline and reported the entry late. Passages
+     * still apply in order, because each is compared with the account's latest passage.
      */
     static Instant presentSince(RuleContext context, Proof proof, Reservation reservation) {
         return context.has(Behaviour.DELAYED_GATE_REPORTS) && proof == Proof.GATE && reservation.isCheckedInByGate()

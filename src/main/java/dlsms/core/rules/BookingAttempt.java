@@ -49,7 +49,7 @@ record BookingAttempt(
         return context.countedTowards(limit, seat, user(), others);
     }
 
-    /** Returns a copy in which some of the user's other reservations don't count. */
+    /** Returns a copy that ignores the given reservations of the user. */
     BookingAttempt without(Set<ReservationId> ignored) {
         List<LiveReservation> rest = others.stream()
                 .filter(each -> !ignored.contains(each.toReservation().id()))

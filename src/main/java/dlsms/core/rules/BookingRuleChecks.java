@@ -49,7 +49,7 @@ public final class BookingRuleChecks {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
-    /** Returns a refusal if the user is subject to the rules, and they forbid this slot everywhere in the place. */
+    /** Refuses a slot that the rules forbid in every part of the place, unless the user is exempt from the rules. */
     public static Optional<Outcome.Rejected> check(
             LibraryState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         Rights own = user.map(User::rights).orElse(Rights.NONE);
@@ -94,8 +94,8 @@ public final class BookingRuleChecks {
 
     /**
      * Checks the length and the start time of a request. The remainder of a stay may be shorter than the minimum
-     * length. The maximum length applies to the whole stay. If the old and new seats share that limit, the stay may
-     * exceed it by the allowed extra time (below level 4, by any amount).
+     * length. The maximum length applies to the whole stay. If the same maximum covers both the old and the new seat,
+     * the stay may exceed it by {@code EXTRA_MINUTES}. Below level 4, such a stay has no maximum.
      */
     static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
         RuleContext context = attempt.context();

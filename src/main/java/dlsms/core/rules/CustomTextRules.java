@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Stores the library's own texts. */
+/** Rules for storing the texts that the library has customized. */
 final class CustomTextRules {
 
     private CustomTextRules() {}

@@ -41,7 +41,7 @@ import java.util.function.ToIntFunction;
  */
 final class DailyDraw {
 
-    /** The number of entries per log entry. Other calls are served between two batches. */
+    /** The maximum number of draw entries that one command processes. Other requests are handled between batches. */
     static final int BATCH_ENTRIES_MAX = 200;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
@@ -217,7 +217,8 @@ final class DailyDraw {
         }
         ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
         Slot slot = served.criteria().slot();
-        // If the entry was shortened earlier, its remaining time may be too short for longestPart to return.
+        // If the entry was shortened earlier, the remaining time may be below the minimum usable length. In that case,
+        // fall back to the remainder of a period that has already started.
         return openTimes
                 .longestPart(served.criteria(), entry.requestedSlot(zone))
                 .or(() -> slot.contains(context.now()) ? Optional.of(context.remainder(slot)) : Optional.empty())

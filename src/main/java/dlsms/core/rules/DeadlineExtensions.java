@@ -77,9 +77,9 @@ final class DeadlineExtensions {
     }
 
     /**
-     * Starts a new check-in window when the last guest confirms after the start. The total time to check in at most
-     * doubles, because guests could otherwise hold the room forever by alternately declining and confirming. If that
-     * leaves less than a full window, the host gets no penalty for missing it.
+     * Starts a new check-in window when the last guest confirms after the start. The total time to check in is capped
+     * at two windows, so that guests cannot hold the room forever by alternately declining and confirming. If the cap
+     * shortens the new window, the host gets no penalty for a no-show.
      */
     Reservation afterConfirmation(RuleContext context, Reservation reservation) {
         if (!hasStarted(context, reservation)) {

@@ -49,7 +49,7 @@ final class DeadlineRules {
             case EXTEND ->
                 ExtensionRules.checkExtensionCount(attempt).or(() -> ExtensionRules.checkExtensionWindow(attempt));
             case MOVE -> checkMoveDeadline(attempt);
-            // A rescheduled reservation that starts now must have a valid length, unlike the remainder of a moved one.
+            // Unlike a move, rescheduling checks the length as for a new reservation, even if the new slot starts now.
             case RESCHEDULE -> checkReserveDeadline(attempt.rules(), attempt).or(() -> SlotRules.checkAsNew(attempt));
             case UNDO -> checkUndoDeadline(attempt);
         };

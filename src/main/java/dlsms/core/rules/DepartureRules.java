@@ -29,8 +29,9 @@ final class DepartureRules {
     private DepartureRules() {}
 
     /**
-     * Starts a break, unless another member of the party is still there. If the rules allow no breaks and set no
-     * penalty for leaving, the user keeps the seat, unless they left before the reservation started.
+     * Starts a break, unless another member of the party is still there. No break starts if the rules neither allow
+     * breaks nor penalize leaving, so the user keeps the seat. That exception doesn't cover a user who left before the
+     * reservation started.
      */
     static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
         if (reservation.status() != Reservation.Status.CHECKED_IN

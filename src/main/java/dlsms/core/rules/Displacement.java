@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the reservations that lose time when staff close, move or lend a seat or change opening hours, and shortens,
- * moves or cancels each, whichever harms its user least. Below level 3 no reservation is shortened.
+ * Handles reservations that lose time when staff close, move or lend a seat, or change opening hours. Each reservation
+ * is shortened, moved or cancelled, whichever harms its user least. Below level 3 no reservation is shortened.
  */
 final class Displacement {
 

@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Rules for entering and leaving the daily draw. {@link DailyDraw} serves the entries. */
+/** Rules for entering and leaving the daily draw. {@link DailyDraw} processes the entries. */
 final class DrawEntryRules {
 
     private static final int ENTRIES_MAX = 50_000;
@@ -38,8 +38,8 @@ final class DrawEntryRules {
     private static final Duration ENTRY_WINDOW = Duration.ofDays(7).plusHours(1);
 
     /**
-     * The maximum number of days for which an entry repeats. Where no check-in is required, it would otherwise repeat
-     * forever, because there are no no-shows to stop it.
+     * The maximum number of days for which an entry repeats. A no-show normally stops a repeating entry, but places
+     * without check-in have no no-shows.
      */
     private static final int REPEAT_DAYS_MAX = 120;
 
@@ -117,8 +117,8 @@ final class DrawEntryRules {
     private record OpenDraw(Seat seat, LocalDate day, Instant time) {}
 
     /**
-     * Assigns the entry, with these criteria, to the earliest open draw for the best preference that the rules allow.
-     * Returns a refusal if there is no such draw.
+     * Assigns the entry to a draw, using the given criteria. Tries the preferences in order, and picks the earliest
+     * open draw that the rules allow. Returns a refusal if there is no such draw.
      */
     static Outcome assignToDraw(RuleContext context, DrawEntry entry, SeatCriteria criteria) {
         var request = request(context, BookingPath.ENTER, entry.forDraw(criteria, entry.area(), entry.day()))

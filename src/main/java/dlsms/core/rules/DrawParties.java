@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Groups the entries of a draw that have people in common. They share one lot, so that a party has one chance however
- * many of its members enter. Sharing a lot doesn't change an entry's own chance, so nobody can harm others by naming
- * them as guests.
+ * Groups the entries of a draw that have people in common. Each group gets a single lottery number, so a party cannot
+ * improve its odds by entering several times. Grouping doesn't change the odds of an individual entry, so nobody can
+ * harm others by naming them as guests.
  */
 final class DrawParties {
 
@@ -49,7 +49,7 @@ final class DrawParties {
         }
     }
 
-    /** Returns the number of the group with which the entry shares its lot. */
+    /** Returns the ID of the entry's group. */
     int groupOf(DrawEntry entry) {
         return findRoot(entry.user().value());
     }

@@ -34,7 +34,7 @@ final class Eligibility {
 
     /**
      * Refuses a command for which the user must first accept the terms of use. This is not a {@link Requirement},
-     * because those are checked again for offers, draws and guests, when the user can't be asked.
+     * because requirements are also checked for offers, draws and guests, when the user can't be prompted.
      */
     static Optional<Outcome.Rejected> checkTermsAccepted(RuleContext context, LibraryCommand command) {
         UserId actor = context.actor().user();

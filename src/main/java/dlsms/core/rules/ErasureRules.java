@@ -82,8 +82,8 @@ final class ErasureRules {
     }
 
     /**
-     * Removes the answers from the user's completed reservations that are still in memory. The state machine removes
-     * those in the history when it applies {@link Cause#USER_ERASED}.
+     * Removes the answers to room questions from the user's completed reservations in memory. Answers in the stored
+     * history are removed by the state machine when it applies {@link Cause#USER_ERASED}.
      */
     static List<LibraryEvent> eraseRoomAnswers(RuleContext context, UserId user) {
         return context.state().reservationsOf(user).stream()

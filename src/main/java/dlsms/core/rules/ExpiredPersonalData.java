@@ -63,7 +63,10 @@ public final class ExpiredPersonalData {
                         .isPresent();
     }
 
-    /** Returns the account without its old data, or empty if it has none. Data that a rule still counts is kept. */
+    /**
+     * Returns the account without its expired data, or empty if nothing has expired. Data that a booking rule still
+     * needs is kept.
+     */
     public Optional<User> withoutExpiredData(User user) {
         AccountDetails details = user.details();
         AccountHistory history = details.history();

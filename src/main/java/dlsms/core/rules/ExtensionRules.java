@@ -92,9 +92,9 @@ final class ExtensionRules {
     }
 
     /**
-     * Returns the end time that determines when the user may extend. For an extension beyond the maximum length, this
-     * is the time at which the stay reaches that length. Otherwise users could shorten a reservation to get the extra
-     * time immediately.
+     * Returns the end of the window in which the user may extend, normally the reservation's end. For an extension
+     * beyond the maximum length, the window ends no earlier than when the stay reaches that length. Without this rule,
+     * users could shorten a reservation to get the extra time immediately.
      */
     private static Instant extensionWindowEnd(BookingAttempt attempt) {
         Slot wanted = extendedStay(attempt);

@@ -105,8 +105,8 @@ final class FollowUps {
     }
 
     /**
-     * Offers the seat to the waitlist when its problem report ends. The offers start now, and at the end of each
-     * reservation within the report's period.
+     * Offers the seat to the waitlist when its problem report ends. One offered period starts now, and another starts
+     * after each reservation that ends within the report's period.
      */
     private void offerReportedTime(Seat reported) {
         Seat seat = context.state().seat(reported.id()).orElseThrow();
@@ -137,7 +137,7 @@ final class FollowUps {
                         user.with(user.details().history().with(missed)))));
     }
 
-    /** Withdraws a blocked guest's confirmations. Rooms that are in use keep them. */
+    /** Withdraws a blocked guest's confirmations. Checked-in reservations are not affected. */
     private void withdrawIfBlocked(UserId guest) {
         if (GuestChecks.isBlocked(context, guest)) {
             context.state()

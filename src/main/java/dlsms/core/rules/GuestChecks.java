@@ -67,8 +67,8 @@ final class GuestChecks {
     }
 
     /**
-     * Returns the room reservation with the slot to check: the whole time if quotas apply to guests, and otherwise only
-     * the added time, which is all that can conflict.
+     * Returns the room reservation with the slot to check. If quotas apply to guests, that is the whole slot. Otherwise
+     * it is only the added time, because the existing time cannot conflict.
      */
     private static Reservation room(BookingAttempt attempt) {
         return attempt.request()

@@ -60,8 +60,8 @@ public final class LibraryRules {
      * Creates rules that can also look up past reservations.
      *
      * @param pastReservations finds reservations that are no longer in memory, so that a late check-in gets a precise
-     *     refusal. It must know exactly those that were removed by earlier log entries, because all nodes must give the
-     *     same answer
+     *     refusal. It must find exactly the reservations that earlier log entries evicted, so that all nodes reach the
+     *     same decision
      */
     public LibraryRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
         this.catalogue = new CatalogueRules(policy);

@@ -131,8 +131,8 @@ final class LoanPlaceRules {
         affected.forEach(
                 allocation -> new AllocationQueue(draft, allocation.number()).changePlace(kind, place.number()));
         if (outOfOrder) {
-            // Running allocations have ended their own loans. This ends direct loans and those of cancelled
-            // allocations.
+            // changePlace has already ended the loans of running allocations. End the remaining ones: loans made
+            // directly by staff, and loans from cancelled allocations.
             String reason = draft.context().actor().reason();
             draft.book()
                     .loansAt(place.number())

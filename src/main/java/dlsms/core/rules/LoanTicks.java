@@ -88,7 +88,7 @@ final class LoanTicks {
      * applying doesn't matter.
      */
     private void freeze(Allocation allocation, Applications all) {
-        // Events ordered by ticket code would reveal the tickets' owners in the audit log.
+        // Don't emit these events in ticket code order: the audit log would then reveal who owns each ticket.
         if (!allocation.terms().applicants().weights().isEmpty()) {
             var byGroup = new TreeMap<String, Integer>();
             all.withStatus(Status.APPLIED)

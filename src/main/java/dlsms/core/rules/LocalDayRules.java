@@ -25,7 +25,10 @@ final class LocalDayRules {
 
     private LocalDayRules() {}
 
-    /** Returns whether the user is checked in under a quota, so that cancelling doesn't refund the elapsed time. */
+    /**
+     * Returns whether the elapsed time still counts as usage after a cancellation. It does if the user is checked in
+     * and a usage limit applies.
+     */
     static boolean countsElapsedTime(RuleContext context, Reservation reservation) {
         Reservation rest = reservation.withSlot(context.remainder(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
@@ -163,7 +166,7 @@ final class LocalDayRules {
 
     /**
      * Returns whether daily quotas count the reservation. A reservation that ended over a day ago never counts, because
-     * it may have left the state.
+     * it may have been evicted from memory.
      */
     static boolean isCounted(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;

@@ -103,8 +103,8 @@ final class NoShowRules {
     }
 
     /**
-     * Returns the place in which a no-show counts. With {@code pause_only_here}, this is the narrower of the places
-     * that set that rule and {@code no_shows_max}; otherwise it is the whole library.
+     * Returns the scope in which a no-show counts, by default the whole library. If {@code pause_only_here} is enabled,
+     * returns the narrower of two scopes: the one that sets that rule and the one that sets {@code no_shows_max}.
      */
     private static Scope placeOf(RuleContext context, Reservation missed) {
         if (!context.rules(missed).isEnabled(BookingRule.PAUSE_ONLY_HERE)) {
@@ -171,8 +171,8 @@ final class NoShowRules {
     }
 
     /**
-     * Returns the reservation without any time before its creation. No-shows with the same start time count only once,
-     * so reserving again with an earlier reservation's start must not hide a second no-show.
+     * Returns the reservation without any time before its creation. No-shows are deduplicated by start time. Without
+     * the trimming, a user could hide a second no-show by reserving again with the same start.
      */
     private static Reservation usablePart(Reservation reservation) {
         return reservation.withSlot(

@@ -204,9 +204,9 @@ final class OfferRules {
     }
 
     /**
-     * Finds a waitlist entry for a specific period that takes precedence over entries without a period. This applies to
-     * users who lost the daily draw, because other entries can be created before the day is released, and to users who
-     * ask for an accessible desk.
+     * Finds a waitlist entry for a specific period that takes precedence over entries without a period. Two kinds of
+     * users get precedence: those who ask for an accessible desk, and those who lost the daily draw. The latter would
+     * otherwise rank behind entries that were created before the day was released.
      */
     private static Optional<WaitlistEntry> preferredSpanEntry(
             RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> isEligible) {

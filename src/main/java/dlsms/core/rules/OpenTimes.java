@@ -85,7 +85,10 @@ final class OpenTimes {
         return best;
     }
 
-    /** Groups the seats that are not retired by area. A seat without closures and loans represents its whole area. */
+    /**
+     * Groups the seats that are not retired by area. If an area has a seat without closures or loans, only that seat is
+     * kept, because no other seat there can be open for longer.
+     */
     private Collection<List<Seat>> byArea(BitSet numbers) {
         Map<Scope, List<Seat>> byArea = new TreeMap<>();
         context.state()

@@ -111,7 +111,10 @@ final class PartyPresence {
                                 .isPresent());
     }
 
-    /** Does the same as {@link #onReportedEmpty} if a gate reports the host's exit only after the room was reported. */
+    /**
+     * Handles a host's exit that happened before the room was reported empty, but that the gate reported later. The
+     * host is excused, as in {@link #onReportedEmpty}.
+     */
     static Optional<LibraryEvent> onExitBeforeReport(
             RuleContext context, Reservation room, UserId member, Instant exit, PartialDecision partial) {
         boolean wasLeftToGuests = member.equals(room.user())
@@ -138,7 +141,7 @@ final class PartyPresence {
                         .anyMatch(member -> !member.equals(leaving) && isPresent(context, room, member));
     }
 
-    /** Returns when the last member left, given one exit. Gates may report the members' exits in any order. */
+    /** Returns the latest of the given exit and the members' recorded exits. Gates may report exits in any order. */
     static Instant emptySince(RuleContext context, Reservation room, Instant exit) {
         return isTracked(context, room)
                 ? lastExit(context, room, room.members()).filter(exit::isBefore).orElse(exit)
@@ -207,9 +210,9 @@ final class PartyPresence {
     }
 
     /**
-     * Checks in the room's next reservation, if it starts immediately and the two parties share a member. A group that
-     * stays in its room passes no door, so its members' presence carries over, even if a gate has already checked in
-     * the next reservation.
+     * Checks in the room's next reservation, if it starts immediately and the two parties share a member. Presence
+     * carries over because a group that stays in its room is not seen by any door. It also carries over if a gate has
+     * already checked in the next reservation.
      *
      * @param used the reservation that has just ended, in its state before completion
      */

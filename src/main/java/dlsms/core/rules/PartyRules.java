@@ -85,7 +85,7 @@ final class PartyRules {
         }
         var named = new LinkedHashSet<Guest>();
         return requestedParty.guests().stream()
-                // Below level 3 a user may have only one entry.
+                // Below level 3 a user may appear in the guest list only once.
                 .map(guest -> context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                         ? guest.withoutAnswer()
                         : Guest.invited(guest.user(), false))
@@ -156,7 +156,8 @@ final class PartyRules {
             return target;
         }
         Party old = target.party();
-        // Moving gives guests no more time to confirm. Only a deadline that is tied to the start moves with the start.
+        // A move keeps the confirmation deadline. The deadline is recomputed only if it depends on the start time and
+        // the reservation is rescheduled.
         boolean keepsDeadline = old.confirmBy().isPresent()
                 && isEnabledOnAnyDay(context, target, BookingRule.CONFIRMATIONS_MIN)
                 && (!isRescheduled || context.rules(target).has(BookingRule.CONFIRM_MINUTES));
@@ -214,8 +215,8 @@ final class PartyRules {
     }
 
     /**
-     * Refuses an extension if the reservation needs approval and is no longer awaiting it, or if it would reach a day
-     * on which the rules require more people.
+     * Refuses an extension in two cases: the rules require approval and the reservation is not awaiting one, or the
+     * extension reaches a day whose rules require more people.
      */
     static Optional<Outcome.Rejected> checkExtension(BookingAttempt attempt) {
         Reservation old = attempt.replaced();

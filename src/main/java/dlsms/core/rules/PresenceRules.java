@@ -75,7 +75,8 @@ final class PresenceRules {
     }
 
     /**
-     * Refuses a reporter who has no proof of presence. The reporter's own proven check-in in the same branch is enough.
+     * Refuses a reporter who has no proof of presence. A current check-in with proof in the same branch also counts as
+     * proof.
      */
     private static Optional<Outcome.Rejected> checkReporterProof(
             RuleContext context, Reservation occupied, Optional<Proof> suppliedProof) {

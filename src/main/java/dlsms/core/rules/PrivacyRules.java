@@ -12,7 +12,7 @@ import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.function.UnaryOperator;
 
-/** Renews calendar addresses, ends single sessions, and records exports of personal data. */
+/** Regenerates calendar feed URLs, ends individual sessions, and records exports of personal data. */
 final class PrivacyRules {
 
     private PrivacyRules() {}

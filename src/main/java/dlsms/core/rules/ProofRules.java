@@ -93,8 +93,8 @@ public final class ProofRules {
     }
 
     /**
-     * Checks the proof of presence for a return from a break. Proof is required after the seat was reported empty, with
-     * {@code presence_on_return}, and from a guest.
+     * Checks the proof of presence for a return from a break. Proof is required if the seat was reported empty, if
+     * {@code presence_on_return} is enabled, or if the returning user is a guest.
      */
     static Optional<Outcome.Rejected> checkReturn(
             RuleContext context, Reservation away, Optional<Proof> suppliedProof) {
@@ -106,8 +106,8 @@ public final class ProofRules {
     }
 
     /**
-     * Returns whether a guest is checking in. From level 4 on this always needs proof, because it keeps the room in
-     * use.
+     * Returns whether a guest is checking in. From level 4 on a guest always needs proof, because the guest's presence
+     * prevents the room from being released.
      */
     static boolean isByGuest(RuleContext context, Reservation room) {
         return context.has(Behaviour.PARTY_PRESENCE) && PartyRules.isByGuest(context, room);

@@ -71,8 +71,8 @@ final class QuotaExemptions {
     }
 
     /**
-     * Checks a quota. An undo is allowed to exceed it if the reservation exceeds it on its own (so staff must have
-     * granted it), and the user has made no other reservation since giving it up.
+     * Checks a quota. There is one exception, for an undo: a reservation that exceeds the quota by itself must have
+     * been granted by staff. It may be restored if the user has made no other reservation since giving it up.
      */
     static Optional<Outcome.Rejected> checkQuota(
             BookingAttempt attempt, Function<BookingAttempt, Optional<Outcome.Rejected>> check) {

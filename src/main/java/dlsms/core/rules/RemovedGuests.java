@@ -45,7 +45,10 @@ final class RemovedGuests {
         return PartyPresence.eventIfChanged(room, after);
     }
 
-    /** An erased account has no passages, so the host gets the benefit of the doubt. */
+    /**
+     * Returns whether the guest was present. An erased guest has no gate records and is assumed to have been present,
+     * in the host's favour.
+     */
     static boolean wasPresent(RuleContext context, Reservation before, UserId guest) {
         return PartyPresence.hasProofOfPresence(context, before, guest)
                 || context.state().accounts().getOrPlaceholder(guest).isErased();

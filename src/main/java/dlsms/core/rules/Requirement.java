@@ -99,7 +99,9 @@ enum Requirement {
         };
     }
 
-    /** Returns whether the requirement concerns only the user and the library's settings. Staff are exempt from it. */
+    /**
+     * Returns whether staff are exempt. They are if the requirement concerns only the user and the library's settings.
+     */
     boolean exemptsStaff() {
         return switch (this) {
             case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, CAPACITY -> false;

@@ -24,8 +24,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Imports reservations. Booking rules, opening hours and closures are ignored, because they may have been different
- * then. Completed reservations are loaded into memory, so that new ones can't overlap them, and are evicted as usual.
+ * Imports reservations. Booking rules, opening hours and closures are ignored, because they may have changed since the
+ * reservations were made. Completed reservations are loaded into memory, so that new ones can't overlap them, and are
+ * evicted as usual.
  */
 final class ReservationImport {
 

@@ -67,7 +67,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
                 && !(has(Behaviour.ERASED_ACCOUNTS_ARE_UNKNOWN) && user.get().isErased());
     }
 
-    /** Returns the user with all sessions ended. */
+    /** Returns a copy of the user with all sessions ended. */
     User signedOut(User user) {
         AccountDetails details = user.details();
         return user.with(
@@ -151,9 +151,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return state.calendars().at(seat);
     }
 
-    /**
-     * Refuses a slot that would be invalid for every seat. At level 0 the refusal omits when the slot becomes possible.
-     */
+    /** Refuses a slot that would be invalid for every seat. At level 0 the refusal has no retry time. */
     Optional<Outcome.Rejected> checkSlot(Policy policy, Seat seat, Slot slot) {
         return policy.check(slot, calendar(seat), now)
                 .map(refused ->
@@ -186,8 +184,9 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns the slot to use for a new reservation. Time before today is removed, so that yesterday's rules and quotas
-     * can't be used, and so is {@linkplain #trimToFreeTime time before the seat became free}.
+     * Returns the slot to use for a new reservation. Two parts are trimmed from its start: any time before today, so
+     * that yesterday's rules and quotas can't be used, and {@linkplain #trimToFreeTime time before the seat became
+     * free}.
      */
     Slot effectiveSlot(SeatId id, Slot slot) {
         if (!has(Behaviour.PER_DAY_RULE_CHECKS)

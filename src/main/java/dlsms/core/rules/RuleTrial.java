@@ -54,7 +54,10 @@ public final class RuleTrial {
                 .anyMatch(rules -> QuotaPeriod.MONTH.isLimitedBy(rules) || QuotaPeriod.TERM.isLimitedBy(rules));
     }
 
-    /** Returns whether a trial evaluates the rule. Past reservations don't record what the other rules depend on. */
+    /**
+     * Returns whether a trial evaluates the rule. Some rules are skipped because they need data that past reservations
+     * don't record.
+     */
     public static boolean evaluates(BookingRule rule) {
         return switch (rule) {
             case MINUTES_MIN, MINUTES_MAX, EXTRA_MINUTES, EXTENSIONS_MAX, START_STEP_MINUTES, LENGTH_STEP_MINUTES ->
@@ -75,7 +78,10 @@ public final class RuleTrial {
         };
     }
 
-    /** Returns whether a trial replays the reservation. Cancellations need their time, and must be the user's own. */
+    /**
+     * Returns whether a trial replays the reservation. A cancelled reservation is replayed only if its own user
+     * cancelled it and the cancellation time is known.
+     */
     public static boolean isReplayable(Reservation reservation) {
         return reservation.status() != Reservation.Status.CANCELLED
                 || reservation.details().stay().resumableUntil().isPresent();
@@ -189,8 +195,8 @@ public final class RuleTrial {
             return Optional.empty();
         }
         return room.party().confirmedGuests().stream()
-                // The trial's state holds no reservations, so they are passed in the request. Only the OFFER path
-                // counts them there.
+                // The trial's state holds no reservations, so the guest's are passed as uncommitted ones. The GUEST
+                // path would not count them as the guest's own, so the OFFER path is used.
                 .flatMap(guest -> Eligibility.checkRules(
                         contextFor(guest, room.created()),
                         state.seat(room.seat()).orElseThrow(),

@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Ranks the seats that the system may choose for a user and their party: for a request for any seat, the daily draw,
- * offers, and replacements after a report or a closure. Accessible desks come last unless the user asks for them, a
- * room must fit the party, and a seat with an open report is left out.
+ * Ranks the seats that the system may choose for a user and their party. The ranking is used by requests for any seat,
+ * the daily draw, waitlist offers, and replacements after a report or a closure. Accessible desks come last unless the
+ * user asks for them, a room must fit the party, and a seat with an open report is left out.
  */
 final class SeatChooser {
 

@@ -39,7 +39,10 @@ final class SeatProblemRules {
 
     private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
 
-    /** How long a seat counts as occupied. Below level 4: how long it is avoided after the reporter has left. */
+    /**
+     * How long a reported seat counts as occupied. Below level 4, the seat is instead not used as a replacement for
+     * this long after the reporter has left.
+     */
     private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 
     private final ReservationRules reservations;

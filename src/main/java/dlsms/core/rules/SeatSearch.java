@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Finds free seats for one preference, best first, for {@link SeatChooser}. It doesn't check the booking rules. */
 final class SeatSearch {
 
-    /** The cost per unit of capacity. It exceeds any distance, so capacity is compared first. */
+    /** The ranking cost per person that a room holds. It exceeds any distance, so size matters more than distance. */
     private static final double COST_PER_PERSON = 1e9;
 
     private final RuleContext context;

@@ -60,7 +60,10 @@ final class SecondFactorRules {
                                 Cause.SECOND_FACTOR_FAILED, user, withFactor(user, factor.failedAt(context.now()))));
     }
 
-    /** Removes a second factor. Administrators can set passwords, so they must not be able to remove it as well. */
+    /**
+     * Removes a second factor. Administrators may not remove another user's factor: they can also set passwords, so
+     * they could take over the account.
+     */
     static Decision remove(RuleContext context, UserId id) {
         if (!context.actor().user().equals(id)
                 && (!context.actor().mayOperate() || CredentialRules.isByAdministrator(context))) {

@@ -40,8 +40,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Offers seats to users who wait for a whole period. One command can end several reservations and offers or reopen
- * seats, so this runs after its events have been applied, within the same log entry.
+ * Offers seats to users who wait for a whole period. This step runs after a command's events have been applied, within
+ * the same log entry, because one command can end several reservations and offers or reopen seats.
  */
 final class SpanOffers {
 
@@ -85,8 +85,8 @@ final class SpanOffers {
         List<LibraryEvent> notified = offers.notifyWaiters(
                 Stream.concat(decision.events().stream(), reviewed.stream()).toList(), eventSink);
         all.addAll(notified);
-        // A new offer can hold time that an earlier offer needs for a move, so review the offers again. A single extra
-        // pass guarantees termination.
+        // Review the offers again: a new offer may hold time that another user needs to accept an earlier offer by
+        // moving. Only one extra pass is made, so that the process terminates.
         List<LibraryEvent> withdrawn = WaitlistReview.apply(context, notified, eventSink);
         if (!withdrawn.isEmpty()) {
             all.addAll(withdrawn);
@@ -298,7 +298,7 @@ final class SpanOffers {
 
     /**
      * Returns whether anybody waits for this seat, or for any seat of its area or branch while the area is open. The
-     * second result is cached per area, because staff may close thousands of seats at once.
+     * check for the area is cached, because staff may close thousands of seats at once.
      */
     private boolean hasWaiters(Seat seat, Slot period) {
         return context.state().waitlist().hasEntriesForSeat(seat.id())

@@ -43,9 +43,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Treats a user who has a staff role as staff for the commands that the role permits in its branches, and as a student
- * otherwise. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff are also treated as students for their own
- * seats.
+ * Decides for each command whether a user with a staff role acts as staff or as a student. The user acts as staff if
+ * the role permits the command in all affected branches. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff
+ * are also treated as students for their own seats.
  */
 final class StaffRights {
 
@@ -101,7 +101,8 @@ final class StaffRights {
         if (state.has(Behaviour.CREDENTIAL_ORIGINS)
                 && user.role() == Role.STAFF
                 && MachineAccountIds.isProgram(user.studentId())) {
-            // A program's commands lack its staff role only if the issuer of its key is blocked or erased.
+            // A full-staff program acts without its role only if the person who issued its key has been blocked or
+            // erased. It then loses its administrative permissions.
             return user.rights().withoutAdministration();
         }
         return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
@@ -117,8 +118,8 @@ final class StaffRights {
     }
 
     /**
-     * Returns whether an administrator may issue a library-wide command. Operators and full staff have permissions that
-     * administrators lack, so their accounts are excluded, and so is granting these roles.
+     * Returns whether an administrator may issue a library-wide command. Administrators may neither change the accounts
+     * of operators and full staff nor grant those roles, because those roles have permissions that administrators lack.
      */
     private static boolean isAdministration(LibraryState state, LibraryCommand command) {
         if (command instanceof LibraryCommand.ImportUsers list) {

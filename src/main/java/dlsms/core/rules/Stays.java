@@ -23,7 +23,8 @@ final class Stays {
     /** Returns {@code next} as the continuation of {@code old}, with its guests, approval and proof of presence. */
     static Reservation asContinuation(RuleContext context, Reservation old, Reservation next) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
-        // The user of an imported reservation may not know this system yet, unless they make the change themselves.
+        // An imported reservation stays exempt from check-in, because its user may not know this system yet. The
+        // exemption ends when the user makes the change themselves.
         boolean remainsExempt = old.details().source().isPresent()
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());

@@ -65,8 +65,8 @@ final class TermsRules {
     }
 
     /**
-     * Returns whether the command requires accepting the terms, because actors use it to request something new for
-     * themselves.
+     * Returns whether the actor must have accepted the terms of use. This applies to commands by which users request
+     * something new for themselves.
      */
     static boolean requiresAcceptance(LibraryCommand command, UserId actor) {
         return switch (command) {
@@ -83,7 +83,7 @@ final class TermsRules {
             // Users can always use, change and give up what they already have.
             case LibraryCommand.ReservationScoped _, PresenceCommand _, LendingCommand _ -> false;
             case LibraryCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
-            // Offers and draws serve entries that were checked when they were made.
+            // Offers and draws process entries that were checked when they were made.
             case LibraryCommand.Tick _, DrawCommand.ServeDraw _ -> false;
             case LibraryCommand.Register _,
                     LibraryCommand.AccountScoped _,

@@ -25,7 +25,7 @@ final class TickRules {
     }
 
     /**
-     * Processes what is due, up to {@link Policy#duePerTickMax}. If more is due, {@code LibraryState.nextDue} triggers
+     * Processes due deadlines, up to {@link Policy#duePerTickMax}. If any remain, {@code LibraryState.nextDue} triggers
      * another tick.
      */
     Decision tick(RuleContext context) {

@@ -46,9 +46,9 @@ final class UndoRules {
     }
 
     /**
-     * Returns whether a new reservation can follow the old one. A completed reservation must still be in memory, from
-     * which it is removed early on a 25-hour day. It also must not end in the future, which can happen after the time
-     * was set back.
+     * Returns whether a new reservation can follow the old one. If the old one is completed, it must still be in memory
+     * and must not end in the future. The first condition can fail on a 25-hour day, and the second after the time was
+     * set back.
      */
     static boolean canContinue(RuleContext context, Reservation old) {
         return !old.status().occupiesSeat()

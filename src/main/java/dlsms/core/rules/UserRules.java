@@ -79,8 +79,8 @@ final class UserRules {
     }
 
     /**
-     * Applies a change to an account. From level 3 on, blocking an account also withholds its rights, except for an
-     * existing block that did not withhold them.
+     * Applies a change to an account. From level 3 on, blocking an account also disables its rights. An account that
+     * was already blocked with its rights intact keeps them.
      */
     static User applyChange(RuleContext context, UserChange change, User before) {
         User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS) ? withStoredNames(context, change) : change)

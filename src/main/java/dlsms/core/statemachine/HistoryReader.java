@@ -33,9 +33,9 @@ public final class HistoryReader {
     }
 
     /**
-     * Returns a counter that increases when reservations move into the totals. A reader gets it on the main loop's
-     * thread, and again after reading the disk. If it is unchanged, the reader has seen each reservation exactly once,
-     * either individually or in the totals.
+     * Returns a counter that increases when reservations move into the totals. To detect a concurrent move, read the
+     * counter on the main loop's thread, and again after reading the disk. If both values are equal, the reader has
+     * seen each reservation exactly once, either individually or in the totals.
      */
     public long version() {
         return version.get();

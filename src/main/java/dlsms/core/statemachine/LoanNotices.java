@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 final class LoanNotices {
 
     /**
-     * The steps whose notices include the staff's reason. Users who move up must not learn why another applicant left.
+     * The steps whose notices include the staff's reason. Other steps omit it, so that an applicant who gets a better
+     * place doesn't learn why someone else left.
      */
     private static final Set<Step> STEPS_WITH_REASON = EnumSet.of(
             Step.PLACE_LOST,

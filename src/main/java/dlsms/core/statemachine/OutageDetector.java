@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Recognizes an outage by a gap between the time stamps of two log entries. An idle cluster writes nothing, so a gap
- * counts only from {@link LibraryState#availabilityNeededSince}, and from then on the leader writes ticks at regular
+ * Recognizes an outage by a gap between the time stamps of two log entries. An idle cluster also has gaps, so only the
+ * time after {@link LibraryState#availabilityNeededSince} counts. During that time the leader writes ticks at regular
  * intervals.
  *
  * @param gapMax the longest gap that is not an outage; must be the same on all nodes

@@ -93,7 +93,8 @@ final class RequestDeduplicator {
     }
 
     /**
-     * Expires old answers whenever names are deleted, even without new requests, because answers contain personal data.
+     * Expires old answers when personal data is deleted. Answers contain personal data, so they must expire even if no
+     * new requests arrive.
      */
     void onApplied(LibraryCommand command, long stampMicros) {
         if (command instanceof NameRetentionCommand.DropNames) {

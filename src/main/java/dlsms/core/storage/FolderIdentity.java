@@ -34,8 +34,8 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
     }
 
     /**
-     * Checks that the folder's disk id is {@code expected}: the disk that stores this process's votes and acknowledged
-     * entries.
+     * Checks that the folder's disk id is {@code expected}. A different disk would lack the votes and entries that this
+     * process has acknowledged.
      *
      * @throws WrongDataFolderException if the disk id differs
      */

@@ -37,10 +37,10 @@ public final class FolderVerification {
     /**
      * The result of a verification.
      *
-     * @param counts what was checked, by name
+     * @param counts statistics by name, such as the number of records checked
      * @param problems the first {@value #PROBLEMS_MAX} problems
      * @param problemsFound the total number of problems
-     * @param leftovers harmless remains, such as an incomplete snapshot
+     * @param leftovers harmless leftover files, such as an incomplete snapshot
      */
     public record Report(
             SortedMap<String, Long> counts, List<Problem> problems, long problemsFound, List<String> leftovers) {

@@ -20,8 +20,8 @@ public interface LibraryRecords {
     AppliedState load(LibraryState state);
 
     /**
-     * Passes all remembered requests to {@code consumer}, oldest first. Only their lookup fields are read, because
-     * there are many.
+     * Passes all remembered requests to {@code consumer}, oldest first. There can be millions, so only their lookup
+     * fields are decoded.
      */
     void loadRequests(RequestConsumer consumer);
 

@@ -138,7 +138,7 @@ public final class LiveFolder {
     /** Switches to the staged database, atomically. */
     void commit(Path prepared) {
         FolderFiles.move(prepared, dataDir.resolve(POINTER_FILE));
-        // Incremented before the sync, which may fail: the newly live database must not be treated as staged.
+        // Increment before the sync. Otherwise, if the sync failed, the new live database would still count as staged.
         generation += 1;
         FolderFiles.syncFolder(dataDir);
     }

@@ -6,8 +6,8 @@ import dlsms.engine.raft.LogPosition;
 import java.nio.ByteBuffer;
 
 /**
- * A log entry on disk: the header of {@link Frame}, the kind (1 byte), term, time stamp and chain (8 each), and the
- * command.
+ * A log entry on disk: the header of {@link Frame}, the kind (1 byte), term, time stamp and rolling hash (8 each), and
+ * the command.
  */
 final class LogRecord {
 

@@ -25,7 +25,7 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
 
     static final LogSummary EMPTY = new LogSummary(LogBase.NONE, 0, List.of(), List.of());
 
-    /** Returns the newest membership; empty if the founders are not known. */
+    /** Returns the newest membership; empty if no initial membership has been stored. */
     Optional<MembershipAt> membership() {
         return memberships.isEmpty() ? Optional.empty() : Optional.of(memberships.getLast());
     }

@@ -121,7 +121,7 @@ public final class MetaKey {
         return numbered(TERMS, term);
     }
 
-    /** Returns the key of the membership that the entry at {@code index} sets; index 0 is the founders. */
+    /** Returns the key of the membership that the entry at {@code index} sets; index 0 holds the initial membership. */
     static byte[] members(long index) {
         return numbered(MEMBERS, index);
     }

@@ -32,7 +32,7 @@ public record NodeMetadata(
     }
 
     // Raises the stored term to at least {@code term}, because a node refuses to start if its log has a later term than
-    // its hard state. This is safe, since a later term without a vote promises nothing.
+    // its hard state. This is safe, because the node has not voted in the later term.
     private static HardState withTermAtLeast(HardState stored, long term) {
         return stored.term() >= term ? stored : new HardState(term, Optional.empty());
     }

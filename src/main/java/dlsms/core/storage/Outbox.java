@@ -21,12 +21,12 @@ public final class Outbox {
     }
 
     /**
-     * All events of the entries {@code after + 1} to {@code through}.
+     * All events of the log entries from {@code after} (exclusive) to {@code through} (inclusive).
      *
      * @param entries the entries that have events, in order
      * @param after the requested index, or a greater index if the outbox has already deleted the events up to it
-     * @param through last applied entry, or the last one of {@code entries} if a limit was reached; less than {@code
-     *     after} if this node hasn't yet applied what the caller has already seen
+     * @param through the last index covered: the applied index, or that of the last returned entry if a limit was
+     *     reached. It is less than {@code after} if this node lags behind the caller
      */
     public record Batch(List<OutboxEntry> entries, long after, long through) {}
 

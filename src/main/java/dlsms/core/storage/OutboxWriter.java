@@ -94,7 +94,7 @@ final class OutboxWriter {
         }
     }
 
-    /** Deletes events up to {@code lastTooOld}, then continues until at most {@code bytesLeft} bytes remain. */
+    /** Deletes events up to {@code lastExpiredIndex}, then continues until at most {@code bytesLeft} bytes remain. */
     private void deleteOldest(RocksBatch batch, long lastExpiredIndex, long bytesLeft) {
         long from = extent.completeAfter() + 1;
         long last = Math.max(extent.completeAfter(), lastExpiredIndex);

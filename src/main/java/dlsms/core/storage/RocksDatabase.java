@@ -35,7 +35,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     private final CompletableFuture<Void> damaged = new CompletableFuture<>();
 
-    // Prevents the database from being closed while it is in use (see {@link RocksFolder}). Users hold the read lock.
+    // Prevents the database from being closed while it is in use (see {@link RocksFolder}). Every access holds the read
+    // lock.
     private final ReadWriteLock openLock = new ReentrantReadWriteLock();
     private Optional<RocksFolder> live = Optional.empty();
     private boolean closed;

@@ -67,10 +67,10 @@ public final class RocksOptions implements AutoCloseable {
                 // An incomplete record at the very end was never synced, so nothing depends on it. Damage before that
                 // is an error. The default mode would silently drop everything after a damaged record.
                 .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-                // Recycling write-ahead log files would halve the time of a sync (0.12 instead of 0.25 ms), but RocksDB
-                // could then not distinguish a torn write from damage. The state's batches also use the write-ahead
-                // log, although the Raft log could restore them: otherwise a crash would cut state and log at different
-                // places.
+                // Write-ahead log files are not recycled. That would halve the time of a sync (0.12 instead of 0.25
+                // ms), but RocksDB could no longer tell a torn write from damage. State writes use the write-ahead log
+                // too, although the Raft log could restore them. This way, state and log are recovered to the same
+                // point after a crash.
                 .setAvoidFlushDuringRecovery(true)
                 .setMaxTotalWalSize((long) (sizeFactor * WAL_BYTES_MAX))
                 .setMaxOpenFiles(OPEN_FILES_MAX)

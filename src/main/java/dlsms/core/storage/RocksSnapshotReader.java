@@ -29,7 +29,7 @@ final class RocksSnapshotReader implements SnapshotReader {
     private final List<Position> chunkStarts = new ArrayList<>();
 
     /**
-     * A position in the state: byte {@code from} of the record at {@code key}, or the beginning of the next record if
+     * A position in the state: byte {@code offset} of the record at {@code key}, or the beginning of the next record if
      * that key doesn't exist.
      */
     private record Position(int family, byte[] key, int offset) {

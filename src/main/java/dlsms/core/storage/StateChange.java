@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param applied how far the state has applied the log after these entries
  * @param events the entries that have events, in order
- * @param evicted reservations that leave memory and become history, or that replace their records there
+ * @param evicted reservations to write to the history: those evicted from memory, and updated past ones
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param pictures the content of pictures by hash; empty to delete it

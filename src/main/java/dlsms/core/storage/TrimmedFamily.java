@@ -30,8 +30,8 @@ final class TrimmedFamily {
     }
 
     /**
-     * Deletes the records before {@code keptFrom} if there are enough of them, or if the retention cutoff for names has
-     * moved since the last deletion.
+     * Deletes the records before {@code keptFrom} once a full batch has accumulated. Deletes them at once if the
+     * retention cutoff for personal data has changed since the last deletion.
      *
      * @param droppedBefore that cutoff; see {@link dlsms.core.model.NameRetention}
      */

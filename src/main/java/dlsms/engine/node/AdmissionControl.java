@@ -7,13 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admission control: limits how many requests of one kind may wait for an answer, to about as many as can be answered
- * within the longest acceptable wait. Further requests are refused immediately, before any work is done.
+ * Limits how many requests of one kind may wait for an answer. The limit approximates the number that the node can
+ * answer within the acceptable delay. Further requests are refused immediately, before any work is done.
  *
  * <p>The limit is adjusted at intervals. During a burst some requests are still answered quickly; with a standing queue
  * none are. If even the quickest answer took too long in two consecutive intervals, the limit falls. If requests were
- * refused although answers were quick, it rises. "Too long" means {@link NodeSettings.AdmissionLimits#waitMax} more
- * than an answer takes without a queue, so a slow disk alone doesn't cause refusals for long.
+ * refused although answers were quick, it rises. An answer takes too long if it exceeds the latency without queueing by
+ * more than {@link NodeSettings.AdmissionLimits#waitMax}. A slow disk raises that baseline, so it causes refusals only
+ * briefly.
  *
  * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further requests itself.
  */

@@ -16,7 +16,7 @@ final class DiskHealthMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskHealthMonitor.class);
 
-    /** The time between two probes of a sick disk. */
+    /** The time between two probes of a slow or failed disk. */
     private static final long PROBE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
     private final String node;
@@ -59,7 +59,7 @@ final class DiskHealthMonitor {
         return failed;
     }
 
-    /** Runs an operation that may wait for the disk, and marks the disk as sick if that took too long. */
+    /** Runs an operation that may wait for the disk, and marks the disk as unhealthy if that took too long. */
     <T> T timed(Supplier<T> write) {
         long startNanos = pauseAwareClock.nanos();
         T result = write.get();
@@ -99,7 +99,7 @@ final class DiskHealthMonitor {
         LOG.info("event=disk-well node={} after=failed", node);
     }
 
-    /** Returns whether it is time to probe the sick disk again. */
+    /** Returns whether it is time to probe the slow or failed disk again. */
     boolean isProbeDue() {
         return (slow || failed) && clock.nanos() - nextProbeNanos >= 0;
     }

@@ -9,7 +9,8 @@ import java.util.List;
  * @param answering voters with a connection to this node, including this node if it votes
  * @param needed size of a majority of the voters
  * @param away names of the voters that are not connected
- * @param lost whether there has been neither a majority nor a leader for so long that callers are refused immediately
+ * @param lost whether the node has had neither a majority nor a leader for the whole grace period. If so, requests are
+ *     refused immediately
  */
 public record Majority(int answering, int needed, int voters, List<String> away, boolean lost) {
 

@@ -207,7 +207,7 @@ public final class Node implements AutoCloseable {
         return loop.view(isHung());
     }
 
-    /** Returns this node's health, which indicates how much the cluster can rely on the node. */
+    /** Returns this node's own assessment of its health. */
     public NodeHealth health() {
         return loop.health(isHung());
     }

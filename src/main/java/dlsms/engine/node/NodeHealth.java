@@ -8,7 +8,7 @@ import dlsms.engine.raft.RaftStatus;
  * A node's own view of its health.
  *
  * @param isHung see {@link Node#isHung}
- * @param isDiskSick whether its disk is sick, so that it doesn't lead and its messages may be delayed
+ * @param isDiskSick whether its disk is slow or has failed. Such a node doesn't lead, and its messages may be delayed
  * @param hasLeaderContact whether it is the leader or is in contact with the leader
  * @param lagEntries number of entries that a leader has committed and this node has not applied
  */
@@ -21,7 +21,9 @@ public record NodeHealth(
         VOTES,
         /** A learner, which doesn't count towards majorities. */
         LEARNS,
-        /** A voter that lost its disk and doesn't count towards majorities again yet. */
+        /**
+         * A voter that lost its disk. It doesn't count towards majorities until the membership records its new disk.
+         */
         RETURNS,
         /** Not a member, according to the node's own log. */
         OUTSIDE

@@ -297,7 +297,7 @@ final class NodeLoop {
     /**
      * Returns the status for operators. Thread-safe.
      *
-     * @param isHung whether this loop hangs, which is reported as a sick disk
+     * @param isHung whether this loop hangs, which is reported as an unhealthy disk
      */
     NodeView view(boolean isHung) {
         RaftStatus now = status;

@@ -87,9 +87,9 @@ public record NodeSettings(
      * How long proposals are delayed for batching; see {@link ProposalBatcher}.
      *
      * @param inFlightWaitMax longest wait for the batch that is being replicated
-     * @param lingerMax longest wait after that batch for new proposals from the callers that were just answered; also
-     *     limited to twice the duration of that batch
-     * @param answeredMin the minimum number of answered callers for which that wait applies
+     * @param lingerMax how long to wait, after a batch completes, for its callers to send new proposals. The wait is
+     *     also limited to twice the duration of the batch
+     * @param answeredMin the minimum number of answered callers for {@code lingerMax} to apply
      */
     public record Batching(Duration inFlightWaitMax, Duration lingerMax, int answeredMin) {
 
@@ -138,7 +138,7 @@ public record NodeSettings(
      * @param logEntriesMax entries in the log; above that, the oldest applied entries are deleted until a quarter is
      *     left. Entries that a reachable follower or a snapshot transfer needs are kept, up to twice this number
      * @param logBytesMax the same limit in bytes; whichever is reached first applies
-     * @param writeLatencyMax a disk is considered sick if a write takes longer. A small write is then tried once a
+     * @param writeLatencyMax a disk is considered unhealthy if a write takes longer. A small write is then tried once a
      *     second, and the disk is healthy again when that write completes within this time
      */
     public record Maintenance(int logEntriesMax, long logBytesMax, Duration writeLatencyMax) {

@@ -2,7 +2,7 @@ package dlsms.core.model.value;
 
 import java.util.regex.Pattern;
 
-/** Compares the numbers of library cards, which card readers write in different ways. */
+/** Normalizes library card numbers, because card readers format them differently. */
 public final class CardNumber {
 
     private static final Pattern IGNORED_CHARACTERS = Pattern.compile("^[0:. -]+(?=.)|[:. -]");

@@ -11,14 +11,14 @@ import java.time.Instant;
  */
 public record Passage(String branch, Instant time, long number, boolean entered) {
 
-    /** How long entering counts as proof of presence. It is limited because not every gate reports exits. */
+    /** How long a gate entry counts as proof of presence. A limit is needed because some gates don't report exits. */
     public static final Duration PRESENCE_DURATION_MAX = Duration.ofHours(12);
 
     public boolean isNewerThan(Passage other) {
         return time.equals(other.time) ? number > other.number : time.isAfter(other.time);
     }
 
-    /** Returns whether the user counts as present in that branch at that moment, if this is their latest passage. */
+    /** Returns whether the user is in the branch at the given time, assuming that this is their latest passage. */
     public boolean showsPresence(String atBranch, Instant moment) {
         return entered && branch.equals(atBranch) && moment.isBefore(time.plus(PRESENCE_DURATION_MAX));
     }

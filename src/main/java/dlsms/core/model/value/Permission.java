@@ -15,6 +15,6 @@ public enum Permission {
     ADMINISTER,
     /** Operates the cluster, which includes its log and backups. */
     OPERATE,
-    /** Does what only full staff may do, such as obtaining another user's secrets. */
+    /** Performs actions that are restricted to full staff, such as obtaining another user's secrets. */
     FULL
 }

@@ -22,7 +22,7 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
         };
     }
 
-    /** Returns the rights of an account. An assignment counts only for accounts that have no other role. */
+    /** Returns the rights of an account. The assignment is ignored for operators and full staff. */
     public static Rights of(Role role, Assignment assignment) {
         return role == Role.STUDENT && assignment.isAssigned()
                 ? new Rights(assignment.role().permissions(), assignment.branches(), assignment.everywhere())
@@ -46,7 +46,7 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
         return everywhere || branches.contains(branch);
     }
 
-    /** Returns whether these rights permit everything that the others do. */
+    /** Returns whether these rights are a superset of the given rights. */
     public boolean includes(Rights others) {
         return permissions.containsAll(others.permissions)
                 && (everywhere || !others.everywhere && branches.containsAll(others.branches));

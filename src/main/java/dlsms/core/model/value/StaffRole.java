@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public enum StaffRole {
     ANALYST(Permission.REPORTS),
     DESK(Permission.DESK),
-    /** The only role below level 3, where it is called staff of a branch. */
+    /** Below cluster level 3, this is the only staff role and is called "staff of a branch". */
     MANAGER(Permission.DESK, Permission.REPORTS, Permission.MANAGE),
     /** Always applies to all branches. */
     ADMINISTRATOR(Permission.DESK, Permission.REPORTS, Permission.MANAGE, Permission.ADMINISTER);

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Parses one time stamp for {@link Times}. It is hand-written because each reservation has two times, and a regular
- * expression would take longer than the rules themselves.
+ * Parses one time stamp for {@link Times}. It avoids regular expressions, because matching a reservation's two times
+ * would take longer than checking the booking rules.
  */
 final class TimeScanner {
 
