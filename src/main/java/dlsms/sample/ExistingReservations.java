@@ -67,7 +67,7 @@ final class ExistingReservations {
                 .findFirst();
     }
 
-    /** Returns whether the visit is stored without its user, whom staff have erased. */
+    /** Returns whether the visit's reservation exists but has been anonymized, because staff erased its user. */
     boolean hasAnonymized(Visit visit) {
         return overlapping(visit)
                 .anyMatch(entry -> !SampleStudents.isSimulated(entry.studentId())

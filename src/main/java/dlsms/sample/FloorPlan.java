@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * {@code m} (monitor), {@code a} (accessible) and {@code s} (standing). A digit is a group room for that many people,
  * and {@code x} is a closed group room.
  *
- * <p>If a room has a picture, that shows everything but the seats and the tables.
+ * <p>If a room has a picture, the picture shows everything except the seats and the tables.
  */
 final class FloorPlan {
 

@@ -80,7 +80,7 @@ public final class SampleLibrary implements AutoCloseable {
             message = Optional.of("imported " + begin(onSeated) + " past reservations");
         }
         VisitorSimulation simulation = visitors.orElseThrow();
-        visitors = Optional.empty(); // if act() fails, an action is lost, so the next call restarts
+        visitors = Optional.empty(); // if runUntil fails, an action is lost, so the next call restarts
         lastRun = client.now();
         simulation.runUntil(lastRun);
         visitors = Optional.of(simulation);

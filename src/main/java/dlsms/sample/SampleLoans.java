@@ -38,8 +38,8 @@ record SampleLoans(SampleClient calls) {
     private static final int CARRELS_LENT = 3;
 
     /**
-     * Returns whether the setup is complete, that is, whether its final step has created the allocation. A completed
-     * setup is not repeated, so later changes by staff are kept.
+     * Returns whether the setup's final step has created the allocation. A completed setup is not repeated, so later
+     * changes by staff are kept.
      */
     boolean isDone() {
         return calls.tryCall(

@@ -34,8 +34,8 @@ final class SampleSetup {
     }
 
     /**
-     * Returns whether the setup is complete, that is, whether its last account exists. A completed setup is not
-     * repeated, so later changes by staff are kept.
+     * Returns whether the setup has created its last account. A completed setup is not repeated, so later changes by
+     * staff are kept.
      */
     boolean isDone() {
         return hasAccount(SampleStudents.studentId(SampleStudents.TOTAL_COUNT - 1));

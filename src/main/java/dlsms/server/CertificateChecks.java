@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The health checks of a node's certificates, each with the way to renew it. */
+/** The health checks for a node's certificates. Their findings explain how to renew each certificate. */
 final class CertificateChecks {
 
     private static final String RENEW_BY_ISSUER = "Renew it with its issuer; no restart is needed.";

@@ -9,7 +9,7 @@ import dlsms.server.config.ServerConfig;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Describes a node's options for the record of processing activities. */
+/** Describes a node's options for the record of processing activities that the GDPR requires. */
 public final class Installations {
 
     private Installations() {}

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Transfers leadership before a node stops, so that the other nodes don't have to wait for an election timeout
- * (T§3.10).
+ * Transfers leadership before a node stops, so that the other nodes don't have to wait for an election timeout (Raft
+ * thesis, §3.10).
  */
 final class LeadershipHandover {
 

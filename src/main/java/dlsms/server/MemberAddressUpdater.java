@@ -84,9 +84,9 @@ final class MemberAddressUpdater {
         }
     }
 
-    // Returns whether a member's address may be recorded. The log deliberately has no addresses if the founding nodes
+    // Returns false if a cluster of several nodes has no addresses in its log. That is deliberate: its founding nodes
     // know each other by different addresses, for example through relays. If only one member lacks an address, that
-    // member started as a single-node cluster.
+    // member started as a single-node cluster, and its address may be recorded.
     private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1

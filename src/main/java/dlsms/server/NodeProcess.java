@@ -38,8 +38,8 @@ public final class NodeProcess {
                 (thread, error) -> handleUncaught(thread, error, thread == main || error instanceof OutOfMemoryError));
     }
 
-    // A full heap can end any thread, including those that would stop the node in order. The process would then stay
-    // alive without serving, and nothing would restart it. Halting needs no memory.
+    // An OutOfMemoryError can kill any thread, including those needed for a clean shutdown. The process would then stay
+    // alive without serving, and nothing would restart it. So halt the JVM, which needs no memory.
     private static void handleUncaught(Thread thread, Throwable error, boolean isFatal) {
         try {
             LOG.error("event=thread-failed thread={} fatal={}", thread.getName(), isFatal, error);

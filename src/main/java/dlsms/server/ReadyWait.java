@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 
 /**
  * Decides when a starting node prints READY. A node may be waiting for peers that a script starts only after seeing
- * READY, so after a timeout the node prints READY anyway, along with the unmet condition. The same keyword is used in
- * both cases, because existing scripts wait for it.
+ * READY, so after a timeout the node prints READY anyway, along with the unmet condition. The line begins with READY in
+ * both cases, because existing scripts wait for that word.
  */
 final class ReadyWait {
 

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes commands that record something which can't wait for a majority, such as a sign-out. A command that gets no
- * answer is retried while the node runs. Thread-safe.
+ * Proposes commands whose caller can't wait for a majority, such as a sign-out. An unanswered command is retried in the
+ * background until the node stops. Thread-safe.
  */
 public final class BackgroundWrites {
 
@@ -32,7 +32,7 @@ public final class BackgroundWrites {
     /**
      * Proposes a command, and returns the result of the first attempt.
      *
-     * @param onDone runs when no further attempt follows
+     * @param onDone runs after the last attempt
      */
     public CompletableFuture<Result<Outcome>> propose(Actor actor, LibraryCommand command, Runnable onDone) {
         var call = new Call(actor, UUID.randomUUID().toString(), ATTEMPT_TIMEOUT, Call.Freshness.LINEARIZABLE);

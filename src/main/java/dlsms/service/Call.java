@@ -66,7 +66,6 @@ public record Call(
         return withActor(Actor.of(user));
     }
 
-    /** Returns a copy of this call with a different actor. */
     public Call withActor(Actor other) {
         return new Call(other, requestId, timeout, freshness, isCancelled, address, inputHash);
     }
@@ -81,7 +80,10 @@ public record Call(
         return new Call(actor, newRequestId, timeout, freshness, isCancelled, address);
     }
 
-    /** Returns a copy of this call for a further step, with a request id derived from this call's, if it has one. */
+    /**
+     * Returns a copy of this call for a further step. Its request id is derived from this call's id and the step's
+     * name, or is empty if this call has no id.
+     */
     public Call forStep(String name) {
         return withRequestId(
                 requestId.isEmpty()
@@ -90,7 +92,7 @@ public record Call(
                                 .toString());
     }
 
-    /** Returns a copy of this call whose retries are recognized by this hash, whatever command they result in. */
+    /** Returns a copy of this call with an input hash, which identifies a retry even if its command differs. */
     public Call withInputHash(String hash) {
         return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash);
     }

@@ -139,7 +139,10 @@ public final class CallGuard {
                 : Optional.empty();
     }
 
-    /** Returns the person behind a token: its user, or the issuer of an API key. 0 if that is nobody or unknown. */
+    /**
+     * Returns the person behind a token: its user, or the issuer of an API key. Returns id 0 if there is no such person
+     * or the token is invalid.
+     */
     public UserId personOf(String token) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid
                 ? valid.isSession() ? valid.actor().user() : valid.origin().issuer()
@@ -252,8 +255,8 @@ public final class CallGuard {
     }
 
     /**
-     * Removes an API key's administrative rights if they exceed its issuer's, or if the issuer is blocked or erased.
-     * Its other rights remain, so that programs that serve users keep working.
+     * Removes an API key's administrative rights if they exceed the issuer's rights, or if the issuer is blocked or
+     * erased. The key keeps its other rights, so that programs that serve users keep working.
      */
     private Rights limitByIssuer(Rights rights, TokenStatus.Origin origin) {
         UserId issuer = origin.issuer();

@@ -15,7 +15,7 @@ final class CurrentTranslations {
 
     Translations of(List<CustomTexts> own, String defaultLanguage) {
         Optional<Cached> known = cached;
-        // The state replaces the list whenever a text changes.
+        // Comparing by identity is enough, because the state replaces the list whenever a text changes.
         if (known.isEmpty()
                 || known.get().source() != own
                 || !known.get().defaultLanguage().equals(defaultLanguage)) {

@@ -94,9 +94,11 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Completes a write that resolves its input against the state before it proposes a command. That step can fail for
-     * a retry, because the first attempt or somebody else has changed the state. So if the write has failed, but an
-     * earlier attempt with the same request id and input hash has succeeded, that attempt's outcome is the result.
+     * Returns the result of a write, or the original outcome if the write is a refused retry of a successful request.
+     *
+     * <p>Some writes resolve their input against the state before they propose a command. On a retry that step can
+     * fail, because the first attempt or another caller has changed the state. The original attempt is then found by
+     * its request id and input hash.
      *
      * @param toResult turns the outcome into the result, as the write does
      */
@@ -233,7 +235,6 @@ public final class Gateway implements AutoCloseable {
         return machine.appliedIndex();
     }
 
-    /** Returns the object that tracks whether this node is ready to serve. */
     public Readiness readiness() {
         return readiness;
     }
@@ -279,7 +280,7 @@ public final class Gateway implements AutoCloseable {
         return machine.cluster().orElseThrow().secretsFor(user);
     }
 
-    /** Returns all languages with the library's own texts, as this node has them. Needs no majority. */
+    /** Returns the translations, including the library's custom texts, from this node's state. Needs no majority. */
     public Translations translations() {
         return translations.of(machine.customTexts(), machine.defaultLanguage());
     }

@@ -129,7 +129,7 @@ public final class Inputs {
         return condition ? Optional.empty() : Optional.of(invalid(field, problem));
     }
 
-    /** Parses a date with a year of four digits, which is all that a timestamp in a response can have. */
+    /** Parses a date. The year must be from 1 to 9999, which is the range of timestamps in responses. */
     public static Result<LocalDate> date(String field, String text) {
         Result<LocalDate> refused = Result.failed(invalid(field, "'" + text + "' is no date, such as 2026-12-25"));
         try {

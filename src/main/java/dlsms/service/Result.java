@@ -104,8 +104,8 @@ public sealed interface Result<T> {
     }
 
     /**
-     * Like {@link #then}, for the result of a write when {@code next} reads the data for the response. If that read is
-     * unavailable, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
+     * Continues a successful write with {@code next}, which reads the data for the response. If the cluster can't serve
+     * that read, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
      */
     default <U> CompletableFuture<Result<U>> thenRead(Function<? super T, CompletableFuture<Result<U>>> next) {
         return this instanceof Ok<T>(T value, Basis ignored)

@@ -27,10 +27,10 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class Sessions {
 
-    /** How much longer than its last token a session is remembered, because the nodes' clocks differ. */
+    /** How long a revoked session is remembered after its last token has expired, to allow for clock skew. */
     private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
 
-    /** The interval at which a session that ends when idle is renewed. */
+    /** The renewal interval of sessions that have an idle timeout. */
     private static final Duration IDLE_RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final Gateway gateway;
@@ -116,7 +116,7 @@ public final class Sessions {
         return CompletableFuture.completedFuture(false);
     }
 
-    /** Exchanges the token of a new session for one that stays signed in. Returns empty if the user may not stay. */
+    /** Exchanges a new session's token for a persistent one. Returns empty if the user may not stay signed in. */
     public Optional<String> issuePersistentToken(User user, String token) {
         boolean isAllowed =
                 staySignedInDays() > 0 && !user.isPrivileged() && !MachineAccountIds.isScreen(user.studentId());
@@ -126,8 +126,8 @@ public final class Sessions {
     }
 
     /**
-     * Returns the next token if its renewal is due: after a day for a session that stays signed in, and with the
-     * user's activity for one that ends when idle.
+     * Returns a new token if a renewal is due. A persistent session is renewed after a day. A session with an idle
+     * timeout is renewed while its user is active.
      */
     public Optional<RenewedToken> renewIfDue(String token, boolean isActivity) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid && isDue(valid, isActivity)
@@ -202,7 +202,7 @@ public final class Sessions {
         RevokedSessions revoked = roles.revokedSessions(user);
         return !pendingSignOuts.isEmpty() && pendingSignOuts.contains(new PendingSignOut(user, signIn))
                 || revoked.contains(signIn, valid.byUniversity(), valid.staysSignedIn())
-                // Before level 4 a session was named by the second of its sign-in.
+                // Before level 4, a session was identified by its sign-in time in whole seconds.
                 || revoked.contains(valid.signedInAt())
                 || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.signedInAt());
     }
@@ -233,8 +233,8 @@ public final class Sessions {
 
     /**
      * Returns whether a persistent session must end because its sign-in is more than a day old. This applies to
-     * accounts with permissions, and to accounts that staff have scheduled to end, because any use would stop such an
-     * account from expiring.
+     * accounts with permissions, and to accounts that staff have scheduled to end. Continued use would otherwise keep a
+     * scheduled account from expiring.
      */
     private boolean needsNewSignIn(TokenStatus.Valid valid) {
         if (!valid.staysSignedIn() || !tokens.isLifetimeOver(valid.signedInAt())) {

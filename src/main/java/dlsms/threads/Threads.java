@@ -3,9 +3,10 @@ package dlsms.threads;
 import java.util.concurrent.Executor;
 
 /**
- * Creates platform threads, for all work whose number of threads has a small limit. A virtual thread is pinned to its
- * carrier while it initializes a class. If a library takes locks at that time, as ICU does, a few such threads can
- * occupy all carriers and deadlock the node.
+ * Creates platform threads. Use them instead of virtual threads wherever only a few threads are needed.
+ *
+ * <p>A virtual thread is pinned to its carrier while it initializes a class. If a library takes locks during
+ * initialization, as ICU does, a few pinned threads can occupy all carriers and deadlock the node.
  */
 public final class Threads {
 

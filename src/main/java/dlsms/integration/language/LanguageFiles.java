@@ -55,7 +55,7 @@ public final class LanguageFiles {
                         file.getFileName().toString().replace(EXTENSION, "").replace('_', '-');
                 try {
                     Map<String, String> entries = parse(Files.readAllBytes(file));
-                    // Translation tools write empty texts for untranslated keys. In English, they are empty by default.
+                    // Translation tools write empty texts for untranslated keys. Empty English texts are intentional.
                     entries.values().removeIf(text -> text.isEmpty() && !tag.equals(Translations.ENGLISH));
                     languages.put(tag, LocalizedText.group(entries));
                 } catch (ParseException e) {
@@ -107,7 +107,7 @@ public final class LanguageFiles {
         return entries;
     }
 
-    /** Reads an object. Nested objects are joined with dots, as in i18next. */
+    /** Reads the texts of a JSON object. The keys of nested objects are joined with dots, as in i18next. */
     private static void readTexts(JsonReader json, String prefix, Map<String, String> entries)
             throws IOException, ParseException {
         json.beginObject();

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A text with all its plural forms. The forms of different files are never mixed.
+ * A text with all its plural forms. All forms come from the same language file.
  *
  * @param key the section and the key without a plural suffix, such as {@code email:loan.hash}
  * @param forms the wording by full key, such as {@code email:loan.hash_one}
@@ -33,7 +33,7 @@ public record LocalizedText(String key, Map<String, String> forms) {
         return texts;
     }
 
-    /** Returns a key without and with each plural suffix. */
+    /** Returns the key itself, followed by the key with each plural suffix. */
     public static Stream<String> possibleKeys(String key) {
         return Stream.concat(Stream.of(key), PLURAL_FORMS.stream().map(form -> key + "_" + form));
     }
@@ -43,12 +43,12 @@ public record LocalizedText(String key, Map<String, String> forms) {
         return end > 0 && PLURAL_FORMS.contains(key.substring(end + 1)) ? key.substring(0, end) : key;
     }
 
-    /** Returns the only form, or the plural form {@code other}, or {@code many} in languages that need no other. */
+    /** Returns the first form that exists: {@code other}, {@code many}, or the form without a plural suffix. */
     public String defaultForm() {
         return forms.getOrDefault(key + "_other", forms.getOrDefault(key + "_many", forms.getOrDefault(key, "")));
     }
 
-    /** Returns the wording for a full key, or else the general form. */
+    /** Returns the wording for a full key, or the default form if that key is missing. */
     public String form(String fullKey) {
         return forms.getOrDefault(fullKey, defaultForm());
     }

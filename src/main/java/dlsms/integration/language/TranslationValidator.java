@@ -16,7 +16,10 @@ public final class TranslationValidator {
     private static final int TEXT_CHARS_MAX = 2_000;
     private static final int NAME_CHARS_MAX = 50;
 
-    /** Plural forms that only fractions or larger numbers need, such as the French form for millions, are optional. */
+    /**
+     * A text needs the plural forms for the integers from 0 to this number. Other forms, such as the French form for
+     * millions, are optional.
+     */
     private static final int CHECKED_COUNT_MAX = 200;
 
     private static final String PARAGRAPH_KEY = "email:paragraph";
@@ -41,7 +44,7 @@ public final class TranslationValidator {
     }
 
     /**
-     * Checks that a file describes its language.
+     * Checks that a file gives its language's name, direction and formats, and that the name is unique.
      *
      * @param names the names of the existing languages by tag
      */
@@ -75,7 +78,7 @@ public final class TranslationValidator {
                 .distinct()
                 .filter(suffix -> !given.contains(text.key() + suffix))
                 .toList();
-        // Further forms do no harm. They come from a copy of the English file, or from a tool with older rules.
+        // Extra forms are allowed. They come from a copy of the English file, or from a tool with older rules.
         return problemUnless(
                 missing.isEmpty(),
                 text.key() + " lacks plural forms that " + tag + " needs: " + String.join(", ", missing));
@@ -112,7 +115,7 @@ public final class TranslationValidator {
         }
         Set<String> known =
                 LocalizedText.placeholders(String.join(" ", english.forms().values()));
-        // In messages, the placeholders also decide whether a line appears.
+        // Email texts must use all placeholders, because the placeholders decide whether a line is shown.
         Set<String> missing =
                 LocalizedText.placeholders(english.key().startsWith("email:") ? english.defaultForm() : "");
         if (english.isPlural()) {

@@ -104,7 +104,7 @@ public final class Translations {
         return names.keySet().stream().map(this::language).toList();
     }
 
-    /** Returns what a language is called in itself and in each available language. */
+    /** Returns a language's native name, and its name in each available language. */
     public Stream<String> displayNames(String tag) {
         return Stream.concat(names.keySet().stream(), Stream.of(tag))
                 .map(ULocale::forLanguageTag)
@@ -121,7 +121,7 @@ public final class Translations {
         return merge(tag, false);
     }
 
-    /** Returns what would be wrong with a language's description if the library had these texts for it. */
+    /** Checks the name, direction and formats that a language would have with these texts. Returns the problems. */
     public List<String> validateDescription(String tag, Map<String, LocalizedText> proposedTexts) {
         var file = new LinkedHashMap<>(bundledFile(tag));
         file.putAll(proposedTexts);
@@ -137,7 +137,8 @@ public final class Translations {
         if (!candidates.isEmpty() && names.containsKey(candidates.getFirst())) {
             return Optional.of(names.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
         }
-        // Add each tag's variants. ICU never matches another script, which is still better than another language.
+        // ICU never matches a tag with a different script. Add each tag's variants, because a different script is still
+        // better than a different language.
         List<ULocale> locales = candidates.stream()
                 .flatMap(tag -> Stream.concat(Stream.of(tag), variants(tag)))
                 .map(ULocale::forLanguageTag)

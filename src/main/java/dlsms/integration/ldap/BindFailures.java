@@ -74,7 +74,7 @@ final class BindFailures {
         };
     }
 
-    /** @param fallback the fault to return if the message is not recognized */
+    /** @param fallback the problem to return if the message is not recognized */
     private static AccountProblem fromMessage(String text, AccountProblem fallback) {
         if (EXPIRED_PASSWORD.matcher(text).find()) {
             return AccountProblem.PASSWORD_EXPIRED;

@@ -120,7 +120,7 @@ final class DirectoryRoleResolver {
         return Filter.createORFilter(filters);
     }
 
-    /** Throws if the group shows no members, which is also how a group appears to a caller without read access. */
+    /** Throws if the group appears to have no members, because the cause may be a lack of read access. */
     private static void requireVisibleMembers(LDAPConnection connection, DN group)
             throws LDAPException, AmbiguousIdentityException {
         var request = new SearchRequest(

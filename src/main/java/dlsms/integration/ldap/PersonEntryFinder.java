@@ -57,8 +57,8 @@ final class PersonEntryFinder {
 
     /**
      * Returns the entry of the person to whom the connection is bound. Asks the directory ("Who am I?", RFC 4532)
-     * instead of trusting the typed name, because a person has several names, and one person's sign-in name may be
-     * another's account name.
+     * instead of trusting the typed name. A person has several names, and one person's sign-in name may be another's
+     * account name.
      *
      * @param loginName the name used for the bind
      */

@@ -58,7 +58,9 @@ final class AuditAnonymizer {
     private final int ownCluster;
     private final Optional<AuditSealer> seal;
 
-    /** @param seal this cluster's seal. The seals of earlier clusters are never checked */
+    /**
+     * @param seal computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never checked
+     */
     AuditAnonymizer(Handle handle, int ownCluster, Optional<AuditSealer> seal) {
         this.handle = handle;
         this.ownCluster = ownCluster;
@@ -79,7 +81,7 @@ final class AuditAnonymizer {
                 .max(Comparator.naturalOrder());
     }
 
-    /** Records that rows from before that moment must be anonymized. */
+    /** Records that rows older than {@code before} must be anonymized. */
     static void advanceCutoff(Handle handle, Instant before) {
         handle.createUpdate(ADVANCE_CUTOFF)
                 .bind("before", SqlValues.toTimestamp(before))

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param actorId the actor's user number, or 0 if the actor has no account
  * @param before the record before the event, as JSON
  * @param after the record after the event, as JSON
- * @param otherSeat a move has one row per seat, and this is the other row's seat; 0 for other events
+ * @param otherSeat for a move, which has one row per seat, the seat in the other row; 0 for other events
  */
 public record AuditEntry(
         AuditQuery.RowPosition position,
@@ -92,7 +92,7 @@ public record AuditEntry(
         return before.isPresent() ? intField(latestRecord(), "seat_id") : Optional.of(otherSeat);
     }
 
-    /** Returns the row without erased users' personal data, matching PostgreSQL once the erasure is projected. */
+    /** Removes erased users' personal data. The result equals the row in PostgreSQL after the erasure. */
     public AuditEntry withoutErasedUsers(Predicate<Integer> erased) {
         boolean isAboutErased = affectedUser().filter(erased).isPresent();
         UnaryOperator<String> scrub = isAboutErased ? AuditEntry::removePersonalFields : UnaryOperator.identity();

@@ -8,7 +8,10 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
-/** Numbers and seals the rows of one cluster's audit log. Confined to one thread and one transaction. */
+/**
+ * Gives each row of one cluster's audit log a sequence number and a seal (an HMAC). Confined to one thread and one
+ * transaction.
+ */
 final class AuditSealWriter {
 
     private static final String SELECT_EXISTING = """

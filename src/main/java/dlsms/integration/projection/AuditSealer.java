@@ -26,7 +26,7 @@ final class AuditSealer {
 
     private static final String ALGORITHM = "HmacSHA256";
 
-    /** The label from which the seal's key is derived, because the cluster's secret also has other uses. */
+    /** The label for deriving the HMAC key from the cluster's secret. The secret itself also has other uses. */
     private static final byte[] KEY_PURPOSE = "audit log".getBytes(StandardCharsets.US_ASCII);
 
     private final SecretKeySpec key;

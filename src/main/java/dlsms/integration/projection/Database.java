@@ -25,8 +25,8 @@ final class Database implements AutoCloseable {
 
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
-    // Session timeouts, so that a process that hangs or is cut off in a transaction cannot block others with its locks.
-    // The server ends an idle session, and a session that waits for a lock gives up and retries.
+    // These timeouts keep a hung or disconnected process from holding locks indefinitely. The server ends a session
+    // that is idle in a transaction. A session that waits for a lock gives up and retries.
     private static final String SESSION_INIT_SQL =
             "SET idle_in_transaction_session_timeout = '5s'; SET lock_timeout = '5s'; "
                     + "SET timezone = 'UTC'; SET statement_timeout = ";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Deletes the rows of obsolete epochs in batches. */
+/** Deletes the rows of obsolete epochs in batches. An epoch is one generation of rows; see {@link Rebuild}. */
 final class EpochCleanup {
 
     private static final List<String> TABLES = Stream.concat(

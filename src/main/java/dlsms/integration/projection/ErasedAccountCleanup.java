@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Removes the group from the audit rows of accounts that were erased by a release that kept it. */
+/** Removes the user group from the audit rows of erased accounts. Earlier releases left the group in place. */
 final class ErasedAccountCleanup {
 
     private static final int BATCH_ROWS_MAX = 2_000;
@@ -29,7 +29,7 @@ final class ErasedAccountCleanup {
     /**
      * Cleans the next batch of rows, and returns whether there were any. A row that was tampered with gets no new seal.
      *
-     * @param seal this cluster's seal. The seals of earlier clusters are never checked
+     * @param seal computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never checked
      */
     static boolean cleanBatch(Handle handle, int cluster, Optional<AuditSealer> seal) {
         // The rows are locked, so their physical addresses stay valid until the update.

@@ -32,7 +32,8 @@ final class LoanColumns {
             flag("out_of_order", LoanPlace::outOfOrder));
 
     /**
-     * The columns of an allocation. Entered numbers are only counted, so that staff cannot copy a colleague's entry.
+     * The columns of an allocation. The public numbers that staff have entered are omitted, so that nobody can copy a
+     * colleague's number. Only their count is stored.
      */
     static final List<RecordColumn<Allocation>> ALLOCATION = List.of(
             text("title", each -> each.terms().title()),

@@ -36,7 +36,8 @@ final class PositionTable {
     private static final String REQUEST_REBUILD_IF_UNCHANGED = REQUEST_REBUILD
             + " WHERE cluster = :cluster AND epoch = :epoch AND applied_index = :applied AND NOT rebuild_wanted";
 
-    // Switches the position to this cluster. Its existing audit log rows count as audited, so they cause no gap.
+    // Switches the position to this cluster. audited_index is set to include the cluster's existing audit log rows, so
+    // that they are not reported as a gap.
     private static final String ADOPT = """
             UPDATE projection.position
             SET cluster = c.number, applied_index = 0, rebuild_wanted = true, rebuilding = NULL, updated_at = now(),

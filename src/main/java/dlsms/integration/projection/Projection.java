@@ -24,8 +24,8 @@ public final class Projection implements AutoCloseable {
     /**
      * Creates the projection without connecting.
      *
-     * @param afterCommit called on the projector's thread after each known commit, with the changed branches and the
-     *     index of each one's last change
+     * @param afterCommit called on the projector's thread after each confirmed commit; receives the log index of the
+     *     last change to each changed branch
      */
     public Projection(
             PostgresUrl url,
@@ -92,7 +92,7 @@ public final class Projection implements AutoCloseable {
     /**
      * Makes the leader's projector rewrite all rows. A rebuild in progress is restarted.
      *
-     * @param adopt true to rebuild even if the database has another cluster's rows or an impossible position
+     * @param adopt true to rebuild even if the database has another cluster's rows or is ahead of this node's state
      */
     public void rebuild(boolean adopt) {
         String cluster = source.clusterId().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));

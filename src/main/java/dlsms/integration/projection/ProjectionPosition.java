@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param auditedIndex the log index up to which the history tables are current; ahead of {@code appliedIndex} only
  *     during a rebuild
  * @param epoch the epoch of the rows that readers see
- * @param isRebuildRequested true if only a rebuild may continue from this position
+ * @param isRebuildRequested true if normal projection is stopped until a rebuild has finished
  * @param rebuildEpoch the epoch that a rebuild is writing
  */
 record ProjectionPosition(

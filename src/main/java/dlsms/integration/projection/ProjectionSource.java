@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  *
  * @param node the node's name
  * @param clusterId the cluster's id, or empty before the cluster is initialized
- * @param isLeader whether the node believes that it is the leader; the position's compare-and-set makes a wrong belief
- *     harmless
+ * @param isLeader whether the node considers itself the leader. A stale value is harmless, because every write does a
+ *     compare-and-set on the position
  * @param appliedIndex the index of the last applied entry
  * @param snapshots opens a consistent snapshot of the state
  * @param auditSecret the secret that seals audit log rows; empty while an older release may still write rows

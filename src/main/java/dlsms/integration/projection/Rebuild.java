@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Rewrites all rows as a new epoch, while readers still see the old one. The rows come from a snapshot of the state, in
  * one transaction per chunk. New events are written between chunks, so the outbox only has to retain the events that
- * occur during one chunk. Later chunks skip rows that an event has already written or deleted. So the new epoch is
- * always a subset of the newest state, and finally all of it. One update of the position then switches readers to it.
+ * occur during one chunk. Later chunks skip rows that an event has already written or deleted. The new epoch therefore
+ * never holds outdated rows. When it is complete, one update of the position switches readers to it.
  *
  * <p>Each transaction checks that this rebuild is still the current one. The next rebuild deletes the rows of an
  * interrupted one. Runs on the projector's thread.

@@ -24,8 +24,8 @@ record RecordColumn<R>(String name, boolean isTime, Function<R, Optional<?>> val
     }
 
     /**
-     * Includes the column only in the audit rows of matching records, so that other rows get the same seals as in
-     * earlier releases.
+     * Includes the column in an audit row only if the record matches. All other rows then have the same content, and
+     * the same HMAC, as in earlier releases.
      */
     RecordColumn<R> auditedOnlyIf(Predicate<R> condition) {
         return new RecordColumn<>(name, isTime, value, condition);

@@ -72,7 +72,7 @@ final class RecordColumns {
                             .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.lifecycle().expiresAt()),
             text("staff_branches", user -> String.join("\n", user.assignment().branches())),
-            // Empty for managers of single branches, whose rows older releases write too.
+            // Empty for managers of single branches, to match the rows that older releases write.
             text(
                     "staff_role",
                     user -> user.assignment().needsStaffRoles()
@@ -247,7 +247,7 @@ final class RecordColumns {
 
     private RecordColumns() {}
 
-    /** Returns a line for each key of a program, with its kind, its end and the number of its issuer. */
+    /** Returns one line per API or device key, with the key's kind, expiry time and issuer. */
     private static Optional<String> formatKeys(User user) {
         return user.security().keys().stream()
                 .map(key -> key.kind() + " " + key.expiresAt().truncatedTo(ChronoUnit.SECONDS) + " " + key.issuer())
@@ -327,7 +327,10 @@ final class RecordColumns {
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
     }
 
-    /** Returns a rule's column. Older releases must seal the same audit rows, so newer rules appear only if set. */
+    /**
+     * Returns a rule's column. Newer rules appear in audit rows only if set, so that the rows have the same HMAC as in
+     * older releases.
+     */
     private static RecordColumn<BookingRules> ruleColumn(BookingRule rule) {
         var column = new RecordColumn<BookingRules>(rule.field(), rules -> ruleValue(rules, rule));
         return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? column : column.auditedOnlyIfSet();

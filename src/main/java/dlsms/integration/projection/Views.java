@@ -16,7 +16,7 @@ import org.flywaydb.core.api.callback.Event;
  * Creates or replaces the views in the transaction of this release's newest migration. A node never applies a migration
  * to the database of a later release, so it never replaces that release's views.
  *
- * <p>A repeatable migration would not do: an older node would apply its own version again, and release 0.1 refuses a
+ * <p>A repeatable migration would not work. An older node would apply its own version again, and release 0.1 refuses a
  * database with a repeatable migration that it doesn't know.
  */
 final class Views implements Callback {

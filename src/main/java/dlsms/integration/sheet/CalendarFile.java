@@ -41,7 +41,7 @@ public final class CalendarFile {
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      * @param link the URL of the event's page, or an empty string
      * @param language the language tag of the title, or an empty string
-     * @param modified when the event last changed, if that is not the time of the file
+     * @param modified when the event last changed, or empty to use the file's time stamp
      */
     public record Event(
             String id,
@@ -69,7 +69,10 @@ public final class CalendarFile {
         }
     }
 
-    /** Returns the UID of a stay that began below level 3. It is unique only within one installation. */
+    /**
+     * Returns the UID of a stay that began before the cluster reached level 3. The UID is unique only within one
+     * installation.
+     */
     public static String legacyReservationUid(int number) {
         return "reservation-" + number + "@dlsms";
     }

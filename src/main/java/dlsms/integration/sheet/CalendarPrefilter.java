@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reduces a calendar to the lines that holidays need, within limits, before the parser builds objects from them. Time
- * zone definitions are dropped too: times are taken as written, and the parser would expand a zone's rules without
- * bound.
+ * Removes the lines that a holiday import doesn't need from a calendar, and checks the size limits before parsing. Time
+ * zone definitions are removed too, because the parser would expand their rules without limit. Times are taken as
+ * written.
  */
 final class CalendarPrefilter {
 
@@ -103,7 +103,7 @@ final class CalendarPrefilter {
         appendIfNeeded("BEGIN", "BEGIN:" + component);
     }
 
-    /** Closes a component, and those within it whose end is missing. */
+    /** Closes a component and any nested components that lack an END line. */
     private void end(String component) {
         hasEnd |= component.startsWith(CALENDAR_PATH.getFirst());
         int depth = openComponents.lastIndexOf(component);

@@ -78,7 +78,7 @@ final class CellText {
         return cell.isEmpty() || before != ' ';
     }
 
-    /** Returns whether the text has only ASCII digits. Saves a regular expression for most numbers. */
+    /** Returns whether the text has only ASCII digits. This is faster than a regular expression. */
     static boolean isDigits(String text) {
         for (int at = 0; at < text.length(); at++) {
             if (text.charAt(at) < '0' || text.charAt(at) > '9') {

@@ -5,8 +5,8 @@ import static dlsms.integration.sheet.HolidayWords.words;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a closure applies to a place. It does if every word of its title is known: any other word may name
- * another subject, an exception or a condition.
+ * Decides from a calendar event's title whether a closure applies to a place. Every word of the title must be
+ * recognized, because an unknown word may name another facility, an exception or a condition.
  */
 final class ClosureTitles {
 
@@ -15,7 +15,7 @@ final class ClosureTitles {
             + "|(?:universitäts|hochschul)?bibliothek(?:en)?|ub|alle standorte"
             + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
 
-    /** Includes the holidays that are not {@link HolidayWords#HOLIDAY_NAMES}, because many libraries stay open. */
+    /** Also includes holidays on which many libraries stay open. {@link HolidayWords#HOLIDAY_NAMES} omits those. */
     private static final String REASONS = "(?:due to|because of|wegen|aufgrund)"
             + "(?: (?:an?|the|de[rs]|eine[rs]|von))?"
             + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
@@ -59,7 +59,7 @@ final class ClosureTitles {
     private static final Pattern HOURS = words("\\b(?:(?:regular|normal) hours resume|re-?open(?:s|ing)?|opens? again"
             + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");
 
-    /** A noun such as "closure" is a statement only if the title goes on to say when it ends. */
+    /** Matches "closed". A noun such as "closure" matches only if the title also mentions the reopening. */
     private static final Pattern STATES_CLOSURE = words(
             "\\b(?:closed|geschlossen)\\b|\\b(?:" + HolidayWords.CLOSED + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
 

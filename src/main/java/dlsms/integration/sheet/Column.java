@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 public record Column(
         String name, Set<String> titles, Set<String> fallbackTitles, boolean isIgnoredIfAmbiguous, Content content) {
 
-    /** What the cells hold, as far as it matters for reading a file. */
+    /** The kind of data in the cells, which determines how they are read. */
     public enum Content {
         /** IDs, labels and opening times, which are read as their number format shows them. */
         AS_SHOWN,
-        /** Dates, which are checked for {@link SwappedDateDetector}. */
+        /** Dates, which {@link SwappedDateDetector} checks for swapped days and months. */
         DATES,
         OTHER
     }

@@ -48,10 +48,10 @@ final class CsvRows implements RawRows {
         this.budget = budget;
     }
 
-    /** Returns one way to read the file for each possible separator. */
+    /** Returns one candidate reader for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
-        // A UTF-8 byte order mark overrides the given encoding, because a file of skipped rows is UTF-8 but may be
-        // imported with the original file's options.
+        // A UTF-8 byte order mark overrides the given encoding. A downloaded file of skipped rows is always UTF-8, but
+        // it may be imported with the original file's options.
         TextFile text = encoding.isEmpty() || TextFile.hasUtf8Bom(file)
                 ? TextFile.detect(file)
                 : new TextFile(file, encoding.get());

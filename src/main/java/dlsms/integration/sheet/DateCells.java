@@ -351,7 +351,7 @@ public final class DateCells {
                         .orElse("is no date, such as 2026-12-24" + period);
     }
 
-    /** Returns the English name of a date's weekday, if the cell names another one. */
+    /** If the cell names the wrong weekday for its date, returns the English name of the correct one. */
     static Optional<String> actualWeekday(String cell, Order order) {
         String text = normalize(cell);
         return Stream.concat(Stream.of(text), DateTranslator.translations(text).stream())

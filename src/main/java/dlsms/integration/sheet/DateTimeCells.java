@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Seconds are
- * kept apart, because spreadsheets drop them. Not thread-safe.
+ * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Seconds are stored
+ * separately, because spreadsheets drop them. Not thread-safe.
  */
 public final class DateTimeCells {
 
@@ -65,7 +65,7 @@ public final class DateTimeCells {
 
     private static final Pattern TIME_PART = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:.*");
 
-    /** The maximum number of distinct dates that are examined or cached: more than fifty years. */
+    /** The maximum number of distinct dates that are examined or cached. This covers more than fifty years. */
     private static final int DATES_MAX = 20_000;
 
     private final DateCells.Order order;
@@ -86,8 +86,8 @@ public final class DateTimeCells {
     }
 
     /**
-     * Returns a parser for the day/month order that passes the test, if this parser's order is unknown and exactly one
-     * order passes. Otherwise returns this parser.
+     * Resolves an unknown day/month order by testing a parser for each order. Returns this parser if the order is
+     * already known, or unless exactly one order passes.
      */
     public DateTimeCells withOrderMatching(Predicate<DateTimeCells> fits) {
         List<DateTimeCells> matching = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
@@ -97,7 +97,7 @@ public final class DateTimeCells {
         return matching.size() == 1 ? matching.getFirst() : this;
     }
 
-    /** Returns whether the cell's date could be two dates. */
+    /** Returns whether the cell's date can be read in two ways, like 03/04/2026. */
     public static boolean isAmbiguous(String cell) {
         return DateCells.isAmbiguous(datePart(cell));
     }
@@ -153,7 +153,7 @@ public final class DateTimeCells {
      *
      * @param date the date, or empty if the cell has only a time of day
      * @param minutes the minutes after midnight
-     * @param seconds the part of a minute, which {@link #toInstant} ignores
+     * @param seconds the time after the full minute, which {@link #toInstant} ignores
      * @param offset the UTC offset, or empty for a local time
      * @param hasAmPm whether the text contains am or pm
      */

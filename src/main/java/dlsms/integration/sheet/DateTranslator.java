@@ -53,7 +53,8 @@ final class DateTranslator {
     }
 
     /**
-     * The words of a language's dates, each reduced to its {@link #lettersOnly}. {@code amPmMarkers} maps to am and pm.
+     * The words that a language uses in dates, normalized by {@link #lettersOnly}. The values of {@code amPmMarkers}
+     * are "am" and "pm".
      */
     private record Vocabulary(
             Map<String, Month> months,
@@ -126,7 +127,7 @@ final class DateTranslator {
         }
     }
 
-    /** Returns each way to read the text as a date with its year, in English. The dates need not exist. */
+    /** Returns all English translations of a date that includes a year. The dates are not validated. */
     static List<String> translations(String text) {
         String letters = text.length() > DATE_CHARS_MAX ? "" : lettersOnly(text);
         List<MatchResult> found =
@@ -163,7 +164,7 @@ final class DateTranslator {
         return WORD.matcher(name).matches() ? uniqueMeaning(name, Vocabulary::weekdays) : Optional.empty();
     }
 
-    /** Returns "am" or "pm" for their translations. */
+    /** Translates a word to "am" or "pm", or returns empty if it doesn't clearly mean either. */
     static Optional<String> parseAmPm(String word) {
         return lettersOnly(word).isEmpty() || NUMBER.matcher(word).find()
                 ? Optional.empty()

@@ -2,7 +2,7 @@ package dlsms.integration.sheet;
 
 import java.util.regex.Pattern;
 
-/** Recognizes what spreadsheets show instead of a cell's value. CSV files have it in the spreadsheet's language. */
+/** Recognizes spreadsheet error values, such as #REF!. In CSV files they are in the spreadsheet's language. */
 public final class ErrorValues {
 
     /** The phrase that follows the quoted cell in an error message. */

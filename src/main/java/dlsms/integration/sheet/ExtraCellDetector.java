@@ -64,7 +64,7 @@ public final class ExtraCellDetector {
         return List.copyOf(rows);
     }
 
-    /** Returns the rows that must not be imported. Notes beside a table are not among them. */
+    /** Returns the rows that must not be imported. Rows that only have a note beside the table are not included. */
     Set<Integer> shiftedRows() {
         return reasonPosition >= 0 ? uncorrectedRows : hasUntitledColumn() ? Set.of() : overflowingRows;
     }

@@ -46,7 +46,7 @@ enum FileLimit {
         static final String CSV = ": save the table as CSV";
     }
 
-    /** Ends reading from within a parser's callback. The readers return its message as their refusal. */
+    /** Aborts reading, even inside a parser's callback. The readers catch it and show its message to the user. */
     static final class Exceeded extends RuntimeException {
 
         private static final long serialVersionUID = 1;

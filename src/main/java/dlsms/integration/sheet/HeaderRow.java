@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The meaning of a row's cells as column titles. Each column is taken from the first of these that provides it: the
- * user's mapping, the product's mapping, the usual titles, the fallback titles.
+ * Interprets a row's cells as column titles. Columns are identified in this order: by the user's mapping, by the
+ * product's mapping, by their standard titles, and by their fallback titles.
  */
 final class HeaderRow {
 
@@ -152,7 +152,7 @@ final class HeaderRow {
         return names;
     }
 
-    /** Returns what to add to the description of the file's format. */
+    /** Returns a suffix for the format description, naming the product and any mapped titles that are missing. */
     String remarks() {
         return product.map(found -> ", exported by " + found.name()).orElse("")
                 + (missingTitles.isEmpty()
@@ -160,7 +160,7 @@ final class HeaderRow {
                         : ", mapped but not in the file: '" + String.join("', '", missingTitles) + "'");
     }
 
-    /** Returns the refusal if a column occurs twice, unless a mapping joins different titles. */
+    /** Returns an error if a column occurs twice. A mapping may, however, join different titles into one column. */
     Optional<String> checkDuplicates() {
         for (String name : new LinkedHashSet<>(columns.values())) {
             List<Integer> positions = columns.keySet().stream()

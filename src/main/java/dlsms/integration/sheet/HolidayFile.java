@@ -95,7 +95,7 @@ public final class HolidayFile {
     public record Day(LocalDate date, String reason, HolidayGuess guess) {}
 
     /**
-     * The range of days to read, and their place.
+     * The range of days to read, and the branch that they apply to.
      *
      * @param zone the library's time zone
      * @param branch the name of the branch to be closed, or empty for the whole library

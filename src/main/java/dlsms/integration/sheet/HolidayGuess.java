@@ -36,13 +36,13 @@ public enum HolidayGuess {
     /** Longer names and descriptions are cut off, which bounds the time for matching. */
     private static final int TEXT_CHARS_MAX = 1_000;
 
-    /** What a calendar says about all its events. */
+    /** The kind of calendar, which affects how its events are classified. */
     enum Source {
-        /** It marks its holidays, as Apple's do, so the other events are none. */
+        /** The calendar marks each holiday, as Apple's calendars do. Unmarked events are not holidays. */
         MARKS_HOLIDAYS,
-        /** Its name says that it lists holidays, and perhaps also closures. */
+        /** The calendar's name says that it lists holidays, and perhaps also closures. */
         LISTS_HOLIDAYS,
-        /** It lists a library's own closures or holidays, so a title may be just the place that is closed. */
+        /** The calendar lists a library's own closures or holidays. A title may just name the closed place. */
         LISTS_CLOSURES,
         UNKNOWN;
 
@@ -69,8 +69,8 @@ public enum HolidayGuess {
     }
 
     /**
-     * Ranks the events of a day. What a title says about the library counts more than a holiday or a working day, and
-     * a statement about this very day counts more than one about a period.
+     * Returns the rank among events on the same day. From highest to lowest: an explicit one-day closure, different
+     * hours for one day, a longer explicit closure, a working day, a holiday, and anything else.
      *
      * @param days the length of the event in days
      */
@@ -134,7 +134,7 @@ public enum HolidayGuess {
         return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
     }
 
-    /** Returns the guess for one place. An event that says what is closed must clearly mean that place. */
+    /** Changes a holiday to {@link #UNCLEAR} if the title may refer to the closure of a different place. */
     private HolidayGuess at(ClosureTitles place, String title, Source source) {
         boolean canHaveSubject = source == Source.LISTS_CLOSURES
                 || has(HolidayWords.IS_CLOSED, title)
@@ -143,7 +143,7 @@ public enum HolidayGuess {
         return closes() && canHaveSubject && !place.appliesHere(title) ? UNCLEAR : this;
     }
 
-    /** Reduces the title of a closure to the closure, so that the hours after it aren't taken for those of its day. */
+    /** Removes the reopening time from a closure's title, so that it isn't mistaken for hours on the closed day. */
     private static String withoutLaterHours(String title) {
         String closure = HolidayWords.REOPENING
                 .matcher(title)
@@ -156,7 +156,7 @@ public enum HolidayGuess {
                 : title;
     }
 
-    /** Tells the library's hours from an event that only has a time or the word "open" in its title. */
+    /** Distinguishes a change of opening hours from a title that merely contains a time or the word "open". */
     private static HolidayGuess ofHours(String title) {
         boolean statesHours = Stream.of(HolidayWords.OTHER_HOURS, HolidayWords.IS_CLOSED, HolidayWords.STATES_OPENING)
                 .anyMatch(words -> has(words, title));

@@ -52,7 +52,7 @@ final class HolidayWords {
     static final Pattern HOURS_HEADING = words("^.*(?:hours|öffnungszeiten)\\s*+[:(–-]\\s*+"
             + "(?=(?:library |bibliothek )?(?:closed|geschlossen)(?: all day)?\\W*$)");
 
-    /** Matches things whose opening hours are not the library's. */
+    /** Matches facilities, such as a café, that can close independently of the library. */
     static final Pattern FACILITY = words("\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor|desk|lift|elevator|entrance"
             + "|offices?|road|parking|schools?|registration|applications?|\\w*raum|\\w*saal|etage|aufzug|eingang|theke"
             + "|schulen?|stacks)\\b");
@@ -102,7 +102,7 @@ final class HolidayWords {
 
     static final Pattern CLOSURE_CALENDAR = words(NO_OTHER_SUBJECT + "(?:closure|schließ)");
 
-    /** Matches entries that calendars of holidays or closures list for days on which the library is open. */
+    /** Matches titles of days on which the library is open, although a holiday or closure calendar lists them. */
     static final Pattern NO_CLOSURE = words("\\b(?:hours|re-?open\\w*|wiedereröffnung|staff meetings?)\\b");
 
     /** The names of common public holidays. */
@@ -124,7 +124,7 @@ final class HolidayWords {
     static final Pattern HOLIDAYS =
             words("(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
-    /** Matches observance descriptions. In every language, Google's say how to hide them in Google Calendar. */
+    /** Matches descriptions of observances. Google's descriptions mention Google Calendar in every language. */
     static final Pattern IS_OBSERVANCE =
             words("^(?:observance|gedenktag|season)\\b|d.observance|to hide observances|节气|纪念日"
                     + "|google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");

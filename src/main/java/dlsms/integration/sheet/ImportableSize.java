@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
-/** Measures a table while it is collected, to find out whether it can be imported again. Not thread-safe. */
+/** Tracks the size of a table being exported, to check that it stays within the import limits. Not thread-safe. */
 public final class ImportableSize {
 
     /** An upper bound for a row's number and index in {@link PackedLines}. */

@@ -29,7 +29,7 @@ final class LegacyEncodings {
 
     private static final Pattern HANGUL = Pattern.compile("[가-힣]");
 
-    /** Kana, and the most frequent kanji in such names. */
+    /** Kana, and the most frequent kanji in the names of people and of places in a library. */
     private static final Pattern COMMON_JAPANESE = Pattern.compile(
             "[ぁ-ー佐藤鈴木高橋田中伊渡辺山本村小林加吉松井上口清水崎森" + "池石川原野岡島大谷宮内西東北南前後長太郎子美一花真由健翔陽菜愛結優和恵裕明直樹介也平央図書館閲覧室階席学習番号氏名]");
 
@@ -44,7 +44,9 @@ final class LegacyEncodings {
     /** In GB18030, the common characters whose pinyin begins with x, y or z have first bytes from this one on. */
     private static final int CHINESE_XYZ_BYTE = 0xD0;
 
-    /** A Chinese text with this many different first bytes almost certainly has one of those characters. */
+    /**
+     * Chinese text with this many distinct first bytes almost certainly has one of at least {@link #CHINESE_XYZ_BYTE}.
+     */
     private static final int CHINESE_FIRST_BYTES_MIN = 18;
 
     /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
@@ -70,7 +72,10 @@ final class LegacyEncodings {
             + "(?iu:[\\p{L}&&[^V]]++(?!\\p{L})|\\p{L}*?(?:[\\p{L}&&[^Vйь]]{5}|[\\p{L}&&[^V]]й)\\p{L}*+)"
                     .replace("V", CYRILLIC_VOWELS));
 
-    /** Matches bytes that are no Hebrew letters, and those of its final letters inside a word. */
+    /**
+     * Matches Cyrillic text that can't be wrongly decoded Hebrew. Its bytes either aren't Hebrew letters, or would put
+     * a Hebrew final letter inside a word.
+     */
     private static final Pattern NOT_HEBREW = Pattern.compile("[ыья]|[кнпух][а-ъ]");
 
     /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
@@ -80,7 +85,7 @@ final class LegacyEncodings {
     private static final Pattern CENTRAL_EUROPEAN_SIGN =
             Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
 
-    /** Matches Turkish letters in places where the Icelandic ones with the same bytes don't occur. */
+    /** Matches typical Turkish letter sequences. In Windows-1252 the same bytes would be implausible Icelandic. */
     private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
 
     /** A text needs one typical Central European or Turkish letter sequence per this many non-ASCII characters. */
@@ -121,7 +126,7 @@ final class LegacyEncodings {
 
     private LegacyEncodings() {}
 
-    /** Returns empty if the file is in another script, and no encoding is plausible. */
+    /** Returns the file with its likely encoding, or empty if it is not Western text and no other encoding fits. */
     static Optional<TextFile> detect(byte[] file) {
         return CANDIDATES.stream()
                 .flatMap(each ->

@@ -25,7 +25,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
     /** A column with more different values than this holds data rather than status words. */
     private static final int LISTED_WORDS_MAX = 30;
 
-    /** The whole text of a cell in the named column, and the text to read instead. */
+    /** Replaces each cell in {@code column} whose whole text is {@code word} with {@code meaning}. */
     public record Word(String column, String word, String meaning) {}
 
     /** Returns the refusal if the mapping exceeds a limit. */
@@ -42,7 +42,10 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
                 .map(any -> FileLimit.MAPPING_CHARS.refusal());
     }
 
-    /** Returns the table with its words replaced and the fixed values added. Remove remark rows first. */
+    /**
+     * Returns the table with its words replaced and the fixed values added. The caller must first remove rows such as
+     * totals.
+     */
     public SheetFile.Table applyTo(SheetFile.Table table) {
         if (fixedValues.isEmpty() && words.isEmpty() && table.product().isEmpty()) {
             return table;
@@ -60,7 +63,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
                 });
     }
 
-    /** Lists the values of the columns that have few different ones, with the meanings that this mapping gives them. */
+    /** Lists each value with its replacement, for the columns that have only a few distinct values. */
     public List<Word> wordsIn(SheetFile.Table table) {
         Map<String, Set<String>> found = new LinkedHashMap<>();
         table.columns().forEach(column -> found.put(column, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));

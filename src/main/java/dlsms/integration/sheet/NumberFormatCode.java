@@ -127,7 +127,7 @@ final class NumberFormatCode {
         return new StringBuilder(text).reverse().toString();
     }
 
-    /** Shows a section without digit placeholders. */
+    /** Formats a value with a section that has no digit placeholders. */
     private static String formatLiterals(List<String> section, String value) {
         var result = new StringBuilder();
         section.forEach(token ->

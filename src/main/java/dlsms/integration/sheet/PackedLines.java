@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 final class PackedLines {
 
     /**
-     * Unknown columns are stored completely up to this size, which is far above that of any table of opening hours.
-     * Later rows keep only the cells that distinguish data from a remark.
+     * The cells of unknown columns are stored in full up to this total size, which no table of opening hours reaches.
+     * Later rows keep only the cells needed to distinguish a data row from a footer row.
      */
     private static final int UNKNOWN_COLUMN_CHARS_MAX = 2_000_000;
 

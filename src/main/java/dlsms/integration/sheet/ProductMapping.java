@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The stored mapping for one export of another product.
+ * The built-in mapping for one of another product's export formats.
  *
  * @param titles the titles that together identify the export, each with its translations, as {@link Column#key keys}
  * @param columns maps titles to column names; an empty name means that the column is ignored

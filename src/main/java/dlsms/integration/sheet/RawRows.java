@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** One possible way to read a file as a table, before its columns are identified: a sheet, or a CSV separator. */
+/**
+ * One candidate interpretation of a file as rows, before the columns are identified. There is one for each sheet of a
+ * workbook, or for each possible CSV separator.
+ */
 interface RawRows {
 
     /** Describes the format for the user. */
@@ -31,8 +34,8 @@ interface RawRows {
      * @param cells the cells up to the last one that is not empty
      * @param formattedCells computes the text of cells whose number format changes it, by position
      * @param isHidden whether the spreadsheet hides the row, as a filter does
-     * @param fieldCount the number of cells, including empty ones, if a separator in a text can split a cell; otherwise
-     *     0
+     * @param fieldCount the number of CSV fields, including empty ones; 0 unless the separator is a comma or semicolon,
+     *     which may also occur in a cell's text
      */
     record Row(
             int number,
@@ -87,7 +90,7 @@ interface RawRows {
             cells.set(position, text);
         }
 
-        /** Notes how the number format shows a cell that is not empty. */
+        /** Sets the text that a non-empty cell displays with its number format. */
         void setFormatted(int position, Supplier<String> text) {
             formattedCells.put(position, text);
         }

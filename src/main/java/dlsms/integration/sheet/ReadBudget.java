@@ -2,7 +2,7 @@ package dlsms.integration.sheet;
 
 import java.util.concurrent.CancellationException;
 
-/** Adds up what reading one file has used of each limit. Not thread-safe. */
+/** Tracks the usage of each {@link FileLimit} while one file is read. Not thread-safe. */
 final class ReadBudget {
 
     private final long[] used = new long[FileLimit.values().length];

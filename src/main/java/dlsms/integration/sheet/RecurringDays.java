@@ -60,7 +60,7 @@ final class RecurringDays {
                                 rule.getBySetPos())
                         .mapToLong(List::size)
                         .sum();
-        // The last search may find nothing, so its length can't be measured.
+        // Charge for one full search in advance. The last search may find nothing, and then its cost is unknown.
         budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * monthSteps);
         DateIterator dates = rule.getDateIterator(midnight(first), UTC);
         LocalDate previous = first;

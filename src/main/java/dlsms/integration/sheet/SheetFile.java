@@ -66,7 +66,7 @@ public sealed interface SheetFile {
             return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
         }
 
-        /** Returns the table with a stored mapping for its cells, unless its titles have identified one. */
+        /** Returns the table with this product mapping, unless a product was already recognized from the titles. */
         public Table withDefaultProduct(ProductMapping fallback) {
             return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
         }

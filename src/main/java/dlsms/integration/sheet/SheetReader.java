@@ -141,7 +141,7 @@ public final class SheetReader {
         return best.isEmpty() ? missingHeaderError(separators) : readTable(best.getFirst(), "", budget);
     }
 
-    /** Reads the sheet with the most recognized columns. Fails if several are equal, such as two years' lists. */
+    /** Reads the sheet with the most recognized columns. Fails on a tie, as between the lists for two years. */
     private SheetFile readWorkbook(ZipParts parts, ReadBudget budget) throws IOException {
         Optional<String> other =
                 UNSUPPORTED_WORKBOOKS.keySet().stream().filter(parts::has).findAny();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public final class SkippedRowsFile {
 
-    /** The title of the reasons. Readers ignore this column. */
+    /** Imports ignore this column. */
     static final String REASON_TITLE = "import_problem";
 
     private static final int CHARS_MAX = 12_000_000;
@@ -39,7 +39,7 @@ public final class SkippedRowsFile {
         this.reasons = reasons;
     }
 
-    /** Returns whether a table was read from such a file. */
+    /** Returns whether a table was read from a file of skipped rows. */
     public static boolean isSourceOf(SheetFile.Table table) {
         return table.titles().containsKey(REASON_TITLE);
     }

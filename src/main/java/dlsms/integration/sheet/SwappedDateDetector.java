@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Detects a table that was opened by a spreadsheet with another order of day and month. It turns 11/3/2026 into 11
- * March, and leaves 11/16/2026 as text. Such a table has two forms of dates: texts with a number above 12, and
- * converted dates without one. Also notices short years that may come first. Not thread-safe.
+ * Detects dates whose day and month were swapped by a spreadsheet. A spreadsheet that expects the day first converts
+ * 11/3/2026 to 11 March, but leaves 11/16/2026 as text. The table then mixes unconverted dates that have a day above 12
+ * with converted dates that don't. Also detects dates that may begin with a two-digit year. Not thread-safe.
  */
 final class SwappedDateDetector {
 
@@ -30,10 +30,10 @@ final class SwappedDateDetector {
     private static final int MONTHS_PER_YEAR = 12;
     private static final int YEARS_PER_CENTURY = 100;
 
-    /** One in this many converted dates may be impossible to swap, because somebody may have corrected a few. */
+    /** A swap is still reported if one in this many converted dates contradicts it, to allow for manual corrections. */
     private static final int DATES_PER_EXCEPTION = 10;
 
-    /** The maximum number of distinct dates that are examined: more than fifty years. */
+    /** The maximum number of distinct dates that are examined. This covers more than fifty years. */
     private static final int DATES_MAX = 20_000;
 
     private final Map<String, Integer> firstRowByDate = new LinkedHashMap<>();
@@ -79,7 +79,10 @@ final class SwappedDateDetector {
                 + " without saving it in a spreadsheet, or check the dates and write them all like 2026-12-24");
     }
 
-    /** Returns a remark if dates such as 26/11/03 may begin with the year, which varies less than the day. */
+    /**
+     * Returns a warning if dates such as 26/11/03 may begin with the year. This is suspected if their first part varies
+     * no more than their last.
+     */
     String yearRemark() {
         List<String> texts = firstRowByDate.keySet().stream()
                 .filter(SHORT_YEAR.asMatchPredicate())

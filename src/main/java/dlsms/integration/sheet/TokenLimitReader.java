@@ -3,10 +3,10 @@ package dlsms.integration.sheet;
 import java.io.IOException;
 import java.io.Reader;
 
-/** Stops a parser that keeps reading without returning a token, before it has buffered all of a huge one. */
+/** Limits how much a parser may read for one token, so that it never buffers a huge token completely. */
 final class TokenLimitReader extends Reader {
 
-    /** Bounds how far the parser reads ahead, and thus the tolerance of the limit. */
+    /** The largest single read. A token can exceed the limit by about this much before it is detected. */
     private static final int READ_CHARS_MAX = 4_096;
 
     private final Reader text;

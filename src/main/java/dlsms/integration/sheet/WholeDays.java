@@ -85,7 +85,7 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
         return !beginsLate && !endsEarly;
     }
 
-    /** Returns whether the event covers only a part of a day, which is counted from 0. */
+    /** Returns whether the event covers only part of the given day. The event's first day is 0. */
     boolean isPartial(long day) {
         return beginsLate && day == 0 || endsEarly && day == count - 1;
     }

@@ -15,7 +15,7 @@ final class XlsxCell {
     /** Excel's maximum precision. */
     private static final MathContext EXCEL_PRECISION = new MathContext(15);
 
-    /** A longer value stays as written, and a number with more decimal places keeps its exponent. */
+    /** Longer values are not parsed. Numbers with more decimal places than this keep their exponent. */
     private static final int NUMBER_CHARS_MAX = 100;
 
     private static final Pattern NUMBER =

@@ -73,7 +73,7 @@ final class XmlPart implements Closeable {
         return depth;
     }
 
-    /** Moves to the next element within the open element at the given depth. Returns false at the end of the latter. */
+    /** Moves to the next descendant of the open element at {@code parentDepth}. Returns false if there is none. */
     boolean nextInside(int parentDepth) throws IOException {
         while (depth >= parentDepth) {
             if (advance() == XMLStreamConstants.START_ELEMENT) {

@@ -28,7 +28,7 @@ public enum Limit {
     LIVE_PER_ADDRESS("livePerAddressMax", 6_000),
     LIVE("liveMax", 8_192),
 
-    /** Pictures being sent over gRPC, which keeps a copy for each call until the caller has read it, unlike HTTP. */
+    /** Pictures being sent over gRPC. Unlike HTTP, gRPC keeps a copy for each call until the caller has read it. */
     PICTURE_DOWNLOADS("pictureDownloadsMax", 16),
 
     /** Bytes of unfinished requests and answers; mostly answers that callers don't read. */

@@ -51,7 +51,7 @@ public final class Permit {
         return exceededByteLimit().isPresent();
     }
 
-    /** Returns the byte limit that is reached, if any, provided that this stream holds more than its free allowance. */
+    /** Returns the byte limit that has been reached, if any. Always empty while this stream is within its allowance. */
     public synchronized Optional<Limit> exceededByteLimit() {
         Optional<Limit> reached =
                 released || bytes <= ALLOWANCE_BYTES ? Optional.empty() : permits.reachedByteLimit(usage, kind);

@@ -46,8 +46,8 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Reads the certificate authority in the folder, or creates one if there is none. One that expires
-     * within two years is extended.
+     * Reads the certificate authority in the folder, or creates one if there is none. An authority that expires within
+     * two years is extended.
      *
      * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */

@@ -34,7 +34,6 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Creates certificates, each with a new key, and extends existing ones. */
 final class Certificates {
 
-    /** The certificate authority's lifetime. */
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3_650);
 
     /** The certificate lifetime: the longest that browsers accept from a public authority. */
@@ -83,14 +82,17 @@ final class Certificates {
         return certificate.getSubjectX500Principal().getName().startsWith("CN=" + AUTHORITY_PREFIX);
     }
 
-    /** Returns when an authority expired before its last extension, or empty if it was never extended. */
+    /** Returns the expiry time that an authority had before its last extension, or empty if it was never extended. */
     static Optional<Instant> previousExpiry(X509Certificate authority) {
         Instant end = authority.getNotAfter().toInstant().minus(AUTHORITY_LIFETIME);
         boolean isExtended = end.isAfter(authority.getNotBefore().toInstant().plus(AUTHORITY_LIFETIME));
         return isOwnAuthority(authority) && isExtended ? Optional.of(end) : Optional.empty();
     }
 
-    /** Adds a lifetime to an authority. It keeps its name and key, so everything that it has signed stays valid. */
+    /**
+     * Extends an authority by {@link #AUTHORITY_LIFETIME}. Its name and key stay the same, so the certificates that it
+     * has signed remain valid.
+     */
     static KeyAndCertificates extendAuthority(KeyAndCertificates authority) {
         X509Certificate old = authority.chain().getFirst();
         X509Certificate extended = reissue(

@@ -53,7 +53,9 @@ public final class TlsFolder {
             return node.expiry().isBefore(callers.expiry()) ? node.expiry() : callers.expiry();
         }
 
-        /** Returns when the authority of this node's certificate expires, or empty if it isn't among the trusted. */
+        /**
+         * Returns the expiry time of the authority that issued this node's certificate, or empty if it isn't trusted.
+         */
         public Optional<Instant> authorityExpiry() {
             var issuer = node.chain().getLast().getIssuerX500Principal();
             return authorities.stream()

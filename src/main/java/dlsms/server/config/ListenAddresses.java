@@ -28,8 +28,8 @@ public record ListenAddresses(Optional<String> all, Optional<String> peers, Opti
     }
 
     /**
-     * Returns the host on which the peer port listens. Prefers this node's address in the membership to a wildcard, if
-     * that address is local, so that the port is not open on other interfaces.
+     * Returns the host on which the peer port listens. Unless {@code --peer-bind} is set, a wildcard is replaced by
+     * {@code memberHost} if that is an address of this machine. This keeps the port closed on other interfaces.
      */
     String peerHost(String advertised, Optional<String> memberHost) {
         String host = peerHost(advertised);

@@ -173,7 +173,6 @@ public record ServerConfig(
         return new HostPort(bind.grpcHost(), grpcPort);
     }
 
-    /** Returns the address of the HTTPS port. */
     public HostPort httpsAddress() {
         return new HostPort(bind.grpcHost(), tls.orElseThrow().httpsPort());
     }

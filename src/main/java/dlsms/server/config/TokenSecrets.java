@@ -28,7 +28,6 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
 
     static final int SECRET_BYTES_MIN = 32;
 
-    /** The maximum number of secrets. */
     static final int SECRETS_MAX = 4;
 
     /**

@@ -89,12 +89,10 @@ public record KnownMembers(
         return text.toString();
     }
 
-    /** Returns a copy with the given addresses. */
     public KnownMembers withAddresses(SortedMap<NodeId, HostPort> others) {
         return new KnownMembers(self, cluster, others, tls);
     }
 
-    /** Returns a copy with the given TLS folder. */
     public KnownMembers withTlsFolder(Path keys) {
         return new KnownMembers(self, cluster, addresses, Optional.of(keys));
     }

@@ -80,7 +80,8 @@ public final class OperatorToken implements AutoCloseable {
         return true;
     }
 
-    // Logs a failed write. The node works without the file, so the next attempt waits for the next renewal.
+    // Logs a failed write. Returns true, which defers the next attempt to the next renewal: the node works without the
+    // file.
     private boolean logFailure(Exception cause) {
         LOG.warn("event=operator-token-failed file={} why=\"{}\"", file, cause.toString());
         return true;

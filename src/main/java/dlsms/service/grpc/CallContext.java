@@ -66,8 +66,9 @@ public final class CallContext {
     }
 
     /**
-     * Creates the {@link Call} for a write whose command depends on the state or the clock, so that a retry must be
-     * recognized by its request message. The message must not contain a password, because its hash is logged.
+     * Creates the {@link Call} for a write whose command depends on the state or the clock. A retry may produce a
+     * different command, so it is recognized by a hash of the request message. The message must not contain a password,
+     * because the hash is stored in the Raft log.
      */
     public Call callWithInputHash(Message request) {
         Call call = call("");

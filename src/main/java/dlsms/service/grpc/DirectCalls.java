@@ -147,8 +147,8 @@ public final class DirectCalls {
     }
 
     /**
-     * Returns the token that replaces the caller's, if its renewal is due. Methods that anybody may call renew nothing:
-     * they include signing in and out, and shared caches may store their responses.
+     * Returns a new token for the caller if a renewal is due. Methods that need no authentication never renew a token,
+     * because they include sign-in and sign-out, and because shared caches may store their responses.
      */
     public Optional<Sessions.RenewedToken> renewedToken(String method, String token) {
         MethodRule rule = GrpcApi.METHOD_RULES.of(method);

@@ -70,7 +70,7 @@ final class LimitedStreamTracer extends ServerStreamTracer {
         checkSize(uncompressedBytes);
     }
 
-    // Throws into gRPC's deframer, which then ends the call as it does for its own limit on size.
+    // Throws if a size limit is exceeded. gRPC's deframer then ends the call, as it does for its own size limit.
     private void checkSize(long bytes) {
         if (time == MethodRule.Time.UPLOAD) {
             permit.exceededByteLimit().ifPresent(limit -> {

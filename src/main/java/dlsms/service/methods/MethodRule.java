@@ -8,7 +8,8 @@ import java.util.Optional;
  * The properties of an API method that apply to all its calls, over both gRPC and HTTP. They come from the method's
  * {@code rule} option in proto/, where the constants are documented.
  *
- * @param permission the permission needed for {@link Callers#PERMITTED}, and otherwise for another user's records
+ * @param permission with {@link Callers#PERMITTED}, the permission needed to call the method; otherwise, the permission
+ *     needed to access another user's records
  */
 public record MethodRule(Effect effect, Callers callers, Optional<Permission> permission, Time time) {
 
@@ -17,7 +18,7 @@ public record MethodRule(Effect effect, Callers callers, Optional<Permission> pe
         this(effect, callers, Optional.empty(), time);
     }
 
-    /** Returns the part of a caller's rights that applies to this method: all of them or none. */
+    /** Returns the caller's rights if they include this method's permission, and otherwise no rights. */
     public Rights applicableRights(Rights rights) {
         return rights.has(permission.orElse(Permission.FULL)) ? rights : Rights.NONE;
     }
