@@ -46,23 +46,24 @@ export class Problem extends Error {
   }
 
   /**
-   * If the request got no response, calls `then` once the server responds again, so that the message can be removed.
-   * @param {() => unknown} then
+   * Calls `callback` when the server is reachable again, so that the caller can remove the error message. Does nothing
+   * if this request got a response.
+   * @param {() => unknown} callback
    */
-  afterOutage(then) {
+  afterOutage(callback) {
     if (this.status === 0) {
-      outage ??= awaitServer().finally(() => {
-        outage = undefined;
+      serverRecovery ??= awaitServer().finally(() => {
+        serverRecovery = undefined;
       });
-      outage.then(then);
+      serverRecovery.then(callback);
     }
   }
 }
 
 /** @type {Promise<void> | undefined} */
-let outage;
+let serverRecovery;
 
-/** The interval between checks during an outage. It also leaves time to read the message. */
+/** The interval between checks during an outage. It is long enough for the user to read the error message. */
 const probeMillis = 5_000;
 
 async function awaitServer() {
@@ -94,12 +95,12 @@ const indexKey = 'dlsms.index';
 let seenIndex = Number(sessionStorage.getItem(indexKey));
 
 /** Whether this page needs the index after a reload. A kiosk doesn't, and must keep no trace of its users. */
-let readsLocally = false;
+let shouldStoreIndex = false;
 
 /** @param {number} index */
 function setIndex(index) {
   seenIndex = index;
-  if (readsLocally) {
+  if (shouldStoreIndex) {
     sessionStorage.setItem(indexKey, String(index));
   }
 }
@@ -137,25 +138,25 @@ export function onFailedWrite(handler) {
  * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
  * it only once. A write that fails goes to the handler of {@link onFailedWrite}.
  * @param {string} path
- * @param {object} [what]
- * @param {string} [what.verb]
- * @param {object} [what.body]
- * @param {string} [what.token] omit it to use the browser's session, or leave it empty to send no credentials
- * @param {number} [what.millisMax] the timeout for the response headers
- * @param {boolean} [what.isLocal] lets a node answer without the leader, once it has caught up with this tab
- * @param {boolean} [what.isPersistent] retries a write throughout a leader change, a short overload or a draw
- * @param {string} [what.intent] identifies a persistent write whose body can change without user input
+ * @param {object} [options]
+ * @param {string} [options.verb]
+ * @param {object} [options.body]
+ * @param {string} [options.token] omit it to use the browser's session, or leave it empty to send no credentials
+ * @param {number} [options.millisMax] the timeout for the response headers
+ * @param {boolean} [options.isLocal] lets a node answer without the leader, once it has caught up with this tab
+ * @param {boolean} [options.isPersistent] retries a write throughout a leader change, a short overload or a draw
+ * @param {string} [options.intent] identifies a persistent write whose body can change without user input
  * @returns {Promise<any>}
  */
-export function ask(path, what = {}) {
-  const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent } = what;
+export function ask(path, options = {}) {
+  const { verb = 'GET', body, token, millisMax, isLocal, isPersistent, intent } = options;
   /** @type {Record<string, string>} */
   const headers = verb === 'GET' ? {} : { 'Content-Type': 'application/json', 'Idempotency-Key': newIdempotencyKey() };
   if (token) {
     headers.Authorization = `Bearer ${token}`;
   }
   if (isLocal) {
-    readsLocally = true;
+    shouldStoreIndex = true;
     headers['X-Dlsms-Consistency'] = 'stale';
     headers['X-Dlsms-Min-Index'] = String(seenIndex);
   }
@@ -165,9 +166,9 @@ export function ask(path, what = {}) {
   if (token !== undefined) {
     request.credentials = 'omit';
   }
-  const began = Date.now();
-  const noteDuration = () => {
-    if (!millisMax && Date.now() - began > 0.9 * readMillisMax) {
+  const startMillis = Date.now();
+  const detectSlowRequest = () => {
+    if (!millisMax && Date.now() - startMillis > 0.9 * readMillisMax) {
       slowModeUntil = Date.now() + slowModeMillis;
     }
   };
@@ -175,23 +176,23 @@ export function ask(path, what = {}) {
     return sendWithRetries(
       path,
       request,
-      millisMax ?? (began < slowModeUntil ? slowReadMillisMax : readMillisMax),
-    ).finally(noteDuration);
+      millisMax ?? (startMillis < slowModeUntil ? slowReadMillisMax : readMillisMax),
+    ).finally(detectSlowRequest);
   }
   const action = path + (intent ?? text);
-  const sent =
+  const requestToSend =
     unansweredWrite?.action === action && Date.now() < unansweredWrite.until ? unansweredWrite.request : request;
   unansweredWrite = undefined;
   return write(() =>
-    sendWithRetries(path, sent, writeMillisMax + (text?.length ?? 0) / uploadBytesPerMilliMin, isPersistent)
-      .finally(noteDuration)
+    sendWithRetries(path, requestToSend, writeMillisMax + (text?.length ?? 0) / uploadBytesPerMilliMin, isPersistent)
+      .finally(detectSlowRequest)
       .catch((error) => {
         if (isPersistent && error.isTemporary) {
-          unansweredWrite = { action, request: sent, until: Date.now() + unansweredMillisMax };
+          unansweredWrite = { action, request: requestToSend, until: Date.now() + unansweredMillisMax };
         }
         throw error;
       }),
-  ).catch((error) => failedWriteHandler(error, path, what));
+  ).catch((error) => failedWriteHandler(error, path, options));
 }
 
 /**
@@ -200,9 +201,9 @@ export function ask(path, what = {}) {
  * @param {number} millisMax the timeout for the response headers
  */
 async function sendWithRetries(path, request, millisMax, isPersistent = false) {
-  const end = Date.now() + (isPersistent ? persistentMillisMax : millisMax);
+  const deadlineMillis = Date.now() + (isPersistent ? persistentMillisMax : millisMax);
   for (let attempt = 1; ; attempt++) {
-    const { status, answer } = await send(path, request, Math.min(millisMax, end - Date.now()));
+    const { status, answer } = await send(path, request, Math.min(millisMax, deadlineMillis - Date.now()));
     if (status >= 200 && status < 300) {
       return useLocalNames(answer);
     }
@@ -213,13 +214,18 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
       // reusing the idempotency key would replay this refusal
       request.headers = { ...request.headers, 'Idempotency-Key': newIdempotencyKey() };
     }
-    const keepsRetrying = isPersistent && navigator.onLine && problem.isTemporary;
+    const shouldKeepRetrying = isPersistent && navigator.onLine && problem.isTemporary;
     const backoff = Math.min(300 * attempt, pauseMillisMax);
-    const pause = keepsRetrying ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0) : backoff;
-    if (!(keepsRetrying || (problem.isPassing && attempt < attemptsMax)) || Date.now() + pause >= end) {
+    const pauseMillis = shouldKeepRetrying
+      ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0)
+      : backoff;
+    if (
+      !(shouldKeepRetrying || (problem.isPassing && attempt < attemptsMax))
+      || Date.now() + pauseMillis >= deadlineMillis
+    ) {
       throw problem;
     }
-    await new Promise((resolve) => setTimeout(resolve, pause));
+    await new Promise((resolve) => setTimeout(resolve, pauseMillis));
   }
 }
 
@@ -229,12 +235,12 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
  * @returns {Promise<{status: number, answer: any}>}
  */
 async function send(path, request, millisMax) {
-  const stop = new AbortController();
-  let timer = setTimeout(() => stop.abort(), millisMax);
+  const controller = new AbortController();
+  let timer = setTimeout(() => controller.abort(), millisMax);
   try {
-    const response = await fetch(path, { ...request, signal: stop.signal });
+    const response = await fetch(path, { ...request, signal: controller.signal });
     clearTimeout(timer);
-    timer = setTimeout(() => stop.abort(), bodyMillisMax);
+    timer = setTimeout(() => controller.abort(), bodyMillisMax);
     setClock(response.headers.get('Date'));
     setIndex(Math.max(seenIndex, Number(response.headers.get('X-Dlsms-Index'))));
     return { status: response.status, answer: await response.json() };
@@ -269,6 +275,6 @@ export function newIdempotencyKey() {
  * @returns {Promise<import('dlsms/api').components['schemas']['BookingRules'][]>}
  */
 export async function allRules() {
-  const { booking_rules: regular = [], weekday_rules: forWeekdays = [] } = await ask('/v1/bookingRules');
-  return [...regular, ...forWeekdays];
+  const { booking_rules: regularRules = [], weekday_rules: weekdayRules = [] } = await ask('/v1/bookingRules');
+  return [...regularRules, ...weekdayRules];
 }

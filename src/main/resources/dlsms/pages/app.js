@@ -110,15 +110,18 @@ const shell = (content) => html`
     )}
   </nav>`;
 
-/** Counts what needs attention under "My seats". While the plan shows a later time, that includes due check-ins. */
+/**
+ * Renders the badge of the "My seats" tab, which counts the items that need attention. A due check-in counts only while
+ * the seat plan shows a later time.
+ */
 function badge() {
-  const number =
+  const attentionCount =
     newsCount()
     + (page.isSettled ? loanAttentionCount() : 0)
     + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
-  return number
-    ? html`<b class="badge" aria-hidden="true">${number}</b>
-    <span class="unseen">${count('nav.news', number)}</span>`
+  return attentionCount
+    ? html`<b class="badge" aria-hidden="true">${attentionCount}</b>
+    <span class="unseen">${count('nav.news', attentionCount)}</span>`
     : nothing;
 }
 
@@ -170,14 +173,14 @@ setInterval(refresh, minute);
 
 // Poll for guests' answers during the first minutes: they cause no event, and the host may be waiting for them.
 const guestPollsMax = 50;
-let guestPolls = 0;
+let guestPollCount = 0;
 const isAwaitingGuests = () =>
   page.tab === 'mine'
   && !page.asOf
   && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
 setInterval(() => {
-  guestPolls = isAwaitingGuests() ? guestPolls + 1 : 0;
-  if (guestPolls && guestPolls <= guestPollsMax) {
+  guestPollCount = isAwaitingGuests() ? guestPollCount + 1 : 0;
+  if (guestPollCount && guestPollCount <= guestPollsMax) {
     refresh();
   }
 }, minute / 10);
@@ -208,7 +211,7 @@ function showSavedDataOrSlowNotice() {
 /** Requests the session, retrying until the server responds. A signed-in user stays signed in meanwhile. */
 async function loadSession() {
   const { visit, tab, desk } = page;
-  const slow = setTimeout(showSavedDataOrSlowNotice, slowResponseMillis);
+  const slowResponseTimer = setTimeout(showSavedDataOrSlowNotice, slowResponseMillis);
   try {
     await enterWithRetries(showSavedDataOrSlowNotice);
     if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
@@ -217,7 +220,7 @@ async function loadSession() {
   } catch (error) {
     page.notice ||= error instanceof Problem && error.isSignedOut ? '' : /** @type {Error} */ (error).message;
   }
-  clearTimeout(slow);
+  clearTimeout(slowResponseTimer);
   page.isKnown = true;
   show();
   if (!page.user) {

@@ -17,42 +17,42 @@ const accountText = await loadTexts('account');
  * @param {(values: Record<string, any>) => Promise<any>} send
  * @returns {Promise<any>}
  */
-const showForm = (title, fields, send, button = accountText('factor.continue')) =>
+const showForm = (title, fields, send, buttonLabel = accountText('factor.continue')) =>
   new Promise((resolve) => {
     const dialog = Object.assign(document.createElement('dialog'), { className: 'terms credentials' });
-    const end = (/** @type {unknown} */ result) => {
+    const closeWithResult = (/** @type {unknown} */ result) => {
       resolve(result);
       closeDialog(dialog);
       dialog.remove();
     };
-    const cancel = () => end(undefined);
+    const cancel = () => closeWithResult(undefined);
     const submit = async (/** @type {SubmitEvent} */ event) => {
       event.preventDefault();
       if (dialog.hasAttribute('aria-busy')) {
         return;
       }
       dialog.setAttribute('aria-busy', 'true');
-      draw('');
+      renderForm('');
       try {
-        end(await send(Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))));
+        closeWithResult(await send(Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)))));
       } catch (error) {
         if (!(error instanceof Problem)) {
           throw error;
         }
-        draw(error.reason === 'CREDENTIALS_WRONG' ? say('me.old-wrong') : error.message);
+        renderForm(error.reason === 'CREDENTIALS_WRONG' ? say('me.old-wrong') : error.message);
         dialog.querySelector('input')?.select();
       } finally {
         dialog.removeAttribute('aria-busy');
       }
     };
-    const draw = (/** @type {string} */ problem) =>
+    const renderForm = (/** @type {string} */ problem) =>
       render(
         html`
     <form @submit=${submit}>
       <h2 id="credentials-title">${title}</h2>
       ${fields}
       ${problem ? html`<p class="alert" role="alert">${problem}</p>` : nothing}
-      <button class="main wide">${button}</button>
+      <button class="main wide">${buttonLabel}</button>
       <button class="quiet wide" type="button" @click=${cancel}>${accountText('factor.cancel')}</button>
     </form>`,
         dialog,
@@ -61,7 +61,7 @@ const showForm = (title, fields, send, button = accountText('factor.continue')) 
     dialog.addEventListener('cancel', cancel);
     dialog.addEventListener('close', cancel);
     dialog.addEventListener('keydown', (event) => event.stopPropagation()); // keep Escape from the page's handler
-    draw('');
+    renderForm('');
     document.body.append(dialog);
     openDialog(dialog);
     dialog.querySelector('input')?.focus({ preventScroll: true });
@@ -78,23 +78,29 @@ const passwordField = () => html`
 /**
  * Sets up an authenticator app, and returns the session that begins with its first code.
  * @param {Request} request a sign-in with an ID and a password
- * @param {string} lead
+ * @param {string} introText
  */
-async function setUpAuthenticator(request, lead) {
-  const { student_id: id, password, cookie, stay_signed_in: stays } = /** @type {any} */ (request.body);
+async function setUpAuthenticator(request, introText) {
+  const { student_id: id, password, cookie, stay_signed_in: shouldStaySignedIn } = /** @type {any} */ (request.body);
   const body = { student_id: id, password };
   const setup = await ask('/v1/sessions:beginSecondFactor', { ...request, body });
   return showForm(
     accountText('factor.set-up'),
     html`
-    <p>${lead}</p>
+    <p>${introText}</p>
     <img alt=${accountText('factor.picture')} src="data:image/svg+xml,${encodeURIComponent(setup.qr_code)}">
     <p>${accountText('factor.secret')} <code dir="ltr">${setup.secret.match(/.{4}/g).join(' ')}</code></p>
     ${codeField()}`,
     (values) =>
       ask('/v1/sessions', {
         ...request,
-        body: { ...body, ...values, cookie, stay_signed_in: stays, second_factor_setup_id: setup.setup_id },
+        body: {
+          ...body,
+          ...values,
+          cookie,
+          stay_signed_in: shouldStaySignedIn,
+          second_factor_setup_id: setup.setup_id,
+        },
       }),
   );
 }

@@ -5,13 +5,13 @@
  */
 (async () => {
   const refreshMillis = 30_000;
-  const answerMillisMax = 10_000;
+  const responseMillisMax = 10_000;
 
   /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} FreePlace */
 
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
-  const { branch, area, language: wanted = document.documentElement.lang } = script.dataset;
-  const tag = wanted.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'und';
+  const { branch, area, language: requestedLanguage = document.documentElement.lang } = script.dataset;
+  const tag = requestedLanguage.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'und';
   /** @type {import('./language.js').Section} */
   const { language, direction, texts, englishPlurals } = (
     await import(new URL(`/texts/${tag}/widget.js`, script.src).href)
@@ -28,13 +28,13 @@
    * Returns all branches, the areas of the chosen branch, or the chosen area.
    * @param {FreePlace[]} branches
    */
-  function chosen(branches) {
+  function selectPlaces(branches) {
     const areas = branches.find((each) => each.id === branch)?.areas ?? [];
     return branch ? areas.filter((each) => !area || each.id === area) : branches;
   }
 
   /** @param {string} kind @param {...(string | Node)} content */
-  function item(kind, ...content) {
+  function createItem(kind, ...content) {
     const element = document.createElement('li');
     element.className = `dlsms-${kind}`;
     element.append(...content);
@@ -42,7 +42,7 @@
   }
 
   /** @param {FreePlace} place */
-  function line({ open, free = 0, seats = 0, ...place }) {
+  function createPlaceItem({ open, free = 0, seats = 0, ...place }) {
     const tags = language.split('-').map((_, dropped, parts) => parts.slice(0, parts.length - dropped).join('-'));
     const name = tags.map((each) => place.names?.[each]).find(Boolean) ?? place.name;
     const count = document.createElement('strong');
@@ -50,23 +50,23 @@
     count.textContent = open
       ? text.replace(/\{\{free\}\}/g, `${free}`).replace(/\{\{seats\}\}/g, `${seats}`)
       : texts.closed;
-    return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
+    return createItem(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);
   }
 
   async function refresh() {
-    const stop = new AbortController();
-    setTimeout(() => stop.abort(), answerMillisMax);
-    const places = await fetch(new URL('/v1/free', script.src), { credentials: 'omit', signal: stop.signal })
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(), responseMillisMax);
+    const places = await fetch(new URL('/v1/free', script.src), { credentials: 'omit', signal: controller.signal })
       .then((answer) => answer.json())
       .then(
-        (answer) => chosen(answer.branches ?? []),
+        (answer) => selectPlaces(answer.branches ?? []),
         () => [],
       );
-    list.replaceChildren(...(places.length ? places.map(line) : [item('unknown', texts.unknown)]));
+    list.replaceChildren(...(places.length ? places.map(createPlaceItem) : [createItem('unknown', texts.unknown)]));
   }
 
-  const refreshIfSeen = () => document.hidden || refresh();
-  setInterval(refreshIfSeen, refreshMillis);
-  document.addEventListener('visibilitychange', refreshIfSeen);
+  const refreshIfVisible = () => document.hidden || refresh();
+  setInterval(refreshIfVisible, refreshMillis);
+  document.addEventListener('visibilitychange', refreshIfVisible);
   refresh();
 })();

@@ -20,13 +20,20 @@ export const preferredLanguages = [localStorage.getItem(storageKey) ?? '', ...na
   .slice(0, preferencesMax);
 
 const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href');
-const stored = localStorage.getItem(storageKey);
-const chosen = preferredLanguages.find((tag) => tag === stored && tag !== document.documentElement.lang);
+const storedLanguage = localStorage.getItem(storageKey);
+const languageOverride = preferredLanguages.find(
+  (tag) => tag === storedLanguage && tag !== document.documentElement.lang,
+);
 
 /** The URL of the page's texts. The HTML links to the browser's language, which the user's choice overrides. */
-export const textsAddress = chosen ? linkedTextsAddress?.replace(/[^/]+$/, `${chosen},$&`) : linkedTextsAddress;
+export const textsAddress = languageOverride
+  ? linkedTextsAddress?.replace(/[^/]+$/, `${languageOverride},$&`)
+  : linkedTextsAddress;
 
-/** Falls back to the browser's language, because the texts of a language that was chosen offline are not cached. */
+/**
+ * The page's texts. If the chosen language fails to load, the browser's language is used. This happens when the user
+ * switches language while offline.
+ */
 const texts = textsAddress && import(textsAddress).catch(() => import(linkedTextsAddress ?? ''));
 
 /**

@@ -40,13 +40,13 @@ export function brand(library = currentLibrary) {
 
 /** Renders the legally required links: imprint, privacy and accessibility. */
 export function legalLinks(library = currentLibrary) {
-  const all = /** @type {const} */ ([
+  const links = /** @type {const} */ ([
     ['library.imprint', library.imprint_url],
     ['library.privacy', library.privacy_url],
     ['library.accessibility', library.accessibility_url],
   ]).filter(([, address]) => address);
-  return all.length
-    ? html`<p class="library-links">${all.map(
+  return links.length
+    ? html`<p class="library-links">${links.map(
         ([text, address]) => html`
     <a href=${address ?? ''} rel="noopener">${say(text)}</a>`,
       )}</p>`
@@ -61,7 +61,7 @@ export const languageButtons = () => html`
   </p>`;
 
 /** The id of the user whose language this page has reported. */
-let languageReportedFor = 0;
+let reportedUserId = 0;
 
 /**
  * Reports the page's language to the server if it has changed and the user has not chosen a language for messages. The
@@ -70,8 +70,8 @@ let languageReportedFor = 0;
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {
-  if (user?.id && user.id !== languageReportedFor && !user.language && language !== user.page_language) {
-    languageReportedFor = user.id;
+  if (user?.id && user.id !== reportedUserId && !user.language && language !== user.page_language) {
+    reportedUserId = user.id;
     requestAnimationFrame(() =>
       setTimeout(() =>
         fetch('/v1/users/me/messageSettings', {

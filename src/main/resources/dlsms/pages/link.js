@@ -33,37 +33,37 @@ const expiredOfferReasons = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
 
 /** @type {ActionLink | undefined} */
 let link;
-let refused = '';
+let refusalMessage = '';
 let isBusy = false;
 
 /**
- * Fetches the link's description, or performs its action if `what` is given.
- * @param {string} [what]
+ * Fetches the link's description, or performs its action if `methodSuffix` is given.
+ * @param {string} [methodSuffix]
  */
-async function run(what) {
+async function requestLink(methodSuffix) {
   if (isBusy) {
     return;
   }
   isBusy = true;
-  draw();
+  renderPage();
   try {
     // Send no credentials: the signed-in user may not be the recipient of the link.
-    link = await ask(path + (what ?? ''), what ? { verb: 'POST', body: {}, token: '' } : { token: '' });
+    link = await ask(path + (methodSuffix ?? ''), methodSuffix ? { verb: 'POST', body: {}, token: '' } : { token: '' });
     useZone(link?.time_zone || undefined);
-    refused = '';
+    refusalMessage = '';
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    refused = error.message;
-    error.afterOutage(() => run());
+    refusalMessage = error.message;
+    error.afterOutage(() => requestLink());
   } finally {
     isBusy = false;
-    draw();
+    renderPage();
   }
 }
 
-function draw() {
+function renderPage() {
   document.title = say('seats.title');
   root.toggleAttribute('aria-busy', isBusy);
   render(
@@ -71,8 +71,8 @@ function draw() {
     <main class="reads desk">
       ${brand()}
       ${link ? linkView(link) : title()}
-      ${refused ? html`<p class="alert" role="alert">${refused}</p>` : nothing}
-      ${refused && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
+      ${refusalMessage ? html`<p class="alert" role="alert">${refusalMessage}</p>` : nothing}
+      ${refusalMessage && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
       ${legalLinks()}
     </main>`,
     root,
@@ -83,7 +83,7 @@ const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
 
 /** @param {ActionLink} shown */
 function linkView({ action, state, reason, text, details, ...seat }) {
-  const [before, button, after] = texts[/** @type {keyof typeof texts} */ (action)];
+  const [promptKey, buttonKey, confirmationKey] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
     ? { from: formatTimeOrDate(time(seat.start_time)), until: formatEnd(time(seat.end_time), time(seat.start_time)) }
@@ -98,11 +98,12 @@ function linkView({ action, state, reason, text, details, ...seat }) {
     ${
       state === 'POSSIBLE'
         ? html`
-      <p class="state">${say(before, values)}</p>
-      <button class="main wide" ?disabled=${isBusy} @click=${() => run(':use')}>${say(button, values)}</button>`
+      <p class="state">${say(promptKey, values)}</p>
+      <button class="main wide" ?disabled=${isBusy} @click=${() =>
+        requestLink(':use')}>${say(buttonKey, values)}</button>`
         : state === 'DONE'
           ? html`
-      <p class="state free" role="status">${say(after, values)}</p>
+      <p class="state free" role="status">${say(confirmationKey, values)}</p>
       <a class="main" href="/#mine">${say('mine.title')}</a>`
           : html`
       <p class="state" role="status">${
@@ -118,12 +119,12 @@ function linkView({ action, state, reason, text, details, ...seat }) {
     }`;
 }
 
-run();
-loadLibrary(draw);
+requestLink();
+loadLibrary(renderPage);
 
 // Reload when the page becomes visible, because the link's state may have changed.
 document.addEventListener('visibilitychange', () => {
   if (!document.hidden) {
-    run();
+    requestLink();
   }
 });

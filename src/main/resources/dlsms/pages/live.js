@@ -11,13 +11,14 @@ export class LiveSeats {
   /**
    * @param {string} branch
    * @param {() => void} changed is called after each change
-   * @param {() => void} [own] is called when the user's own data may have changed: a notice arrived, or the connection
+   * @param {() => void} [onOwnDataChange] is called when the user's own data may have changed: a notice arrived, or the
+   *   connection
    *     is back
    */
-  constructor(branch, changed, own = () => {}) {
+  constructor(branch, changed, onOwnDataChange = () => {}) {
     this.branch = branch;
     this.changed = changed;
-    this.own = own;
+    this.own = onOwnDataChange;
     /** @type {Map<number, Seat>} */
     this.seats = new Map();
     this.index = '0';

@@ -7,101 +7,105 @@ import { say } from './words.js';
 
 /**
  * @param {Notice} notice
- * @param {import('./words.js').Values} seat the values that name the seat or room
+ * @param {import('./words.js').Values} seatValues the values that name the seat or room
  */
-export function sentence(notice, seat) {
+export function sentence(notice, seatValues) {
   const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
   const when = `${from} – ${formatEnd(time(notice.end_time), time(notice.start_time))}`;
   const end = deadline(time(notice.end_time));
   const until = `${day(end)}, ${clock(end)}`;
-  const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
+  const reasonSuffix = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
     case 'SEAT_FREE':
-      return say('news.free', seat);
+      return say('news.free', seatValues);
     case 'RESERVED':
-      return say('news.reserved', { ...seat, when });
+      return say('news.reserved', { ...seatValues, when });
     case 'CANCELLED':
-      return say('news.cancelled', { ...seat, when }) + why;
+      return say('news.cancelled', { ...seatValues, when }) + reasonSuffix;
     case 'MOVED':
-      return say('news.moved', { ...seat, when }) + why;
+      return say('news.moved', { ...seatValues, when }) + reasonSuffix;
     case 'CHANGED':
-      return say('news.changed', { ...seat, when }) + why;
+      return say('news.changed', { ...seatValues, when }) + reasonSuffix;
     case 'LENT_SEAT_CLOSED':
-      return say('news.lent-seat-closed', { ...seat, from, until }) + why;
+      return say('news.lent-seat-closed', { ...seatValues, from, until }) + reasonSuffix;
     case 'WAITS_ON':
-      return say('news.waits-on', seat) + why;
+      return say('news.waits-on', seatValues) + reasonSuffix;
     case 'WAIT_ENDED':
-      return (notice.seat_id ? say('news.wait-ended-seat', seat) : say('news.wait-ended')) + why;
+      return (notice.seat_id ? say('news.wait-ended-seat', seatValues) : say('news.wait-ended')) + reasonSuffix;
     case 'CLOSED_THEN':
-      return say('news.closed-then', { when }) + why;
+      return say('news.closed-then', { when }) + reasonSuffix;
     case 'TAKEN_OFF_WAITLIST':
-      return say('news.taken-off') + why;
+      return say('news.taken-off') + reasonSuffix;
     case 'NO_SHOW':
-      return say('news.no-show', { ...seat, when });
+      return say('news.no-show', { ...seatValues, when });
     case 'STAYED_AWAY':
-      return say('news.stayed-away', seat);
+      return say('news.stayed-away', seatValues);
     case 'PAUSED':
       return say('news.paused', { day: day(time(notice.end_time)) });
     case 'PAUSED_HERE':
       return say('me.paused-here', { place: notice.reason ?? '', day: day(time(notice.end_time)) });
     case 'SEAT_RESTORED':
-      return say('news.seat-restored', { ...seat, when });
+      return say('news.seat-restored', { ...seatValues, when });
     case 'NO_SHOW_WITHDRAWN':
-      return say('news.no-show-withdrawn', { ...seat, when });
+      return say('news.no-show-withdrawn', { ...seatValues, when });
     case 'PAUSE_LIFTED':
-      return say('news.pause-lifted') + why;
+      return say('news.pause-lifted') + reasonSuffix;
     case 'BLOCKED':
-      return say('news.blocked') + why;
+      return say('news.blocked') + reasonSuffix;
     case 'UNBLOCKED':
-      return say('news.unblocked') + why;
+      return say('news.unblocked') + reasonSuffix;
     case 'PASSWORD_SET':
-      return say('news.password-set') + why;
+      return say('news.password-set') + reasonSuffix;
     case 'ACCOUNT_ENDS':
       return say('news.account-kept');
     case 'INVITED':
-      return say(notice.reason ? 'news.invited' : 'news.invited-short', { name: notice.reason ?? '', ...seat, when });
+      return say(notice.reason ? 'news.invited' : 'news.invited-short', {
+        name: notice.reason ?? '',
+        ...seatValues,
+        when,
+      });
     case 'MEETING_MOVED':
-      return say('news.meeting-moved', { ...seat, when });
+      return say('news.meeting-moved', { ...seatValues, when });
     case 'MEETING_CANCELLED':
-      return say('news.meeting-cancelled', { ...seat, when });
+      return say('news.meeting-cancelled', { ...seatValues, when });
     case 'MEETING_CHANGED':
-      return say('news.meeting-changed', { ...seat, when });
+      return say('news.meeting-changed', { ...seatValues, when });
     case 'MEETING_CONFIRMED':
-      return say('news.meeting-confirmed', { ...seat, when });
+      return say('news.meeting-confirmed', { ...seatValues, when });
     case 'APPROVAL_REQUESTED':
-      return say('news.approval-requested', { ...seat, when });
+      return say('news.approval-requested', { ...seatValues, when });
     case 'GUEST_DECLINED':
-      return say('news.guest-declined', { ...seat, when });
+      return say('news.guest-declined', { ...seatValues, when });
     case 'GUESTS_CONFIRMED':
-      return say('news.guests-confirmed', { ...seat, when });
+      return say('news.guests-confirmed', { ...seatValues, when });
     case 'NOT_CONFIRMED':
-      return say('news.not-confirmed', { ...seat, when });
+      return say('news.not-confirmed', { ...seatValues, when });
     case 'APPROVED':
-      return say('news.approved', { ...seat, when }) + why;
+      return say('news.approved', { ...seatValues, when }) + reasonSuffix;
     case 'APPROVAL_REFUSED':
-      return say('news.approval-refused', { ...seat, when }) + why;
+      return say('news.approval-refused', { ...seatValues, when }) + reasonSuffix;
     case 'NOT_APPROVED':
-      return say('news.not-approved', { ...seat, when });
+      return say('news.not-approved', { ...seatValues, when });
     case 'DRAW_WON':
     case 'DRAW_LOST':
     case 'DRAW_REFUSED':
     case 'DRAW_STOPPED':
     case 'DRAW_PARTY_WON':
-      return say(`news.${notice.kind}`, { ...seat, when });
+      return say(`news.${notice.kind}`, { ...seatValues, when });
     case 'DRAW_CHANGED':
     case 'WAIT_CHANGED':
-      return say(`news.${notice.kind}`, { when }) + why;
+      return say(`news.${notice.kind}`, { when }) + reasonSuffix;
     case 'DRAW_SKIPPED':
       return (
         say('news.DRAW_SKIPPED', { when })
         + (notice.resume_time ? ` ${say('news.draw-resumes', { day: day(time(notice.resume_time)) })}` : '')
-        + why
+        + reasonSuffix
       );
     case 'REPORTED_EMPTY':
-      return say('news.reported-empty', seat);
+      return say('news.reported-empty', seatValues);
     case 'PLACE_OFFERED':
     case 'PLACE_REPLACED':
-      return say(`news.${notice.kind}`, { until }) + why;
+      return say(`news.${notice.kind}`, { until }) + reasonSuffix;
     case 'LOAN_ENDS_SOON':
     case 'APPLICATION_WAITS':
     case 'PLACE_IMPROVED':
@@ -113,7 +117,7 @@ export function sentence(notice, seat) {
     case 'LOAN_ENDED':
     case 'KEY_LOST':
     case 'KEY_OVERDUE':
-      return say(`news.${notice.kind}`) + why;
+      return say(`news.${notice.kind}`) + reasonSuffix;
     default:
       return say('news.other');
   }

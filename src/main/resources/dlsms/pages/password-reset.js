@@ -27,7 +27,7 @@ const introTextKeys = /** @type {const} */ ({
 });
 
 /** @param {SubmitEvent} event */
-function fields(event) {
+function readSubmittedForm(event) {
   event.preventDefault();
   return Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)));
 }
@@ -35,7 +35,7 @@ function fields(event) {
 const typedId = () => /** @type {HTMLInputElement | null} */ (document.querySelector('[name=student_id]'))?.value ?? '';
 
 /** Focuses the first empty field, or else the button, because the control that had the focus is gone. */
-function focusEmpty() {
+function focusFirstEmptyField() {
   [...document.querySelectorAll('.sign-in form :is(input, button)')]
     .map((each) => /** @type {HTMLInputElement} */ (each))
     .find((each) => !each.value)
@@ -43,7 +43,7 @@ function focusEmpty() {
 }
 
 /** Moves the focus after the next frame, in which the page renders. */
-const focusNext = () => requestAnimationFrame(() => setTimeout(focusEmpty));
+const focusAfterRender = () => requestAnimationFrame(() => setTimeout(focusFirstEmptyField));
 
 /** @param {import('./api.js').Problem} error @returns {never} */
 function explainRefusal(error) {
@@ -65,13 +65,13 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   /** @type {'request' | 'sent' | 'has-code' | 'no-email' | 'staff'} */
   let step = isForStaff ? 'staff' : ways.password_reset ? 'request' : 'no-email';
 
-  const goTo = async (/** @type {typeof step} */ next) => {
+  const goTo = async (/** @type {typeof step} */ nextStep) => {
     id = typedId();
-    step = next;
-    focusNext();
+    step = nextStep;
+    focusAfterRender();
   };
-  const request = (/** @type {SubmitEvent} */ event) => {
-    const body = fields(event);
+  const requestCode = (/** @type {SubmitEvent} */ event) => {
+    const body = readSubmittedForm(event);
     return attempt(() =>
       ask('/v1/users:requestPasswordReset', { verb: 'POST', body }).then(() => goTo('sent'), explainRefusal),
     );
@@ -79,19 +79,19 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
   const redeem = (/** @type {SubmitEvent} */ event) =>
     signInWith(
       '/v1/sessions:redeem',
-      fields(event),
+      readSubmittedForm(event),
       (work) => attempt(() => work().catch(explainRefusal)),
       (user) => enter(user).finally(leave),
     );
-  const back = () =>
+  const goBack = () =>
     attempt(async () => {
       leave();
-      focusNext();
+      focusAfterRender();
     });
 
-  focusNext();
+  focusAfterRender();
   return () => html`
-    <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? request : redeem}>
+    <form class="reset" aria-labelledby="reset-title" @submit=${step === 'request' ? requestCode : redeem}>
       <h2 id="reset-title">${accountText('reset.title')}</h2>
       <p role="status">${accountText(introTextKeys[step])}</p>
       <label class="field">${ways.password_reset && !isForStaff ? accountText('reset.id-or-address') : idLabel}
@@ -117,5 +117,5 @@ export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter,
       <button class="quiet" @click=${() => attempt(() => goTo('has-code'))}>${accountText('reset.skip')}</button>`
         : nothing
     }
-    <button class="quiet" @click=${back}>${accountText('reset.back')}</button>`;
+    <button class="quiet" @click=${goBack}>${accountText('reset.back')}</button>`;
 }

@@ -24,8 +24,8 @@ export const addressOf = ({ hash }) => `/v1/pictures/${hash}`;
  */
 export function extentOf(picture) {
   const { width = 1, height = 1 } = picture?.hash ? picture : {};
-  const longer = Math.max(width, height);
-  return { width: (apiPlanSize * width) / longer, height: (apiPlanSize * height) / longer };
+  const longerSide = Math.max(width, height);
+  return { width: (apiPlanSize * width) / longerSide, height: (apiPlanSize * height) / longerSide };
 }
 
 /**
@@ -36,13 +36,13 @@ export function extentOf(picture) {
  */
 export function rescaled(box, to, from = extentOf()) {
   const { x = 0, y = 0, width = 0, height = 0 } = box;
-  const [across, down] = [to.width / from.width, to.height / from.height];
-  return { ...box, x: x * across, y: y * down, width: width * across, height: height * down };
+  const [scaleX, scaleY] = [to.width / from.width, to.height / from.height];
+  return { ...box, x: x * scaleX, y: y * scaleY, width: width * scaleX, height: height * scaleY };
 }
 
 /**
- * Renders the picture inside an SVG element. It gets a white background, because drawings are often black on
- * transparent, and a translucent overlay, which makes the seats stand out.
+ * Renders the picture inside an SVG element. A white background is added, because drawings are often black on
+ * transparent. A translucent overlay makes the seats stand out.
  * @param {Picture} picture
  * @param {Size} size
  */

@@ -39,15 +39,20 @@ const limitKeySuffixes = {
   allocationPlacesMax: 'places',
 };
 
-/** @param {Refused} refused @returns {string} */
-export function sentence(refused) {
-  const { reason = '', detail, details = {} } = refused;
-  const text = textOf(reason, details);
+/** @param {Refused} refusal @returns {string} */
+export function sentence(refusal) {
+  const { reason = '', detail, details = {} } = refusal;
+  const text = findTextKey(reason, details);
   if (!text && detail) {
     return detail;
   }
   const count = details.max ?? details.limit ?? details.people_min ?? details.confirmations_min ?? details.people;
-  const values = { detail: detail ?? '', count, wait: formatWaitTime(refused.retry_after_ms), ...valuesOf(details) };
+  const values = {
+    detail: detail ?? '',
+    count,
+    wait: formatWaitTime(refusal.retry_after_ms),
+    ...formatDetails(details),
+  };
   const message = say(text ?? 'NO_ANSWER', values);
   if (detail && /\{\w+\}/.test(message)) {
     // the response lacks a value that the sentence needs
@@ -65,26 +70,28 @@ export function sentence(refused) {
 }
 
 /** @param {string} reason @param {Record<string, string>} details @returns {Text | undefined} */
-function textOf(reason, details) {
+function findTextKey(reason, details) {
   const isPassword = details.field?.endsWith('password') || details.limit?.startsWith('loginFailures');
-  const part = details.account ?? (isPassword ? 'password' : limitKeySuffixes[details.limit]);
-  const found = [`${reason}-${part}`, reason].find((each) => each in texts || `${each}_other` in texts);
-  return /** @type {Text | undefined} */ (found);
+  const keySuffix = details.account ?? (isPassword ? 'password' : limitKeySuffixes[details.limit]);
+  const textKey = [`${reason}-${keySuffix}`, reason].find((each) => each in texts || `${each}_other` in texts);
+  return /** @type {Text | undefined} */ (textKey);
 }
 
 /**
  * Formats the details of a refusal for display.
  * @param {Record<string, string>} details
  */
-const valuesOf = (details) =>
-  Object.fromEntries(Object.entries(details).map(([name, value]) => [name, valueOf(name, value, details.start_time)]));
+const formatDetails = (details) =>
+  Object.fromEntries(
+    Object.entries(details).map(([name, value]) => [name, formatDetail(name, value, details.start_time)]),
+  );
 
 /**
  * @param {string} name
  * @param {string} value
  * @param {string} [start] the start time, used to format an end time
  */
-function valueOf(name, value, start) {
+function formatDetail(name, value, start) {
   if (name.endsWith('_time')) {
     return formatTimeNear(time(value), name === 'end_time' && start ? time(start) : libraryNow());
   }
@@ -92,20 +99,22 @@ function valueOf(name, value, start) {
     return say(/** @type {Text} */ (`was-${value}`));
   }
   if (name === 'field') {
-    const known = `field-${value}`;
-    return known in texts ? say(/** @type {Text} */ (known)) : value;
+    const fieldKey = `field-${value}`;
+    return fieldKey in texts ? say(/** @type {Text} */ (fieldKey)) : value;
   }
   const unit = ['minute', 'hour', 'day'].find((each) => name.includes(`${each}s`));
   return unit ? formatDuration(Number(value), unit) : value;
 }
 
 /**
- * Formats a time, adding the date if it is not on the same day as `known`.
+ * Formats a time, adding the date if it is not on the same day as `referenceTime`.
  * @param {Date} moment
- * @param {Date} known
+ * @param {Date} referenceTime
  */
-const formatTimeNear = (moment, known) =>
-  date(moment) === date(known) ? clock(moment) : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) });
+const formatTimeNear = (moment, referenceTime) =>
+  date(moment) === date(referenceTime)
+    ? clock(moment)
+    : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) });
 
 /**
  * Formats a duration, such as “4 hours”.

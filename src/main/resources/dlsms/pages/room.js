@@ -20,7 +20,7 @@ import { say } from './words.js';
 /** @typedef {{shapes?: Shape[]}} Plan in ten-thousandths of its width and height */
 /** @typedef {{plan?: Plan, picture?: import('./plan-picture.js').Picture}} Area */
 /** @typedef {import('./plan-picture.js').Size} Size */
-/** @typedef {Size & {seats?: Point & Size}} PlanSize in pixels, with the part of a picture that has the seats */
+/** @typedef {Size & {seats?: Point & Size}} PlanSize in pixels; `seats` is the seats' bounding box on a picture */
 
 /** The centre-to-centre distance of neighbouring seats in pixels, large enough to tap a single seat. */
 const seatDistance = 50;
@@ -92,15 +92,17 @@ function label({ seat, now }) {
 }
 
 /**
- * @param {Shown} shown
+ * @param {Shown} shownSeat
  * @param {string} name
  * @param {boolean} isChosen
- * @param {boolean} isFirst whether the tab key reaches it
+ * @param {boolean} isTabStop whether the tab key reaches it
  */
-const seatButton = (shown, name, isChosen, isFirst) => html`<li data-seat=${shown.seat.id}>
-    <button class=${`seat ${shown.now.kind}${shown.fits ? '' : ' other'}${shown.marks ? ` ${shown.marks}` : ''}`}
-      aria-pressed=${isChosen} tabindex=${isFirst ? 0 : -1} aria-label=${shown.label ?? label(shown)}
-      aria-describedby=${shown.fits ? nothing : 'filtered'}>${name}</button></li>`;
+const seatButton = (shownSeat, name, isChosen, isTabStop) => html`<li data-seat=${shownSeat.seat.id}>
+    <button class=${`seat ${shownSeat.now.kind}${shownSeat.fits ? '' : ' other'}${
+      shownSeat.marks ? ` ${shownSeat.marks}` : ''
+    }`}
+      aria-pressed=${isChosen} tabindex=${isTabStop ? 0 : -1} aria-label=${shownSeat.label ?? label(shownSeat)}
+      aria-describedby=${shownSeat.fits ? nothing : 'filtered'}>${name}</button></li>`;
 
 /** Returns the display width of a text. Wide characters count as two. */
 export const widthOf = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud7af…]/g, '..').length;
@@ -115,21 +117,27 @@ export function shortNames(names, widthMax = labelCharsMax) {
     return names;
   }
   /** @type {(text: string) => string} */
-  const cut = (text) => (fits(text) ? text : cut(text.replace(/.…?$/su, '…')));
-  const long = names.filter((name) => !fits(name)).map((name) => name.split(' '));
-  const shared = long[0].filter((word) => !/\d/.test(word) && long.every((each) => each.includes(word)));
+  const truncate = (text) => (fits(text) ? text : truncate(text.replace(/.…?$/su, '…')));
+  const longNameWords = names.filter((name) => !fits(name)).map((name) => name.split(' '));
+  const commonWords = longNameWords[0].filter(
+    (word) => !/\d/.test(word) && longNameWords.every((each) => each.includes(word)),
+  );
   const styles = names.map((name) => {
-    const own =
+    const distinctPart =
       name
         .split(' ')
-        .filter((word) => !shared.includes(word))
+        .filter((word) => !commonWords.includes(word))
         .join(' ') || name;
     const numbers = name.match(/(\b[A-Z])?\d[\w.]*/g) ?? [];
     const last = numbers[numbers.length - 1];
-    const initials = own.replace(/(\p{L})\p{L}*| /gu, '$1');
-    return [last ?? own, numbers.join('·') || own, initials, own, `…${[...name].slice(2 - widthMax).join('')}`].map(
-      (text) => (fits(name) ? name : cut(text)),
-    );
+    const initials = distinctPart.replace(/(\p{L})\p{L}*| /gu, '$1');
+    return [
+      last ?? distinctPart,
+      numbers.join('·') || distinctPart,
+      initials,
+      distinctPart,
+      `…${[...name].slice(2 - widthMax).join('')}`,
+    ].map((text) => (fits(name) ? name : truncate(text)));
   });
   return styles[0]
     .map((_, style) => styles.map((each) => each[style]))
@@ -148,14 +156,14 @@ export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => resca
 
 /**
  * @param {Shown[]} seats
- * @param {Shown[]} chosen
+ * @param {Shown[]} chosenSeats
  * @param {Area} [area]
  */
-export function room(seats, chosen, area) {
-  const first = chosen[0] ?? seats.find((each) => each.fits) ?? seats[0];
-  const all = seats.map((each) => each.seat);
-  const isPlan = hasPositions(all, area);
-  const names = isPlan ? shortNames(all.map(nameOf)) : all.map(nameOf);
+export function room(seats, chosenSeats, area) {
+  const tabStopSeat = chosenSeats[0] ?? seats.find((each) => each.fits) ?? seats[0];
+  const allSeats = seats.map((each) => each.seat);
+  const isPlan = hasPositions(allSeats, area);
+  const names = isPlan ? shortNames(allSeats.map(nameOf)) : allSeats.map(nameOf);
   const picture = isPlan && area?.picture?.hash ? area.picture : undefined;
   const shapes = isPlan ? shapesOf(area).map(planShape) : [];
   return html`
@@ -170,7 +178,9 @@ export function room(seats, chosen, area) {
       }
       <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
-        ${seats.map((each, at) => seatButton(each, names[at], chosen.includes(each), each === first))}</ul></div>`;
+        ${seats.map((each, at) =>
+          seatButton(each, names[at], chosenSeats.includes(each), each === tabStopSeat),
+        )}</ul></div>`;
 }
 
 /**
@@ -193,23 +203,25 @@ function planShape({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
 /**
  * Positions the seats. This is done by script because the content security policy forbids inline styles.
  * @param {HTMLElement} floor
- * @param {Seat[]} all all seats of the area, in list order
+ * @param {Seat[]} allSeats all seats of the area, in list order
  * @param {Area} [area]
  * @returns {PlanSize | undefined} undefined if the seats are laid out in rows
  */
-export function arrange(floor, all, area) {
+export function arrange(floor, allSeats, area) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
-  const isPlan = hasPositions(all, area);
+  const isPlan = hasPositions(allSeats, area);
   list.classList.toggle('plan', isPlan);
-  list.classList.toggle('few', !isPlan && all.length <= largeSeatCountMax);
-  list.classList.toggle('long-names', !isPlan && all.some((seat) => widthOf(nameOf(seat)) > labelCharsMax));
+  list.classList.toggle('few', !isPlan && allSeats.length <= largeSeatCountMax);
+  list.classList.toggle('long-names', !isPlan && allSeats.some((seat) => widthOf(nameOf(seat)) > labelCharsMax));
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
-  const { cell, seats, corners } = area?.picture?.hash ? onPicture(all, area) : layoutWithoutPicture(all, area);
+  const { cell, seats, corners } = area?.picture?.hash
+    ? onPicture(allSeats, area)
+    : layoutWithoutPicture(allSeats, area);
   const points = [...seats, ...corners];
   const [left, right] = minAndMax(points.map((each) => each.x));
   const [top, bottom] = minAndMax(points.map((each) => each.y));
@@ -246,34 +258,34 @@ export function arrange(floor, all, area) {
  * @property {Point[]} corners further points that the plan includes, with half a seat around them
  */
 
-/** @param {Seat[]} all @param {Area} [area] @returns {Placed} */
-function layoutWithoutPicture(all, area) {
-  const given = all.map(seatPosition);
+/** @param {Seat[]} allSeats @param {Area} [area] @returns {Placed} */
+function layoutWithoutPicture(allSeats, area) {
+  const positions = allSeats.map(seatPosition);
   const corners = shapesOf(area).flatMap(({ x, y, width, height }) => [
     { x, y },
     { x: x + width, y: y + height },
   ]);
-  const [first, last] = minAndMax([...given, ...corners].map((each) => each.x));
-  const cell = Math.max(typicalDistance(given) ?? cellMax, (last - first) / Math.max(columnsMax, given.length));
-  return { cell, seats: separateOverlapping(given, cell), corners };
+  const [first, last] = minAndMax([...positions, ...corners].map((each) => each.x));
+  const cell = Math.max(typicalDistance(positions) ?? cellMax, (last - first) / Math.max(columnsMax, positions.length));
+  return { cell, seats: separateOverlapping(positions, cell), corners };
 }
 
 /**
- * Lays out seats on a picture, in square units. Each seat should stay on its desk in the picture, so all seats are
- * shrunk if fewer of them then have to move to avoid overlaps.
- * @param {Seat[]} all
+ * Lays out seats on a picture, in square units. Moving a seat to avoid an overlap takes it off its desk in the picture.
+ * So several seat sizes are tried, and the largest size with the fewest moves is used.
+ * @param {Seat[]} allSeats
  * @param {Area} area
  * @returns {Placed}
  */
-export function onPicture(all, { picture }) {
+export function onPicture(allSeats, { picture }) {
   const extent = extentOf(picture);
-  const given = all.map((seat) => rescaled(seatPosition(seat), extent));
-  const typical = Math.min(typicalDistance(given) ?? Infinity, cellOnPictureMax);
+  const positions = allSeats.map((seat) => rescaled(seatPosition(seat), extent));
+  const typical = Math.min(typicalDistance(positions) ?? Infinity, cellOnPictureMax);
   const { cell, seats } = [1, 0.8, 0.64, 0.5]
-    .map((share) => Math.max(share * typical, cellMin))
+    .map((shrinkFactor) => Math.max(shrinkFactor * typical, cellMin))
     .map((size) => {
-      const spots = separateOverlapping(given, size);
-      return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== given[at]).length };
+      const spots = separateOverlapping(positions, size);
+      return { cell: size, seats: spots, moved: spots.filter((spot, at) => spot !== positions[at]).length };
     })
     .reduce((best, next) => (next.moved < best.moved ? next : best));
   const half = cell / 2;
@@ -317,8 +329,8 @@ export const seatPosition = (seat) => ({ x: seat.position?.x ?? 0, y: seat.posit
 const distance = (one, other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y));
 
 /**
- * Returns the distance between neighbours in the densest part of a plan. It ignores seats that are much closer than
- * the median, and up to three more, so that a misplaced seat doesn't change the scale.
+ * Returns the distance between neighbours in the densest part of a plan. To keep a misplaced seat from changing the
+ * scale, distances far below the median are ignored, as are up to three of the smallest remaining ones.
  * @param {Point[]} points
  * @returns {number | undefined} undefined if there are too few points to tell
  */
@@ -351,34 +363,34 @@ export function separateOverlapping(points, cell, limit = { x: 0, y: 0 }) {
   const isInside = (/** @type {Point} */ { x, y }) => x >= 0 && x <= limit.x && y >= 0 && y <= limit.y;
   const size = 0.9 * cell;
   /** @type {Map<number, Point>} a grid whose squares hold at most one seat each */
-  const taken = new Map();
+  const occupiedSquares = new Map();
   /** @type {Map<number, number>} the radius at which the last search from a square ended */
-  const searched = new Map();
-  const square = (/** @type {Point} */ { x, y }) => Math.floor(x / size) * 1e6 + Math.floor(y / size);
-  const claim = (/** @type {Point} */ point) =>
+  const searchRadii = new Map();
+  const squareKey = (/** @type {Point} */ { x, y }) => Math.floor(x / size) * 1e6 + Math.floor(y / size);
+  const tryOccupy = (/** @type {Point} */ point) =>
     [-1e6, 0, 1e6].every((x) =>
       [-1, 0, 1].every((y) => {
-        const other = taken.get(square(point) + x + y);
+        const other = occupiedSquares.get(squareKey(point) + x + y);
         return !other || distance(point, other) >= size;
       }),
-    ) && taken.set(square(point), point);
-  const moved = (/** @type {Point} */ point) => {
-    for (let far = searched.get(square(point)) ?? cell / 2; ; far += cell / 2) {
-      searched.set(square(point), far);
-      for (let aside = 0; aside <= far; aside = aside > 0 ? -aside : cell / 2 - aside) {
+    ) && occupiedSquares.set(squareKey(point), point);
+  const findFreeSpot = (/** @type {Point} */ point) => {
+    for (let radius = searchRadii.get(squareKey(point)) ?? cell / 2; ; radius += cell / 2) {
+      searchRadii.set(squareKey(point), radius);
+      for (let offset = 0; offset <= radius; offset = offset > 0 ? -offset : cell / 2 - offset) {
         const spot = [
-          [far, aside],
-          [-far, aside],
-          [aside, far],
-          [aside, -far],
+          [radius, offset],
+          [-radius, offset],
+          [offset, radius],
+          [offset, -radius],
         ]
           .map(([x, y]) => ({ x: point.x + x, y: point.y + y }))
-          .find((each) => (far > Math.max(limit.x, limit.y) || isInside(each)) && claim(each));
+          .find((each) => (radius > Math.max(limit.x, limit.y) || isInside(each)) && tryOccupy(each));
         if (spot) {
           return spot;
         }
       }
     }
   };
-  return points.map(claim).map((stays, at) => (stays ? points[at] : moved(points[at])));
+  return points.map(tryOccupy).map((canStay, at) => (canStay ? points[at] : findFreeSpot(points[at])));
 }

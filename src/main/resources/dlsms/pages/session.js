@@ -15,9 +15,9 @@ const returnFragmentKey = 'dlsms.wanted-part';
 
 /**
  * Saves the URL fragment to return to after signing in at the university.
- * @param {string} part such as `#loans`, or empty
+ * @param {string} fragment such as `#loans`, or empty
  */
-export const saveReturnFragment = (part) => sessionStorage.setItem(returnFragmentKey, part);
+export const saveReturnFragment = (fragment) => sessionStorage.setItem(returnFragmentKey, fragment);
 
 /** Whether the user chose to stay signed in. The server sets this cookie, which outlasts Safari's local storage. */
 export const staysSignedIn = () => document.cookie.includes('dlsms_stays=yes');
@@ -64,14 +64,14 @@ const minute = 60_000;
 const idleMillis = () => Date.now() - Number(localStorage.getItem(lastActivityKey));
 
 /** Reports user activity to the server, so that a session with an idle timeout stays alive. */
-function noteActivity() {
+function reportActivity() {
   if (idleMinutes() && idleMillis() > minute) {
     localStorage.setItem(lastActivityKey, String(Date.now()));
     ask('/v1/sessions/current').catch(() => {});
   }
 }
 
-['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, noteActivity, { capture: true }));
+['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
 
 // Once the server has ended an idle session, reload the page to remove its data from the screen.
 setInterval(() => {
@@ -95,16 +95,16 @@ export const newPasswordOptions = (methods) =>
  */
 export function handleSignInRedirect() {
   const parameters = new URLSearchParams(location.search);
-  const refused = parameters.get('refused');
-  const reason = refused === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refused;
+  const refusalReason = parameters.get('refused');
+  const reason = refusalReason === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refusalReason;
   if (parameters.has('signed-in')) {
     sessionBegins();
   }
-  isUnlinked = refused === 'LINK_NEEDS_PASSWORD';
+  isUnlinked = refusalReason === 'LINK_NEEDS_PASSWORD';
   if (parameters.has('signed-in') || isUnlinked) {
     localStorage.setItem(fromUniversityKey, 'yes');
   }
-  if (parameters.has('signed-in') || refused) {
+  if (parameters.has('signed-in') || refusalReason) {
     history.replaceState(null, '', location.pathname + (sessionStorage.getItem(returnFragmentKey) || location.hash));
     sessionStorage.removeItem(returnFragmentKey);
   }
@@ -139,8 +139,9 @@ async function sendLatestInput() {
         return user;
       }
     } catch (error) {
-      const isWrong = error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
-      if (isWrong && path === '/v1/sessions' && !needsLink()) {
+      const areCredentialsWrong =
+        error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
+      if (areCredentialsWrong && path === '/v1/sessions' && !needsLink()) {
         // only this form has the button for a forgotten password
         error.message = say('CREDENTIALS_WRONG-forgot');
       }
@@ -159,9 +160,9 @@ async function sendLatestInput() {
  * @param {(user: import('dlsms/api').components['schemas']['User']) => Promise<void>} enter
  */
 export async function signInWith(path, body, attempt, enter) {
-  const isUnderWay = pendingInput !== '';
+  const isPending = pendingInput !== '';
   pendingInput = JSON.stringify({ path, body: { ...body, cookie: true } });
-  if (!isUnderWay) {
+  if (!isPending) {
     try {
       await attempt(async () => enter(await sendLatestInput()));
     } finally {
@@ -180,9 +181,9 @@ const retryMillis = 3_000;
 
 /**
  * Returns the available sign-in methods, or undefined while they are loading.
- * @param {() => void} known is called when they have loaded
+ * @param {() => void} onLoaded is called when they have loaded
  */
-export function signInMethods(known) {
+export function signInMethods(onLoaded) {
   if (!areMethodsRequested) {
     areMethodsRequested = true;
     ask('/v1/sessions:ways')
@@ -190,13 +191,13 @@ export function signInMethods(known) {
         // Retry later, and meanwhile assume password sign-in, which most libraries use.
         setTimeout(() => {
           areMethodsRequested = false;
-          known();
+          onLoaded();
         }, retryMillis);
         return { passwords: true };
       })
       .then((answer) => {
         cachedSignInMethods = answer;
-        known();
+        onLoaded();
       });
   }
   return cachedSignInMethods;
@@ -224,12 +225,16 @@ export const linkForm = (submit) => html`
  * Renders links to the university's sign-in services.
  * @param {SignInWays} methods
  * @param {string} [page] the page to return to, by default the current one
- * @param {boolean} [stays] whether the user wants to stay signed in
+ * @param {boolean} [shouldStaySignedIn] whether the user wants to stay signed in
  */
-export const universityLinks = ({ university_pages: found = ['/sign-in'] }, page = location.pathname, stays = false) =>
-  found.map(
+export const universityLinks = (
+  { university_pages: signInPaths = ['/sign-in'] },
+  page = location.pathname,
+  shouldStaySignedIn = false,
+) =>
+  signInPaths.map(
     (each) => html`
-    <a class="main" href=${`${each}?to=${encodeURIComponent(page)}${stays ? '&stay=yes' : ''}`}>${say(
-      found.length > 1 ? serviceLabels[/** @type {'/sign-in'} */ (each)] : 'enter.university',
+    <a class="main" href=${`${each}?to=${encodeURIComponent(page)}${shouldStaySignedIn ? '&stay=yes' : ''}`}>${say(
+      signInPaths.length > 1 ? serviceLabels[/** @type {'/sign-in'} */ (each)] : 'enter.university',
     )}</a>`,
   );

@@ -34,9 +34,9 @@ const periodCache = new WeakMap();
  * @returns {Span[]}
  */
 export function takenPeriods(seat) {
-  let cached = periodCache.get(seat);
-  if (!cached) {
-    cached = (seat.taken ?? []).map((each) => ({
+  let periods = periodCache.get(seat);
+  if (!periods) {
+    periods = (seat.taken ?? []).map((each) => ({
       start: Date.parse(each.start_time ?? ''),
       end: Date.parse(each.end_time ?? ''),
       offered: each.offered,
@@ -44,39 +44,39 @@ export function takenPeriods(seat) {
       lent: each.lent,
     }));
     if (seat.more_taken_from) {
-      cached.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
+      periods.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
     }
-    periodCache.set(seat, cached);
+    periodCache.set(seat, periods);
   }
-  return cached;
+  return periods;
 }
 
 /**
  * @param {Seat} seat
  * @param {Wish} wish
- * @param {Reservation[]} mine
+ * @param {Reservation[]} ownReservations
  * @returns {Standing}
  */
-export function availability(seat, { from, until, closing }, mine) {
-  if (mine.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
+export function availability(seat, { from, until, closing }, ownReservations) {
+  if (ownReservations.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
     return { kind: 'yours', until: undefined };
   }
-  const taken = takenPeriods(seat);
+  const takenSpans = takenPeriods(seat);
   const isClosedIndefinitely =
-    isClosed(seat) && !taken.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
+    isClosed(seat) && !takenSpans.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
   if (isClosedIndefinitely || closing < until) {
     return { kind: 'closed', until: undefined };
   }
-  const conflict = taken.find((each) => each.start < until.getTime() && each.end > from.getTime());
+  const conflict = takenSpans.find((each) => each.start < until.getTime() && each.end > from.getTime());
   if (!conflict) {
-    const next = taken.find((each) => each.start >= until.getTime());
-    return { kind: 'free', until: dateUnlessNever(Math.min(next?.start ?? Infinity, closing.getTime())) };
+    const nextPeriod = takenSpans.find((each) => each.start >= until.getTime());
+    return { kind: 'free', until: dateUnlessNever(Math.min(nextPeriod?.start ?? Infinity, closing.getTime())) };
   }
   if (conflict.start >= from.getTime() + minute && conflict.start > libraryNow().getTime()) {
     return { kind: 'short', until: dateUnlessNever(conflict.start) };
   }
   const kind = conflict.lent ? 'lent' : conflict.closed ? 'closed' : conflict.offered ? 'offered' : 'taken';
-  return { kind, until: kind === 'offered' ? undefined : dateUnlessNever(freeFrom(taken, conflict.end)) };
+  return { kind, until: kind === 'offered' ? undefined : dateUnlessNever(freeFrom(takenSpans, conflict.end)) };
 }
 
 /**
@@ -96,35 +96,38 @@ const dateUnlessNever = (at) => (at < never.getTime() ? new Date(at) : undefined
 
 /**
  * Returns when the seat is free again, skipping over back-to-back reservations.
- * @param {Span[]} taken
+ * @param {Span[]} takenSpans
  * @param {number} end
  */
-const freeFrom = (taken, end) =>
-  taken.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
+const freeFrom = (takenSpans, end) =>
+  takenSpans.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
 
 /**
  * Returns the area's next closing time. Back-to-back opening periods, such as 24-hour days, are merged.
- * @param {Period[] | undefined} open sorted by time, or undefined if not loaded yet
+ * @param {Period[] | undefined} openPeriods sorted by time, or undefined if not loaded yet
  * @param {Date} from
  * @returns {Date} `from` itself if the area is closed at that time
  */
-export function nextClosing(open, from) {
-  const follows = (/** @type {Date} */ last, /** @type {Period} */ each) =>
+export function nextClosing(openPeriods, from) {
+  const extendThrough = (/** @type {Date} */ last, /** @type {Period} */ each) =>
     time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last;
-  const end = open ? open.reduce(follows, from) : never;
-  // If the loaded opening hours run out more than two days ahead, don't treat their end as a closing time.
-  return open?.length && end >= time(open[open.length - 1].end_time) && end.getTime() - from.getTime() > 48 * 3.6e6
+  const end = openPeriods ? openPeriods.reduce(extendThrough, from) : never;
+  // The last loaded period may end only because later days are not loaded. Assume so if its end is more than two days
+  // after `from`, and report no closing time.
+  return openPeriods?.length
+    && end >= time(openPeriods[openPeriods.length - 1].end_time)
+    && end.getTime() - from.getTime() > 48 * 3.6e6
     ? never
     : end;
 }
 
 /**
- * @param {Period[]} open sorted by time
+ * @param {Period[]} openPeriods sorted by time
  * @param {Date} from
  */
-export function nextOpening(open, from) {
-  const next = open.find((each) => time(each.start_time) > from);
-  return next && time(next.start_time);
+export function nextOpening(openPeriods, from) {
+  const nextPeriod = openPeriods.find((each) => time(each.start_time) > from);
+  return nextPeriod && time(nextPeriod.start_time);
 }
 
 /** @param {{start_time?: string, end_time?: string}} slot @param {Date} from @param {Date} until */

@@ -3,12 +3,12 @@
  * @param {string} href
  */
 export const loadStyle = (href) =>
-  new Promise((done) => {
+  new Promise((resolve) => {
     const link = Object.assign(document.createElement('link'), {
       rel: 'stylesheet',
       href,
-      onload: done,
-      onerror: done,
+      onload: resolve,
+      onerror: resolve,
     });
     document.head.append(link);
   });

@@ -41,12 +41,12 @@ const fingerprint = (control) =>
     : '';
 
 /** @param {Tap} tap */
-function controlAt({ box, isKey, writes }) {
-  const found = isKey
+function fingerprintAt({ box, isKey, writes: causedWrite }) {
+  const element = isKey
     ? document.activeElement
     : document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
-  const control = found?.closest(controlSelector);
-  return fingerprint(control) + (writes ? control?.closest(containerSelector)?.textContent : '');
+  const control = element?.closest(controlSelector);
+  return fingerprint(control) + (causedWrite ? control?.closest(containerSelector)?.textContent : '');
 }
 
 const observer = new MutationObserver(() => {
@@ -54,9 +54,9 @@ const observer = new MutationObserver(() => {
     observer.disconnect();
     return;
   }
-  const now = controlAt(lastTap);
-  if (now !== lastTap.now) {
-    lastTap.now = now;
+  const currentFingerprint = fingerprintAt(lastTap);
+  if (currentFingerprint !== lastTap.now) {
+    lastTap.now = currentFingerprint;
     ignoreTapsUntil = performance.now() + reactionMillis;
   }
 });
@@ -85,11 +85,11 @@ function onTap(event) {
     markIgnored(control);
     return;
   }
-  remember(control, isKey, event.timeStamp);
+  recordTap(control, isKey, event.timeStamp);
 }
 
 /** @param {Element} control @param {boolean} isKey @param {number} at */
-function remember(control, isKey, at) {
+function recordTap(control, isKey, at) {
   lastTap = {
     control,
     looks: fingerprint(control),
@@ -99,7 +99,7 @@ function remember(control, isKey, at) {
     writes: false,
     now: '',
   };
-  lastTap.now = controlAt(lastTap);
+  lastTap.now = fingerprintAt(lastTap);
   ignoreTapsUntil = lastTap.at + reactionMillis;
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
 }
@@ -124,7 +124,7 @@ function onKeyPress(event) {
       'keyup',
       () => {
         if (!lastTap || lastTap.at < at) {
-          remember(target, true, at);
+          recordTap(target, true, at);
         }
       },
       { capture: true, once: true },
@@ -153,7 +153,7 @@ addEventListener('input', onTyping, true);
 export async function write(work) {
   if (lastTap && performance.now() - lastTap.at < attributionMillis) {
     lastTap.writes = true;
-    lastTap.now = controlAt(lastTap);
+    lastTap.now = fingerprintAt(lastTap);
   }
   pendingWrites += 1;
   try {

@@ -43,10 +43,10 @@ export const termsText = ({ text, url, translations }) => html`
 const showDialog = (terms, haveChanged) =>
   new Promise((resolve) => {
     const dialog = Object.assign(document.createElement('dialog'), { className: 'terms' });
-    const answer = (/** @type {boolean} */ accepts) => () => {
+    const answer = (/** @type {boolean} */ isAccepted) => () => {
       closeDialog(dialog);
       dialog.remove();
-      resolve(accepts);
+      resolve(isAccepted);
     };
     dialog.setAttribute('aria-labelledby', 'terms-title');
     dialog.addEventListener('cancel', answer(false));

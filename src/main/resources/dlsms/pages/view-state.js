@@ -59,11 +59,11 @@ export class Read {
  * @template T, View
  * @param {Read<T>} read
  * @param {(value: T) => View} view
- * @param {string} [empty] replaces the view if it is not an empty string
+ * @param {string} [emptyText] replaces the view if it is not an empty string
  */
-export function loaded(read, view, empty = '') {
+export function loaded(read, view, emptyText = '') {
   if (read.isLoaded) {
-    return empty ? html`<p class="lead">${empty}</p>` : view(/** @type {T} */ (read.value));
+    return emptyText ? html`<p class="lead">${emptyText}</p>` : view(/** @type {T} */ (read.value));
   }
   return read.problem ? failed(read) : loading();
 }

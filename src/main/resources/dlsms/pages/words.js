@@ -37,8 +37,8 @@ function regionalLocale() {
   try {
     const region =
       new Intl.Locale(preferredLanguages[0]).region ?? new Intl.Locale(navigator.language).maximize().region;
-    const wanted = `${new Intl.Locale(language, { region })}`;
-    return new Intl.DateTimeFormat(wanted).resolvedOptions().locale === wanted ? wanted : undefined;
+    const regionalTag = `${new Intl.Locale(language, { region })}`;
+    return new Intl.DateTimeFormat(regionalTag).resolvedOptions().locale === regionalTag ? regionalTag : undefined;
   } catch {
     return undefined; // some browsers report a system locale that is not a language tag
   }
@@ -52,7 +52,7 @@ const englishPluralRules = new Intl.PluralRules('en');
  * Keeps a right-to-left sentence from reordering the parts of a value, such as the ticket 42-AB.
  * @param {string | number} value
  */
-const isolate = (value) => (sections[0].direction === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
+const isolateBidi = (value) => (sections[0].direction === 'rtl' ? `\u2068${value}\u2069` : `${value}`);
 
 /** The language's words for a seat and a room. */
 const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat']
@@ -66,28 +66,28 @@ const nouns = ['seats.seat', 'staff.seat-named', 'kiosk-seat']
  * @param {string} label
  */
 const withoutRepeatedNoun = (text, label) =>
-  text.replace(/(\S+) (?=\{\{(?:seat|label)\}\})/g, (all, word) =>
-    nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : all,
+  text.replace(/(\S+) (?=\{\{(?:seat|label)\}\})/g, (match, word) =>
+    nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : match,
   );
 
-/** @param {Record<string, string>} from @param {string} key @param {Values} values */
-function translate(from, key, values, inEnglish = englishPlurals) {
-  const plural = inEnglish.includes(key) ? englishPluralRules : pluralRules;
+/** @param {Record<string, string>} sectionTexts @param {string} key @param {Values} values */
+function translate(sectionTexts, key, values, untranslatedKeys = englishPlurals) {
+  const plural = untranslatedKeys.includes(key) ? englishPluralRules : pluralRules;
   const text =
-    from[`${key}_${values.context}`]
-    ?? from[`${key}_${plural.select(Number(values.quantity ?? values.count))}`]
-    ?? from[`${key}_other`]
-    ?? from[key]
+    sectionTexts[`${key}_${values.context}`]
+    ?? sectionTexts[`${key}_${plural.select(Number(values.quantity ?? values.count))}`]
+    ?? sectionTexts[`${key}_other`]
+    ?? sectionTexts[key]
     ?? key;
   const label = values.seat ?? values.label;
-  return (label ? withoutRepeatedNoun(text, `${label}`) : text).replace(/\{\{(\w+)\}\}/g, (all, name) =>
-    isolate(values[name] ?? all),
+  return (label ? withoutRepeatedNoun(text, `${label}`) : text).replace(/\{\{(\w+)\}\}/g, (match, name) =>
+    isolateBidi(values[name] ?? match),
   );
 }
 
 /**
- * Returns a text with its placeholders filled in. The value `count` selects the plural form, or `quantity` if `count`
- * is formatted. `context` selects a variant such as `key_room`, if there is one.
+ * Returns a text with its placeholders filled in. The value `count` selects the plural form. If `count` is a formatted
+ * string, pass the number as `quantity`. `context` selects a variant such as `key_room`, if there is one.
  * @param {Text} text
  * @param {Values} [values]
  */

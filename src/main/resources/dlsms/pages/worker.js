@@ -29,25 +29,25 @@ worker.addEventListener('message', (/** @type {any} */ event) => {
  * Caches the version that a page has loaded. The HTML is replaced last, so that it never refers to missing files.
  * @param {{linked: string[], textsAddress: string}} version the files that the HTML names, and the texts in use
  */
-async function cacheVersion({ linked, textsAddress }) {
-  const cached = await caches.open(cacheName);
+async function cacheVersion({ linked: linkedFiles, textsAddress }) {
+  const cache = await caches.open(cacheName);
   const isOfVersion = async (/** @type {Response | undefined} */ page) => {
     const text = await page?.clone().text();
-    return linked.every((file) => text?.includes(file));
+    return linkedFiles.every((file) => text?.includes(file));
   };
-  const files = [...new Set([...linked, textsAddress])];
-  await store(files);
-  if (!(await isOfVersion(await cached.match('/', anyVariant)))) {
-    const page = await fetch('/', { cache: 'force-cache' }).then(async (known) =>
-      (await isOfVersion(known)) ? known : fetch('/'),
+  const files = [...new Set([...linkedFiles, textsAddress])];
+  await cacheFiles(files);
+  if (!(await isOfVersion(await cache.match('/', anyVariant)))) {
+    const page = await fetch('/', { cache: 'force-cache' }).then(async (response) =>
+      (await isOfVersion(response)) ? response : fetch('/'),
     );
     if (!(await isOfVersion(page))) {
       return; // a node with another version has answered
     }
-    await cached.put('/', page);
+    await cache.put('/', page);
   }
-  const unused = (await cached.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
-  await Promise.all(unused.map((each) => cached.delete(each, anyVariant)));
+  const unusedEntries = (await cache.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
+  await Promise.all(unusedEntries.map((each) => cache.delete(each, anyVariant)));
 }
 
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
@@ -58,7 +58,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
   }
   if (request.mode === 'navigate') {
     if (studentPaths.test(pathname)) {
-      event.respondWith(newestPage(request));
+      event.respondWith(fetchNewestPage(request));
     }
   } else if (/\.(js|css|svg|webmanifest)$/.test(pathname)) {
     event.respondWith(file(request, event.clientId));
@@ -84,26 +84,26 @@ const networkTimeoutMillis = 2_000;
  * Returns the server's page if it arrives in time with all its files, and otherwise the stored one.
  * @param {Request} request
  */
-async function newestPage(request) {
-  const cached = await caches.match('/', anyVariant);
-  if (!cached) {
+async function fetchNewestPage(request) {
+  const cachedPage = await caches.match('/', anyVariant);
+  if (!cachedPage) {
     return fetch(request);
   }
-  const stop = new AbortController(); // frees one of the few connections per host
-  const completePage = fetch(request, { signal: stop.signal })
+  const controller = new AbortController(); // frees one of the few connections per host
+  const completePage = fetch(request, { signal: controller.signal })
     .then(async (answer) => {
-      await store(await filesOf(await answer.clone().text()));
-      return answer.status === 429 || answer.status >= 500 ? cached : answer;
+      await cacheFiles(await filesOf(await answer.clone().text()));
+      return answer.status === 429 || answer.status >= 500 ? cachedPage : answer;
     })
-    .catch(() => cached);
-  const chosen = await Promise.race([
+    .catch(() => cachedPage);
+  const chosenPage = await Promise.race([
     completePage,
-    new Promise((resolve) => setTimeout(resolve, networkTimeoutMillis, cached)),
+    new Promise((resolve) => setTimeout(resolve, networkTimeoutMillis, cachedPage)),
   ]);
-  if (chosen === cached) {
-    stop.abort();
+  if (chosenPage === cachedPage) {
+    controller.abort();
   }
-  return chosen;
+  return chosenPage;
 }
 
 /**
@@ -111,16 +111,16 @@ async function newestPage(request) {
  * @param {string} page
  */
 async function filesOf(page) {
-  const linked = page.match(/\/static\/[^"]+/g) ?? [];
-  const stored = await (await caches.open(cacheName)).keys();
-  const chosen = stored.map((each) => each.url.match(/\/student\/([^/]+,)/)?.[1]).find(Boolean) ?? '';
-  return [...new Set([...linked, ...linked.map((each) => each.replace('/student/', `$&${chosen}`))])];
+  const linkedFiles = page.match(/\/static\/[^"]+/g) ?? [];
+  const cachedRequests = await (await caches.open(cacheName)).keys();
+  const languagePrefix = cachedRequests.map((each) => each.url.match(/\/student\/([^/]+,)/)?.[1]).find(Boolean) ?? '';
+  return [...new Set([...linkedFiles, ...linkedFiles.map((each) => each.replace('/student/', `$&${languagePrefix}`))])];
 }
 
 /** @param {string[]} files */
-async function store(files) {
-  const cached = await caches.open(cacheName);
-  await Promise.all(files.map(async (file) => (await cached.match(file, anyVariant)) ?? cached.add(file)));
+async function cacheFiles(files) {
+  const cache = await caches.open(cacheName);
+  await Promise.all(files.map(async (file) => (await cache.match(file, anyVariant)) ?? cache.add(file)));
 }
 
 // Notifications -------------------------------------------------------------------------------------------------------
@@ -139,8 +139,8 @@ worker.addEventListener('push', (/** @type {any} */ event) => {
  * @param {{id: string, title: string, body: string, lang: string, dir: string, tag: string, page: string}} message
  */
 async function notify({ id, title, body, lang, dir, tag, page }) {
-  const shown = await worker.registration.getNotifications({ tag });
-  const isNew = shown.every((/** @type {Notification} */ each) => each.data.id !== id);
+  const shownNotifications = await worker.registration.getNotifications({ tag });
+  const isNew = shownNotifications.every((/** @type {Notification} */ each) => each.data.id !== id);
   await worker.registration.showNotification(title, { body, lang, dir, tag, renotify: isNew, data: { id, page } });
 }
 

@@ -9,7 +9,7 @@ import { applicationDeadline, formatNumber, formatDateTime, periodOf, sourceLink
 /** @typedef {import('./list.js').Allocation} Allocation */
 
 /** @param {string[]} parts */
-const joined = (parts) => new Intl.ListFormat(locale, { style: 'narrow' }).format(parts);
+const formatList = (parts) => new Intl.ListFormat(locale, { style: 'narrow' }).format(parts);
 
 /** @param {Allocation} allocation */
 export function announcement(allocation) {
@@ -25,13 +25,13 @@ export function announcement(allocation) {
     ['terms.apply-until', formatDateTime(applicationDeadline(allocation), zone)],
     [
       'terms.who',
-      html`${terms.groups.length ? joined(terms.groups) : drawText('terms.everybody')}
+      html`${terms.groups.length ? formatList(terms.groups) : drawText('terms.everybody')}
       <small>${drawText(terms.unconfirmed_accounts ? 'terms.all-accounts' : 'terms.confirmed')}</small>`,
     ],
     [
       'terms.weights',
       weights.length
-        ? html`${joined(weights)}<small>${drawText('terms.weights-mean')}</small>`
+        ? html`${formatList(weights)}<small>${drawText('terms.weights-mean')}</small>`
         : drawText('terms.no-weights'),
     ],
     ['terms.number', source(terms.number)],
@@ -67,8 +67,11 @@ export function history(allocation) {
     <section class="card" id="history" aria-labelledby="history-title">
       <h2 id="history-title">${drawText('history.title')}</h2>
       <ol class="steps">${steps.map(
-        (/** @type {Step} */ { at, what, isAhead }) => html`
-        <li class=${isAhead ? 'ahead' : ''}><small>${formatDateTime(at, allocation.time_zone)}</small>${what}</li>`,
+        (/** @type {Step} */ { at, what: description, isAhead }) => html`
+        <li class=${isAhead ? 'ahead' : ''}><small>${formatDateTime(
+          at,
+          allocation.time_zone,
+        )}</small>${description}</li>`,
       )}</ol>
       ${
         allocation.mismatch_count
@@ -91,26 +94,28 @@ export const reasonOf = (reason) =>
 
 /** @param {Allocation} allocation @returns {Step[]} */
 function listSteps(allocation) {
-  const { terms, freeze_time: at, cancel_time: cancelled, ticket_count: count, list_sha256: hash } = allocation;
+  const { terms, freeze_time: at, cancel_time: cancelTime, ticket_count: count, list_sha256: hash } = allocation;
   if (!at) {
-    return cancelled
+    return cancelTime
       ? []
       : [{ at: applicationDeadline(allocation), what: drawText('history.will-freeze'), isAhead: true }];
   }
-  const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
-  const what = html`${drawText('history.frozen', {
+  const lateWarningKey = isFrozenAfter(allocation, terms.substitute)
+    ? 'history.frozen-too-late'
+    : 'history.frozen-late';
+  const description = html`${drawText('history.frozen', {
     count: formatNumber(count),
     quantity: count,
   })}${copyable(hash, 'sha256')}
-    ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${drawText(late)}</p>` : nothing}`;
-  return [{ at, what }];
+    ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${drawText(lateWarningKey)}</p>` : nothing}`;
+  return [{ at, what: description }];
 }
 
 /** @param {Allocation} allocation @returns {Step[]} */
 function numberSteps(allocation) {
-  const { terms, substituted, draw_time: drawn } = allocation;
+  const { terms, substituted, draw_time: drawTime } = allocation;
   const source = decidingSource(allocation);
-  const missed =
+  const substitutionSteps =
     substituted && !isFrozenAfter(allocation, terms.number)
       ? [
           {
@@ -119,15 +124,22 @@ function numberSteps(allocation) {
           },
         ]
       : [];
-  if (drawn) {
-    const what = html`${drawText('history.drawn')} ${sourceLink(source)}${copyable(allocation.number, 'number')}`;
-    return [...missed, { at: drawn, what }];
+  if (drawTime) {
+    const description = html`${drawText('history.drawn')} ${sourceLink(source)}${copyable(
+      allocation.number,
+      'number',
+    )}`;
+    return [...substitutionSteps, { at: drawTime, what: description }];
   }
   if (!['OPEN', 'FROZEN', 'AWAITS_NUMBER'].includes(allocation.stage) || isFrozenAfter(allocation, source)) {
-    return missed;
+    return substitutionSteps;
   }
   const isAhead = allocation.stage !== 'AWAITS_NUMBER';
-  const what = html`${drawText(isAhead ? 'history.will-come' : 'history.awaited')} ${sourceLink(source)}`;
+  const description = html`${drawText(isAhead ? 'history.will-come' : 'history.awaited')} ${sourceLink(source)}`;
   const fallback = { at: terms.substitute.time, what: drawText('history.will-substitute'), isAhead: true };
-  return [...missed, { at: source.time, what, isAhead }, ...(isAhead || substituted ? [] : [fallback])];
+  return [
+    ...substitutionSteps,
+    { at: source.time, what: description, isAhead },
+    ...(isAhead || substituted ? [] : [fallback]),
+  ];
 }

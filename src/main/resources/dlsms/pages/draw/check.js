@@ -32,8 +32,8 @@ export class Check {
     Object.assign(this, { isRunning: true, share: 0, findings: [], failure: '' });
     this.show();
     try {
-      this.findings = await verify(this.record, (share) => {
-        this.share = share;
+      this.findings = await verify(this.record, (fractionDone) => {
+        this.share = fractionDone;
         this.show();
       });
     } catch (error) {
@@ -82,10 +82,10 @@ export class Check {
     if (this.isRunning || this.failure) {
       return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || drawText('check.running')}</p>`;
     }
-    const matches = this.findings.every((each) => !each.differences.length);
+    const isMatch = this.findings.every((each) => !each.differences.length);
     return this.findings.length
-      ? html`<p class=${matches ? 'verdict agrees' : 'verdict differs'}>
-      ${drawText(!matches ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
+      ? html`<p class=${isMatch ? 'verdict agrees' : 'verdict differs'}>
+      ${drawText(!isMatch ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>`
       : nothing;
   }
 
@@ -104,26 +104,26 @@ export class Check {
       : html`<li class="agrees" data-step=${step}>${drawText(`holds.${step}`, counts)}</li>`;
   }
 
-  /** @param {Compared} what */
-  comparison(what) {
+  /** @param {Compared} valueKind */
+  comparison(valueKind) {
     const { allocation } = this.record;
     const source = decidingSource(allocation);
-    const pasted = this.pasted[what];
-    const value = canonicalNumber(pasted, what === 'hash' ? { ...source, count: 0 } : source);
-    const matches = value === (what === 'hash' ? allocation.list_sha256 : allocation.number);
-    const incomplete = what === 'number' && source.count ? 'compare.not-whole' : 'compare.not-hex';
-    const message = drawText(value ? `compare.${matches ? 'same' : 'other'}-${what}` : incomplete, {
+    const pastedText = this.pasted[valueKind];
+    const value = canonicalNumber(pastedText, valueKind === 'hash' ? { ...source, count: 0 } : source);
+    const isMatch = value === (valueKind === 'hash' ? allocation.list_sha256 : allocation.number);
+    const invalidInputKey = valueKind === 'number' && source.count ? 'compare.not-whole' : 'compare.not-hex';
+    const message = drawText(value ? `compare.${isMatch ? 'same' : 'other'}-${valueKind}` : invalidInputKey, {
       count: source.count,
     });
     return html`
-      <div class="comparison" id=${`compare-${what}`}>
-        <label>${drawText(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
+      <div class="comparison" id=${`compare-${valueKind}`}>
+        <label>${drawText(`compare.${valueKind}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
           @input=${(/** @type {Event} */ event) => {
-            this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
+            this.pasted[valueKind] = /** @type {HTMLInputElement} */ (event.target).value;
             this.show();
           }}></label>
-        <p role="status" class=${!value ? 'small' : matches ? 'agrees' : 'differs'}>
-          ${pasted.trim() ? message : nothing}</p>
+        <p role="status" class=${!value ? 'small' : isMatch ? 'agrees' : 'differs'}>
+          ${pastedText.trim() ? message : nothing}</p>
       </div>`;
   }
 

@@ -87,15 +87,16 @@ export const decidingSource = ({ terms, substituted }) => (substituted ? terms.s
  * @param {Allocation} allocation
  * @param {NumberSource} source
  */
-export const isFrozenAfter = ({ freeze_time: frozen }, source) => Date.parse(frozen ?? '') >= Date.parse(source.time);
+export const isFrozenAfter = ({ freeze_time: freezeTime }, source) =>
+  Date.parse(freezeTime ?? '') >= Date.parse(source.time);
 
 /**
  * Returns the canonical form of a public number, or an empty string if the input is not valid for this source.
- * @param {string} pasted
+ * @param {string} pastedText
  * @param {NumberSource} source
  */
-export function canonicalNumber(pasted, { count }) {
-  const text = pasted
+export function canonicalNumber(pastedText, { count }) {
+  const text = pastedText
     .normalize('NFKC')
     .replace(/\p{Cf}/gu, '')
     .replace(/\s+/g, ' ')

@@ -56,8 +56,10 @@ async function load() {
 
 /** Loads the branch names. If that fails, the page shows branch ids instead. */
 async function loadBranches() {
-  const found = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
-  branchNames = new Map(found.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]));
+  const response = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
+  branchNames = new Map(
+    response.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]),
+  );
   show();
 }
 
@@ -65,7 +67,7 @@ async function loadBranches() {
 function showLinkedTicket() {
   currentDraw?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
   show();
-  goTo('ticket');
+  scrollToSection('ticket');
 }
 
 function show() {
@@ -83,7 +85,7 @@ function show() {
           : allAllocations
             ? overview(allAllocations)
             : problem
-              ? refusal(problem)
+              ? failureAlert(problem)
               : html`<p role="status">${drawText('loading')}</p>`
       }
       ${languageButtons()}
@@ -93,15 +95,15 @@ function show() {
   );
 }
 
-/** @param {Problem} refused */
-const refusal = (refused) =>
-  refused.isPassing || refused.status === 429
+/** @param {Problem} failure */
+const failureAlert = (failure) =>
+  failure.isPassing || failure.status === 429
     ? html`
-  <p class="alert" role="alert">${refused.message}</p><button @click=${load}>${drawText('again')}</button>`
-    : html`<p class="alert" role="alert">${refused.status < 500 ? drawText('unknown') : refused.message}</p>`;
+  <p class="alert" role="alert">${failure.message}</p><button @click=${load}>${drawText('again')}</button>`
+    : html`<p class="alert" role="alert">${failure.status < 500 ? drawText('unknown') : failure.message}</p>`;
 
 /** @param {Allocation} allocation */
-const whereAndWhen = (allocation) =>
+const branchAndPeriod = (allocation) =>
   html`<small>${branchNames.get(allocation.terms.branch) || allocation.terms.branch} · ${periodOf(allocation)}</small>`;
 
 /** @param {Allocation[]} allocations */
@@ -112,7 +114,7 @@ const overview = (allocations) => html`
       ? html`<ul class="allocations">${allocations.map(
           (each) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
-      ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`,
+      ${branchAndPeriod(each)}<p>${stageOf(each)}</p></li>`,
         )}</ul>`
       : html`<p class="card">${drawText('none')}</p>`
   }`;
@@ -126,11 +128,11 @@ const tableOfContents = () => html`
       ['places', 'terms.places'],
       ['changes', 'contents.changes'],
       ['terms', 'terms.title'],
-    ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${drawText(text)}</button>`)
+    ]).map(([id, text]) => html`<button class="chip" @click=${() => scrollToSection(id)}>${drawText(text)}</button>`)
   }</nav>`;
 
 /** @param {string} id */
-function goTo(id) {
+function scrollToSection(id) {
   const section = document.getElementById(id);
   section?.setAttribute('tabindex', '-1');
   section?.focus({ preventScroll: true });
@@ -139,7 +141,7 @@ function goTo(id) {
 
 /** @param {NonNullable<typeof currentDraw>} parts */
 const allocationPage = ({ record: { allocation, draw }, tickets, check }) => html`
-  ${whereAndWhen(allocation)}
+  ${branchAndPeriod(allocation)}
   <p class="stage" data-stage=${allocation.stage}>${stageOf(allocation)}</p>
   ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${drawText('apply')}</a>` : nothing}
   ${tickets.chosen()}

@@ -19,18 +19,18 @@ const ticketBatchSize = 100;
  * Returns a function that reports progress and yields to the browser when the time slice is used up.
  * @param {Progress} progress
  */
-function pacer(progress) {
-  let since = performance.now();
-  return async (/** @type {number} */ share) => {
-    if (performance.now() - since > workMillisMax) {
-      progress(share);
+function createYielder(progress) {
+  let sliceStart = performance.now();
+  return async (/** @type {number} */ fractionDone) => {
+    if (performance.now() - sliceStart > workMillisMax) {
+      progress(fractionDone);
       await new Promise((resolve) => {
         // avoids timers, which hidden tabs throttle to 1 s
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = () => resolve(port1.close());
         port2.postMessage('');
       });
-      since = performance.now();
+      sliceStart = performance.now();
     }
   };
 }
@@ -40,10 +40,10 @@ function pacer(progress) {
  * @param {string} number @param {Listed[]} tickets @param {Progress} progress
  */
 export async function orderOf(number, tickets, progress) {
-  const pause = pacer(progress);
-  const hashed = [];
+  const yieldIfDue = createYielder(progress);
+  const hashedTickets = [];
   for (let at = 0; at < tickets.length; at += ticketBatchSize) {
-    hashed.push(
+    hashedTickets.push(
       ...(await Promise.all(
         tickets.slice(at, at + ticketBatchSize).map(async (ticket) => {
           const copies = Array.from({ length: ticket.weight }, (_, copy) =>
@@ -53,9 +53,9 @@ export async function orderOf(number, tickets, progress) {
         }),
       )),
     );
-    await pause(at / tickets.length);
+    await yieldIfDue(at / tickets.length);
   }
-  return hashed.sort((one, other) => (one.hash < other.hash ? -1 : 1)).map(({ ticket }) => ticket);
+  return hashedTickets.sort((one, other) => (one.hash < other.hash ? -1 : 1)).map(({ ticket }) => ticket);
 }
 
 /**
@@ -70,13 +70,13 @@ export async function orderOf(number, tickets, progress) {
 
 /**
  * Replays all rounds and returns each ticket's final place, or 0 if it has none.
- * @param {Draw} draw records after which round tickets left or kept their place, and places were withdrawn
+ * @param {Draw} draw provides the round after which each ticket left or kept its place, and each place was withdrawn
  * @param {Listed[]} order
  * @param {number[]} places in ascending order
  * @param {Progress} progress
  */
 export async function placesOf(draw, order, places, progress) {
-  const pause = pacer(progress);
+  const yieldIfDue = createYielder(progress);
   const ticketsByCode = new Map(draw.tickets.map((ticket) => [ticket.code, ticket]));
   /** @type {Claim[]} */
   const claims = order.map((ticket) => ({
@@ -87,79 +87,81 @@ export async function placesOf(draw, order, places, progress) {
     leavesAfter: ticketsByCode.get(ticket.code)?.leaving?.after_round ?? Infinity,
   }));
   /** @type {Set<number>} */
-  const out = new Set();
-  for (let done = 0; done <= draw.rounds; done++) {
-    const lost = changePlaces(
-      out,
-      draw.changes.filter((change) => change.after_round === done),
+  const withdrawnPlaces = new Set();
+  for (let completedRounds = 0; completedRounds <= draw.rounds; completedRounds++) {
+    const lostPlaces = changePlaces(
+      withdrawnPlaces,
+      draw.changes.filter((change) => change.after_round === completedRounds),
     );
     for (const claim of claims) {
-      claim.place = claim.leavesAfter <= done || lost.has(claim.place) ? 0 : claim.place;
-      claim.isKept = claim.place !== 0 && (claim.isKept || claim.keptAfter.includes(done));
+      claim.place = claim.leavesAfter <= completedRounds || lostPlaces.has(claim.place) ? 0 : claim.place;
+      claim.isKept = claim.place !== 0 && (claim.isKept || claim.keptAfter.includes(completedRounds));
     }
-    if (done < draw.rounds) {
-      const free = new Set(places.filter((place) => !out.has(place)));
-      claims.forEach((claim) => free.delete(claim.place));
-      const activeClaims = claims.filter((claim) => claim.leavesAfter > done && !claim.isKept);
-      await runRound(activeClaims, free, () => pause(done / draw.rounds));
+    if (completedRounds < draw.rounds) {
+      const freePlaces = new Set(places.filter((place) => !withdrawnPlaces.has(place)));
+      claims.forEach((claim) => freePlaces.delete(claim.place));
+      const activeClaims = claims.filter((claim) => claim.leavesAfter > completedRounds && !claim.isKept);
+      await runRound(activeClaims, freePlaces, () => yieldIfDue(completedRounds / draw.rounds));
     }
-    await pause(done / draw.rounds);
+    await yieldIfDue(completedRounds / draw.rounds);
   }
   return new Map(claims.map(({ ticket, place }) => [ticket.code, place]));
 }
 
 /**
- * Applies place withdrawals and reinstatements to `out`. Returns all withdrawn places, even reinstated ones, because
- * their holders still lose them.
- * @param {Set<number>} out
+ * Applies place withdrawals and reinstatements to `withdrawnPlaces`. Returns every place that these changes withdraw. A
+ * place that is reinstated afterwards is included, because its holder has still lost it.
+ * @param {Set<number>} withdrawnPlaces
  * @param {Draw['changes']} changes
  */
-export function changePlaces(out, changes) {
-  const lost = new Set();
+export function changePlaces(withdrawnPlaces, changes) {
+  const lostPlaces = new Set();
   for (const { kind, place_id: place } of changes) {
     if (kind === 'PUT_BACK') {
-      out.delete(place);
+      withdrawnPlaces.delete(place);
     } else {
-      out.add(place);
-      lost.add(place);
+      withdrawnPlaces.add(place);
+      lostPlaces.add(place);
     }
   }
-  return lost;
+  return lostPlaces;
 }
 
 /**
  * Runs one round. The first ticket that can get a better place takes it and frees its old place. This repeats until no
  * ticket can improve.
  * @param {Claim[]} claims
- * @param {Set<number>} free
- * @param {() => Promise<void>} pause
+ * @param {Set<number>} freePlaces
+ * @param {() => Promise<void>} yieldIfDue
  */
-async function runRound(claims, free, pause) {
+async function runRound(claims, freePlaces, yieldIfDue) {
   /**
    * Maps each place to the index of the first ticket that would rather have it than its current place.
    * @type {Map<number, number>}
    */
-  const missedAt = new Map();
-  for (let at = 0; at < claims.length && free.size; at++) {
+  const firstClaimByPlace = new Map();
+  for (let at = 0; at < claims.length && freePlaces.size; at++) {
     const claim = claims[at];
-    const old = claim.place;
-    claim.place = bestFreePlace(claim, free, (wish) => missedAt.set(wish, Math.min(at, missedAt.get(wish) ?? at)));
-    free.delete(claim.place);
-    if (old && old !== claim.place) {
-      free.add(old);
-      at = Math.min(at, (missedAt.get(old) ?? Infinity) - 1);
-      await pause();
+    const oldPlace = claim.place;
+    claim.place = bestFreePlace(claim, freePlaces, (wish) =>
+      firstClaimByPlace.set(wish, Math.min(at, firstClaimByPlace.get(wish) ?? at)),
+    );
+    freePlaces.delete(claim.place);
+    if (oldPlace && oldPlace !== claim.place) {
+      freePlaces.add(oldPlace);
+      at = Math.min(at, (firstClaimByPlace.get(oldPlace) ?? Infinity) - 1);
+      await yieldIfDue();
     }
   }
 }
 
-/** @param {Claim} claim @param {Set<number>} free @param {(wish: number) => void} missed */
-function bestFreePlace({ ticket, place }, free, missed) {
+/** @param {Claim} claim @param {Set<number>} freePlaces @param {(wish: number) => void} onUnavailable */
+function bestFreePlace({ ticket, place }, freePlaces, onUnavailable) {
   for (const wish of ticket.wishes) {
-    if (wish === place || free.has(wish)) {
+    if (wish === place || freePlaces.has(wish)) {
       return wish;
     }
-    missed(wish);
+    onUnavailable(wish);
   }
-  return !place && ticket.anyOther ? Math.min(...free) : place;
+  return !place && ticket.anyOther ? Math.min(...freePlaces) : place;
 }

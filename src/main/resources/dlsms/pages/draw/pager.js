@@ -35,9 +35,9 @@ export class Pager {
   turn(page) {
     this.page = page;
     this.show();
-    const count = /** @type {HTMLElement} */ (document.querySelector(`#${this.id} .count`));
-    count.focus({ preventScroll: true });
-    count.scrollIntoView({ block: 'nearest' });
+    const countElement = /** @type {HTMLElement} */ (document.querySelector(`#${this.id} .count`));
+    countElement.focus({ preventScroll: true });
+    countElement.scrollIntoView({ block: 'nearest' });
   }
 
   /** @param {string} label */
@@ -49,29 +49,29 @@ export class Pager {
       }}></label>`;
   }
 
-  /** @param {(row: Row) => unknown} item renders a row as an `li` */
-  list(item) {
-    const first = this.page * rowsPerPage;
-    const shown = this.rows.slice(first, first + rowsPerPage);
-    const last = Math.ceil(this.rows.length / rowsPerPage) - 1;
+  /** @param {(row: Row) => unknown} renderRow renders a row as an `li` */
+  list(renderRow) {
+    const firstRowIndex = this.page * rowsPerPage;
+    const visibleRows = this.rows.slice(firstRowIndex, firstRowIndex + rowsPerPage);
+    const lastPage = Math.ceil(this.rows.length / rowsPerPage) - 1;
     const range = {
-      from: formatNumber(first + 1),
-      to: formatNumber(first + shown.length),
+      from: formatNumber(firstRowIndex + 1),
+      to: formatNumber(firstRowIndex + visibleRows.length),
       all: formatNumber(this.rows.length),
     };
     const button = (/** @type {'first' | 'previous' | 'next' | 'last'} */ name, /** @type {number} */ page) => html`
-      <button class=${name} ?disabled=${page < 0 || page > last || page === this.page}
+      <button class=${name} ?disabled=${page < 0 || page > lastPage || page === this.page}
         @click=${() => this.turn(page)}>${drawText(`pages.${name}`)}</button>`;
     return html`
       <p class="count small" role="status" tabindex="-1">${drawText(
-        shown.length ? 'pages.range' : 'pages.none',
+        visibleRows.length ? 'pages.range' : 'pages.none',
         range,
       )}</p>
-      <ul class="rows">${shown.map(item)}</ul>
+      <ul class="rows">${visibleRows.map(renderRow)}</ul>
       ${
-        last > 0
+        lastPage > 0
           ? html`<p class="buttons turns">${button('first', 0)}${button('previous', this.page - 1)}
-        ${button('next', this.page + 1)}${button('last', last)}</p>`
+        ${button('next', this.page + 1)}${button('last', lastPage)}</p>`
           : nothing
       }`;
   }

@@ -16,7 +16,7 @@ import { changePlaces } from './method.js';
 const codeDigitsMin = 4;
 
 /** @param {string} code */
-const digitsOf = (code) =>
+const normalizeCode = (code) =>
   code
     .normalize('NFKC')
     .replace(/[\s\p{Pd}]/gu, '')
@@ -29,7 +29,7 @@ export class DrawRecord {
     this.allocation = draw.allocation;
     this.isDrawn = Boolean(draw.allocation.draw_time);
     this.list = readList(draw.list);
-    const listed = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
+    const listedTickets = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
     /**
      * The tickets. Their weights and preferences come only from the hashed list.
      * @type {Ticket[]}
@@ -39,10 +39,10 @@ export class DrawRecord {
       weight: 0,
       wishes: [],
       anyOther: false,
-      ...listed.get(ticket.code),
+      ...listedTickets.get(ticket.code),
       rank: this.isDrawn ? at + 1 : 0,
     }));
-    this.byCode = new Map(this.tickets.map((ticket) => [digitsOf(ticket.code), ticket]));
+    this.byCode = new Map(this.tickets.map((ticket) => [normalizeCode(ticket.code), ticket]));
     this.holders = new Map(this.tickets.filter((each) => each.place_id).map((each) => [each.place_id, each]));
     this.places = [...draw.allocation.places].sort(
       (one, other) => byName(one.area, other.area) || byName(one.label, other.label),
@@ -59,7 +59,7 @@ export class DrawRecord {
 
   /** @param {string} code may be written in lower case or without hyphens */
   ticket(code) {
-    return this.byCode.get(digitsOf(code));
+    return this.byCode.get(normalizeCode(code));
   }
 
   /**
@@ -76,7 +76,7 @@ export class DrawRecord {
    * @param {string} query
    */
   findTickets(query) {
-    const [text, digits] = [toSearchText(query), digitsOf(query)];
+    const [text, digits] = [toSearchText(query), normalizeCode(query)];
     if (!text) {
       return this.tickets;
     }

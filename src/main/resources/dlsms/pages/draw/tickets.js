@@ -41,19 +41,19 @@ export class Tickets {
 
   /** Renders the ticket named in the URL, and the holders of its requested places. */
   chosen() {
-    const { record, wanted } = this;
-    const ticket = record.ticket(wanted);
-    const why =
+    const { record, wanted: requestedCode } = this;
+    const ticket = record.ticket(requestedCode);
+    const missingReasonKey =
       record.allocation.stage === 'ARCHIVED'
         ? 'stage.ARCHIVED'
         : record.draw.list
           ? 'ticket.unknown'
           : 'ticket.not-public';
-    return wanted
+    return requestedCode
       ? html`
       <section class="card" id="ticket" aria-labelledby="ticket-title" tabindex="-1">
-        <h2 id="ticket-title">${drawText('ticket.title', { code: ticket?.code ?? wanted })}</h2>
-        ${ticket ? this.details(ticket) : html`<p class="fate">${drawText(why)}</p>`}
+        <h2 id="ticket-title">${drawText('ticket.title', { code: ticket?.code ?? requestedCode })}</h2>
+        ${ticket ? this.details(ticket) : html`<p class="fate">${drawText(missingReasonKey)}</p>`}
       </section>`
       : nothing;
   }
@@ -62,7 +62,9 @@ export class Tickets {
   details(ticket) {
     const { record } = this;
     const { leaving, rank } = ticket;
-    const ahead = record.tickets.slice(0, rank - 1).filter((each) => !each.place_id && !each.leaving).length;
+    const waitingAheadCount = record.tickets
+      .slice(0, rank - 1)
+      .filter((each) => !each.place_id && !each.leaving).length;
     return html`
       <p class="fate">${this.fate(ticket)}</p>
       ${
@@ -78,7 +80,7 @@ export class Tickets {
         ${drawText('ticket.weighs', { weight: ticket.weight })}
         ${
           this.isRunning && !ticket.place_id && !leaving
-            ? drawText('ticket.ahead', { count: formatNumber(ahead), quantity: ahead })
+            ? drawText('ticket.ahead', { count: formatNumber(waitingAheadCount), quantity: waitingAheadCount })
             : nothing
         }</p>
       ${ticket.kept_after.map((round) => html`<p>${drawText('ticket.kept', { round })}</p>`)}
@@ -105,14 +107,14 @@ export class Tickets {
   /**
    * Renders the ticket that holds a place.
    * @param {number} id
-   * @param {Ticket} [own]
+   * @param {Ticket} [viewedTicket]
    */
-  holder(id, own) {
+  holder(id, viewedTicket) {
     const ticket = this.record.holders.get(id);
     if (!ticket) {
       return this.record.out.has(id) ? drawText('place.out') : this.record.isDrawn ? drawText('place.free') : nothing;
     }
-    return ticket === own
+    return ticket === viewedTicket
       ? drawText('place.own')
       : html`${drawText(ticket.offered ? 'place.offered' : 'place.accepted')}
       ${link(ticket)} <span class="small holder-rank">${drawText('tickets.rank', {
@@ -122,7 +124,7 @@ export class Tickets {
 
   ticketList() {
     const { record } = this;
-    const chosen = record.ticket(this.wanted);
+    const chosenTicket = record.ticket(this.wanted);
     const wish = (/** @type {Ticket} */ ticket, /** @type {number} */ id) =>
       id === ticket.place_id ? html`<b>${record.nameOf(id)}</b> ` : html`<span>${record.nameOf(id)}</span> `;
     return record.tickets.length
@@ -132,7 +134,7 @@ export class Tickets {
         ${this.tickets.field(drawText('tickets.search'))}
         ${this.tickets.list(
           (ticket) => html`
-          <li aria-current=${ticket === chosen} data-code=${ticket.code}>
+          <li aria-current=${ticket === chosenTicket} data-code=${ticket.code}>
             ${
               ticket.rank
                 ? html`<b class="rank">${drawText('tickets.rank', { rank: formatNumber(ticket.rank) })}</b>`
@@ -193,8 +195,12 @@ export class Tickets {
         ? [{ at: leaving.time, what: () => html`${link(ticket)} ${this.fate(ticket)} ${reasonOf(leaving.reason)}` }]
         : [];
     });
-    const stop = allocation.cancel_time ? [{ at: allocation.cancel_time, what: () => cancellation(allocation) }] : [];
-    return [...places, ...tickets, ...stop].sort((one, other) => time(one.at).getTime() - time(other.at).getTime());
+    const cancellations = allocation.cancel_time
+      ? [{ at: allocation.cancel_time, what: () => cancellation(allocation) }]
+      : [];
+    return [...places, ...tickets, ...cancellations].sort(
+      (one, other) => time(one.at).getTime() - time(other.at).getTime(),
+    );
   }
 
   /** @param {string} at */

@@ -32,22 +32,22 @@ export async function verify(record, progress) {
   const codes = draw.tickets.map((ticket) => ticket.code);
   const findings = [
     finding('list', hash === allocation.list_sha256 ? [] : [drawText('differs.list', { hash })]),
-    finding('terms', unmatched(list.termLines, termLines(allocation))),
-    finding('places', unmatched(list.placeLines, placeLines(allocation))),
+    finding('terms', findUnmatchedLines(list.termLines, termLines(allocation))),
+    finding('places', findUnmatchedLines(list.placeLines, placeLines(allocation))),
     finding('tickets', [
-      ...unmatched(
+      ...findUnmatchedLines(
         list.tickets.map((ticket) => ticket.code),
         codes,
       ),
-      ...wrongWeights(record),
+      ...findWrongWeights(record),
     ]),
   ];
   if (!allocation.draw_time) {
     return findings;
   }
   const order = await orderOf(allocation.number, list.tickets, (share) => progress(share / 2));
-  const due = { ...draw, rounds: roundsDue(draw) };
-  const places = await placesOf(due, order, list.places, (share) => progress((1 + share) / 2));
+  const drawToReplay = { ...draw, rounds: countRoundsToReplay(draw) };
+  const places = await placesOf(drawToReplay, order, list.places, (share) => progress((1 + share) / 2));
   const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : drawText('differs.none'));
   return [
     ...findings,
@@ -73,30 +73,32 @@ export async function verify(record, progress) {
 }
 
 /** @param {DrawRecord} record */
-function wrongWeights({ list, allocation }) {
-  const announced = [1, ...allocation.terms.weights.map(({ weight }) => weight)];
+function findWrongWeights({ list, allocation }) {
+  const announcedWeights = [1, ...allocation.terms.weights.map(({ weight }) => weight)];
   return list.tickets
-    .filter(({ weight }) => !announced.includes(weight))
+    .filter(({ weight }) => !announcedWeights.includes(weight))
     .map(({ code, weight }) => drawText('differs.weight', { code, weight }));
 }
 
 /**
  * Returns the number of rounds to replay. If no offer is open and offers can still be made, an extra round is added to
- * detect a skipped round. It must change nothing, because no ticket should be waiting for a free place.
+ * detect a skipped round. In a correct draw the extra round changes nothing, because no ticket is waiting for a free
+ * place.
  * @param {import('./list.js').Draw} draw
  */
-function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
+function countRoundsToReplay({ allocation: { stage, terms }, tickets, rounds }) {
   const marginMillis = 24 * hourMillis; // The last day ends at a different time in each time zone.
-  const lastOffer = Date.parse(terms.last_day) - terms.answer_hours * hourMillis - marginMillis;
-  const moves = stage === 'DRAWN' && libraryNow().getTime() < lastOffer;
-  return rounds + (moves && !tickets.some((ticket) => ticket.offered) ? 1 : 0);
+  const lastOfferMillis = Date.parse(terms.last_day) - terms.answer_hours * hourMillis - marginMillis;
+  const canStillOffer = stage === 'DRAWN' && libraryNow().getTime() < lastOfferMillis;
+  return rounds + (canStillOffer && !tickets.some((ticket) => ticket.offered) ? 1 : 0);
 }
 
-/** @param {Step} step @param {string[]} all @returns {Finding} */
-function finding(step, all) {
-  const more = all.length - differencesMax;
-  const rest = more > 0 ? [drawText('differs.more', { count: formatNumber(more), quantity: more })] : [];
-  return { step, differences: [...all.slice(0, differencesMax), ...rest] };
+/** @param {Step} step @param {string[]} differences @returns {Finding} */
+function finding(step, differences) {
+  const omittedCount = differences.length - differencesMax;
+  const omittedNote =
+    omittedCount > 0 ? [drawText('differs.more', { count: formatNumber(omittedCount), quantity: omittedCount })] : [];
+  return { step, differences: [...differences.slice(0, differencesMax), ...omittedNote] };
 }
 
 /**
@@ -104,7 +106,7 @@ function finding(step, all) {
  * @param {string[]} listed
  * @param {string[]} shown
  */
-function unmatched(listed, shown) {
+function findUnmatchedLines(listed, shown) {
   /** @type {Map<string, number>} */
   const surplus = new Map();
   listed.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) + 1));
@@ -120,12 +122,12 @@ function unmatched(listed, shown) {
  */
 function numberDifferences(allocation) {
   const { number, terms, substituted } = allocation;
-  const drawn = time(allocation.draw_time);
+  const drawTime = time(allocation.draw_time);
   const source = decidingSource(allocation);
-  const isLate = drawn >= time(terms.substitute.time);
+  const isLate = drawTime >= time(terms.substitute.time);
   return [
     number && canonicalNumber(number, source) === number ? '' : drawText('differs.spelling'),
-    drawn >= time(source.time) && isLate === substituted ? '' : drawText('differs.source'),
+    drawTime >= time(source.time) && isLate === substituted ? '' : drawText('differs.source'),
     isFrozenAfter(allocation, source) ? drawText('differs.frozen-late') : '',
   ].filter(Boolean);
 }

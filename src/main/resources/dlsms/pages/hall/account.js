@@ -7,7 +7,7 @@
 import { ask, Problem } from '../api.js';
 
 const accountStorageKey = 'dlsms.screen';
-const renewMillis = 3_600_000;
+const renewalMarginMillis = 3_600_000;
 
 /** @type {{token: string, end: number} | undefined} */
 let session;
@@ -44,7 +44,7 @@ function useSession(answer) {
 
 /** Returns a session token that is not about to expire. */
 export async function token() {
-  if (session && session.end - Date.now() > renewMillis) {
+  if (session && session.end - Date.now() > renewalMarginMillis) {
     return session.token;
   }
   try {

@@ -36,7 +36,7 @@ export function printedAddress() {
   }
 }
 
-function warning() {
+function findWarningKey() {
   const host = printedAddress()?.hostname;
   return !host
     ? 'codes-bad-address'
@@ -52,18 +52,21 @@ function warning() {
  * @param {() => void} changed
  */
 export function addressField(changed) {
-  const warningText = warning();
-  const take = (/** @type {Event} */ event) => {
+  const warningKey = findWarningKey();
+  const saveAddress = (/** @type {Event} */ event) => {
     localStorage.setItem(addressStorageKey, /** @type {HTMLInputElement} */ (event.target).value.trim());
     changed();
   };
   return html`
     <label class="field address">${say('codes-address')}
       <input type="url" name="address" .value=${enteredAddress()} aria-invalid=${!printedAddress()}
-        aria-describedby=${warningText ? 'address-flaw' : nothing} @change=${take}></label>
-    ${warningText ? html`<p id="address-flaw" class="alert address" role="alert">${say(warningText)}</p>` : nothing}`;
+        aria-describedby=${warningKey ? 'address-flaw' : nothing} @change=${saveAddress}></label>
+    ${warningKey ? html`<p id="address-flaw" class="alert address" role="alert">${say(warningKey)}</p>` : nothing}`;
 }
 
-/** Renders a warning on each slip if the URL only works on this computer, so that staff don't hand the slip out. */
+/**
+ * Renders a warning for a printed QR code or sign-in code if the base URL is a loopback address. Such a URL works only
+ * on this computer, so staff should not distribute the printout.
+ */
 export const slipWarning = () =>
-  warning() === 'codes-local' ? html`<small class="trial">${say('codes-trial')}</small>` : nothing;
+  findWarningKey() === 'codes-local' ? html`<small class="trial">${say('codes-trial')}</small>` : nothing;

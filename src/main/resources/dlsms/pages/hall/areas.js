@@ -31,15 +31,15 @@ const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', '
  * @param {Address} address
  */
 export function areaCards(areas, seats, hours, times, address) {
-  const isWall = matchMedia('(min-width: 700px) and (min-height: 500px)').matches;
-  const pageCount = isWall ? Math.ceil(areas.length / cardsMax) : 1;
-  const size = Math.ceil(areas.length / pageCount);
-  const turn = Math.floor(times.now.getTime() / rotationMillis) % pageCount;
-  const shown = areas.slice(turn * size, (turn + 1) * size);
-  const columns = Math.ceil(Math.sqrt(shown.length));
+  const isLargeScreen = matchMedia('(min-width: 700px) and (min-height: 500px)').matches;
+  const pageCount = isLargeScreen ? Math.ceil(areas.length / cardsMax) : 1;
+  const cardsPerPage = Math.ceil(areas.length / pageCount);
+  const pageIndex = Math.floor(times.now.getTime() / rotationMillis) % pageCount;
+  const visibleAreas = areas.slice(pageIndex * cardsPerPage, (pageIndex + 1) * cardsPerPage);
+  const columns = Math.ceil(Math.sqrt(visibleAreas.length));
   return html`
-    <main class="areas columns-${columns} ${shown.length > 2 * columns ? 'crowded' : ''}">
-      ${shown.map((area) =>
+    <main class="areas columns-${columns} ${visibleAreas.length > 2 * columns ? 'crowded' : ''}">
+      ${visibleAreas.map((area) =>
         card(
           area,
           seats.filter((seat) => seat.area === area.id),
@@ -49,19 +49,19 @@ export function areaCards(areas, seats, hours, times, address) {
         ),
       )}
     </main>
-    ${pageCount > 1 ? html`<aside class="turn">${turn + 1} / ${pageCount}</aside>` : nothing}`;
+    ${pageCount > 1 ? html`<aside class="turn">${pageIndex + 1} / ${pageCount}</aside>` : nothing}`;
 }
 
 /** @param {Area} area @param {Seat[]} seats @param {Hours} hours @param {Times} times @param {Address} address */
 function card(area, seats, hours, { now, known }, address) {
   const id = area.id ?? '';
-  const closes = hours.closes(id, now);
-  const { free, kind, all } = summary(seats, known, Boolean(closes));
+  const closingTime = hours.closes(id, now);
+  const { free, kind, all } = summary(seats, known, Boolean(closingTime));
   const headline = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
       <div><h2><a href=${address(id)}>${area.name}</a></h2>
-        <p>${[floorName(area.floor), availabilityText(kind, seats, hours, known, closes)]
+        <p>${[floorName(area.floor), availabilityText(kind, seats, hours, known, closingTime)]
           .filter(Boolean)
           .join(' · ')}<span
           class="features">${
@@ -72,18 +72,18 @@ function card(area, seats, hours, { now, known }, address) {
     </section>`;
 }
 
-/** @param {string} kind @param {Seat[]} seats @param {Hours} hours @param {Date} now @param {Date} [closes] */
-function availabilityText(kind, seats, hours, now, closes) {
+/** @param {string} kind @param {Seat[]} seats @param {Hours} hours @param {Date} now @param {Date} [closingTime] */
+function availabilityText(kind, seats, hours, now, closingTime) {
   if (kind === 'full') {
-    const next = nextFree(seats, now);
-    return next && closes && next < closes
-      ? say('hall-next', { time: clock(next), context: contextOfAll(seats) })
+    const nextFreeTime = nextFree(seats, now);
+    return nextFreeTime && closingTime && nextFreeTime < closingTime
+      ? say('hall-next', { time: clock(nextFreeTime), context: contextOfAll(seats) })
       : say('hall-none-today');
   }
-  const lent = seats.filter((seat) => loanPeriodAt(seat, now)).length;
+  const lentCount = seats.filter((seat) => loanPeriodAt(seat, now)).length;
   return [
     count(contextOfAll(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
-    ...(lent ? [say('hall-lent', { count: lent })] : []),
+    ...(lentCount ? [say('hall-lent', { count: lentCount })] : []),
   ].join(' · ');
 }
 

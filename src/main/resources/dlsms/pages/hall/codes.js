@@ -31,10 +31,10 @@ async function load() {
   try {
     page.branches = (await ask('/v1/branches')).branches;
     page.branch = (page.branches.find((each) => each.id === page.branch) ?? page.branches[0])?.id ?? '';
-    const place = `/v1/branches/${encodeURIComponent(page.branch)}`;
-    page.areas = (await ask(`${place}/areas`)).areas;
+    const branchPath = `/v1/branches/${encodeURIComponent(page.branch)}`;
+    page.areas = (await ask(`${branchPath}/areas`)).areas;
     page.area = page.areas.some((each) => each.id === page.area) ? page.area : '';
-    page.seats = (await ask(`${place}/seats?${new URLSearchParams({ area: page.area })}`)).seats;
+    page.seats = (await ask(`${branchPath}/seats?${new URLSearchParams({ area: page.area })}`)).seats;
     page.notice = '';
   } catch (error) {
     if (!(error instanceof Problem)) {
@@ -58,12 +58,12 @@ function show() {
       page.notice
         ? html`<p class="alert" role="alert">${page.notice}
       ${page.isSignedOut ? html`<a href="/">${say('codes-to-sign-in')}</a>` : nothing}</p>`
-        : choices(address)
+        : optionsForm(address)
     }
     ${page.isKnown && !page.notice && !page.seats.length ? html`<p>${say('codes-none')}</p>` : nothing}
     ${
       address && page.seats.length
-        ? html`<ul class="codes">${page.seats.map((seat) => code(seat, address))}</ul>`
+        ? html`<ul class="codes">${page.seats.map((seat) => qrCodeItem(seat, address))}</ul>`
         : nothing
     }</main>`,
     root,
@@ -71,13 +71,13 @@ function show() {
 }
 
 /** @param {string | undefined} address */
-function choices(address) {
+function optionsForm(address) {
   return html`
     <p>${say('codes-hint')}</p>
     <form @submit=${(/** @type {SubmitEvent} */ event) => event.preventDefault()}>
-      <label>${say('codes-branch')} ${choice(page.branches, page.branch, (id) => choose(id, ''))}</label>
+      <label>${say('codes-branch')} ${placeSelect(page.branches, page.branch, (id) => choose(id, ''))}</label>
       <label>${say('codes-area')}
-        ${choice([{ id: '', name: say('codes-all') }, ...page.areas], page.area, (id) =>
+        ${placeSelect([{ id: '', name: say('codes-all') }, ...page.areas], page.area, (id) =>
           choose(page.branch, id),
         )}</label>
       ${addressField(show)}
@@ -86,10 +86,12 @@ function choices(address) {
     </form>`;
 }
 
-/** @param {Place[]} places @param {string} chosen @param {(id: string) => void} choosePlace */
-const choice = (places, chosen, choosePlace) => html`
+/** @param {Place[]} places @param {string} selectedId @param {(id: string) => void} choosePlace */
+const placeSelect = (places, selectedId, choosePlace) => html`
   <select @change=${(/** @type {Event} */ event) => choosePlace(/** @type {HTMLSelectElement} */ (event.target).value)}>
-    ${places.map(({ id, name }) => html`<option value=${id} ?selected=${id === chosen}>${name}</option>`)}</select>`;
+    ${places.map(
+      ({ id, name }) => html`<option value=${id} ?selected=${id === selectedId}>${name}</option>`,
+    )}</select>`;
 
 /** @param {string} branch @param {string} area */
 function choose(branch, area) {
@@ -100,12 +102,12 @@ function choose(branch, area) {
 }
 
 /** @param {Seat} seat @param {string} address */
-function code(seat, address) {
+function qrCodeItem(seat, address) {
   const label = nameOf(seat);
-  const length = widthOf(label) > 32 ? 'very-long' : widthOf(label) > 9 ? 'long' : '';
-  const picture = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
+  const lengthClass = widthOf(label) > 32 ? 'very-long' : widthOf(label) > 9 ? 'long' : '';
+  const pictureUrl = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
   return html`
-    <li data-seat=${seat.id}><strong class=${length}>${label}</strong><img src=${picture}
+    <li data-seat=${seat.id}><strong class=${lengthClass}>${label}</strong><img src=${pictureUrl}
       alt=${say('codes-seat', { label, context: contextOf(isRoom(seat)) })}>
       <small>${say('codes-scan')}</small>${slipWarning()}
       <small>${page.areas.find((each) => each.id === seat.area)?.name ?? seat.area}</small></li>`;

@@ -33,16 +33,16 @@ const blockingPeriod = (seat, from) =>
  * @returns {Date | undefined} undefined if there is no open seat
  */
 export function nextFree(seats, now) {
-  const moments = seats
+  const freeTimes = seats
     .filter((seat) => !isClosed(seat))
     .map((seat) => {
       let from = now.getTime();
-      for (let taken = blockingPeriod(seat, from); taken; taken = blockingPeriod(seat, from)) {
-        from = time(taken.end_time).getTime();
+      for (let takenPeriod = blockingPeriod(seat, from); takenPeriod; takenPeriod = blockingPeriod(seat, from)) {
+        from = time(takenPeriod.end_time).getTime();
       }
       return from;
     });
-  return moments.length ? new Date(Math.min(...moments)) : undefined;
+  return freeTimes.length ? new Date(Math.min(...freeTimes)) : undefined;
 }
 
 /**

@@ -14,7 +14,7 @@ import { reloadIfChanged } from './version.js';
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} FreePlace */
 
 const deviceKeyStorageKey = 'dlsms.screen-key';
-const stepMillis = 30_000;
+const codeLifetimeMillis = 30_000;
 
 /** The maximum polling interval, short enough to keep the free-seat counts current. */
 const pollMillisMax = 10_000;
@@ -58,9 +58,9 @@ function useKey(text) {
 
 /** Starts the screen. Removes the key from the URL, where passers-by could read it. */
 function begin() {
-  const given = new URLSearchParams(location.hash.slice(1)).get('key');
-  if (given) {
-    useKey(given);
+  const urlKey = new URLSearchParams(location.hash.slice(1)).get('key');
+  if (urlKey) {
+    useKey(urlKey);
     history.replaceState(null, '', location.pathname + location.search);
   }
   refresh();
@@ -68,24 +68,28 @@ function begin() {
 
 async function refresh() {
   clearTimeout(refreshTimer);
-  const round = ++state.round;
+  const refreshNumber = ++state.round;
   show();
   if (!state.key) {
     return;
   }
-  const found = await fetchCode();
-  if (round !== state.round) {
+  const stateUpdate = await fetchCode();
+  if (refreshNumber !== state.round) {
     return;
   }
-  if (state.isLost && !found.isLost) {
+  if (state.isLost && !stateUpdate.isLost) {
     reloadIfChanged();
   }
-  Object.assign(state, found);
-  const left = Math.max(state.changeAt - performance.now(), 0);
-  const wait = state.isInvalid ? stepMillis : state.isLost ? retryMillis : Math.min(left + 100, pollMillisMax);
-  refreshTimer = setTimeout(refresh, wait);
+  Object.assign(state, stateUpdate);
+  const remainingMillis = Math.max(state.changeAt - performance.now(), 0);
+  const delayMillis = state.isInvalid
+    ? codeLifetimeMillis
+    : state.isLost
+      ? retryMillis
+      : Math.min(remainingMillis + 100, pollMillisMax);
+  refreshTimer = setTimeout(refresh, delayMillis);
   show();
-  fetchFree();
+  fetchFreeCounts();
 }
 
 /** @returns {Promise<Partial<typeof state>>} */
@@ -110,18 +114,18 @@ async function fetchCode() {
  * @param {string} code
  */
 async function fetchPicture(code) {
-  const stop = new AbortController();
-  setTimeout(() => stop.abort(), pictureMillisMax);
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(), pictureMillisMax);
   try {
     const query = new URLSearchParams({ address: `${location.origin}/#here/${code}` });
-    const answer = await fetch(`/code.svg?${query}`, { signal: stop.signal, cache: 'no-store' });
+    const answer = await fetch(`/code.svg?${query}`, { signal: controller.signal, cache: 'no-store' });
     return answer.ok ? `data:image/svg+xml,${encodeURIComponent(await answer.text())}` : '';
   } catch {
     return '';
   }
 }
 
-async function fetchFree() {
+async function fetchFreeCounts() {
   const answer = await ask('/v1/free', { token: '' }).catch(() => undefined);
   state.areCountsFresh = answer !== undefined;
   state.branches = answer?.branches ?? state.branches;
@@ -155,8 +159,8 @@ function header() {
 }
 
 function codePanel() {
-  const left = state.changeAt - performance.now();
-  if (!state.code || left < -graceMillis) {
+  const remainingMillis = state.changeAt - performance.now();
+  if (!state.code || remainingMillis < -graceMillis) {
     return html`<main class="shown"><div role="status">${
       state.code || state.isLost
         ? html`
@@ -172,18 +176,18 @@ function codePanel() {
         <h2>${say('screen-scan')}</h2>
         <p>${say('screen-type', { host: location.host })}</p>
         <p class="six" translate="no">${digits.slice(0, 3)} ${digits.slice(3)}</p>
-        <progress value=${Math.max(left, 0) / stepMillis} aria-hidden="true"></progress>
+        <progress value=${Math.max(remainingMillis, 0) / codeLifetimeMillis} aria-hidden="true"></progress>
       </div>
     </main>`;
 }
 
 function footer() {
   const end = time(state.code?.key_expire_time);
-  const endsSoon = state.code && end.getTime() - libraryNow().getTime() < expiryWarningMillis;
+  const isExpiringSoon = state.code && end.getTime() - libraryNow().getTime() < expiryWarningMillis;
   return html`
     <footer>
       <p>${say('here.staff')}</p>
-      ${endsSoon ? html`<p class="expires">${say('screen-expires', { day: day(end) })}</p>` : nothing}
+      ${isExpiringSoon ? html`<p class="expires">${say('screen-expires', { day: day(end) })}</p>` : nothing}
     </footer>`;
 }
 

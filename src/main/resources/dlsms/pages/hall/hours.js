@@ -35,8 +35,8 @@ export class Hours {
    * @returns {Date | undefined} the next closing time, or undefined if the area is closed
    */
   closes(area, now) {
-    const open = this.of(area).find((each) => each.start <= now.getTime() && now.getTime() < each.end);
-    return open && new Date(open.end);
+    const currentPeriod = this.of(area).find((each) => each.start <= now.getTime() && now.getTime() < each.end);
+    return currentPeriod && new Date(currentPeriod.end);
   }
 
   /**
@@ -45,17 +45,17 @@ export class Hours {
    * @returns {Date | undefined} the next opening time, or undefined if there is none in the loaded days
    */
   opens(area, now) {
-    const next = this.of(area).find((each) => each.start > now.getTime());
-    return next && new Date(next.start);
+    const nextPeriod = this.of(area).find((each) => each.start > now.getTime());
+    return nextPeriod && new Date(nextPeriod.start);
   }
 
   /**
-   * Whether a closing time is just the end of the loaded date range, judging by how far ahead it is.
-   * @param {Date} closes
+   * Whether a closing time is so far ahead that it probably only marks the end of the loaded days.
+   * @param {Date} closingTime
    * @param {Date} now
    */
-  isEndless(closes, now) {
-    return closes.getTime() - now.getTime() > (daysAhead - 2) * 24 * hourMillis;
+  isEndless(closingTime, now) {
+    return closingTime.getTime() - now.getTime() > (daysAhead - 2) * 24 * hourMillis;
   }
 
   /** @param {string} area */
@@ -70,14 +70,14 @@ export class Hours {
  */
 export function mergedPeriods(days) {
   /** @type {{start: number, end: number}[]} */
-  const joined = [];
+  const periods = [];
   for (const { start_time: start, end_time: end } of days.flatMap((day) => day.open_periods ?? [])) {
-    const last = joined[joined.length - 1];
+    const last = periods[periods.length - 1];
     if (last && time(start).getTime() <= last.end) {
       last.end = Math.max(last.end, time(end).getTime());
     } else {
-      joined.push({ start: time(start).getTime(), end: time(end).getTime() });
+      periods.push({ start: time(start).getTime(), end: time(end).getTime() });
     }
   }
-  return joined;
+  return periods;
 }

@@ -19,9 +19,9 @@ const warnSeconds = 5;
 /** The idle time that is allowed while the user reads the terms of use or fetches a code from their app. */
 const readingSecondsMax = 60;
 
-const openDialog = () => document.querySelector('dialog[open]');
+const findOpenDialog = () => document.querySelector('dialog[open]');
 
-const renewMillis = 600_000;
+const versionCheckMillis = 600_000;
 
 /** Storage key for the kiosk's default language, which is restored after each user. */
 const defaultLanguageKey = 'dlsms.kiosk-language';
@@ -63,15 +63,15 @@ export class Kiosk {
     }
     setInterval(() => this.tick(), 1000);
     const parameters = new URLSearchParams(location.search);
-    const own = sessionStorage.getItem(queryStorageKey);
+    const savedQuery = sessionStorage.getItem(queryStorageKey);
     const isBackFromSignIn = parameters.has('signed-in') || parameters.has('refused');
     if (isBackFromSignIn) {
       // End the CAS server's session from this sign-in, by loading the sign-out page in a hidden frame.
       document.body.append(Object.assign(document.createElement('iframe'), { hidden: true, src: '/sign-out/kiosk' }));
     }
-    if (own && isBackFromSignIn) {
-      history.replaceState(null, '', own);
-      this.branch = new URLSearchParams(own).get('branch') ?? '';
+    if (savedQuery && isBackFromSignIn) {
+      history.replaceState(null, '', savedQuery);
+      this.branch = new URLSearchParams(savedQuery).get('branch') ?? '';
     }
     sessionStorage.setItem(queryStorageKey, location.search);
     this.notice = parameters.has('refused') ? sentence({ reason: parameters.get('refused') ?? '' }) : '';
@@ -97,14 +97,14 @@ export class Kiosk {
   }
 
   secondsLeft() {
-    const max = openDialog() ? readingSecondsMax : idleSecondsMax;
+    const max = findOpenDialog() ? readingSecondsMax : idleSecondsMax;
     return max - Math.floor((Date.now() - this.touchedAt) / 1000);
   }
 
   tick() {
     if (this.secondsLeft() <= 0) {
       this.startAgain();
-      if (Date.now() - this.renewedAt > renewMillis) {
+      if (Date.now() - this.renewedAt > versionCheckMillis) {
         this.renewedAt = Date.now();
         reloadIfChanged();
       }
@@ -117,7 +117,7 @@ export class Kiosk {
   startAgain() {
     this.touchedAt = Date.now();
     this.visit = undefined;
-    openDialog()?.dispatchEvent(new Event('cancel'));
+    findOpenDialog()?.dispatchEvent(new Event('cancel'));
     if (this.hasCookie) {
       this.signOut();
     }
@@ -128,9 +128,9 @@ export class Kiosk {
       this.show();
     }
     this.focus();
-    const own = sessionStorage.getItem(defaultLanguageKey) ?? language;
-    if (own !== language) {
-      isServerReachable().then((isIt) => isIt && speak(own));
+    const defaultLanguage = sessionStorage.getItem(defaultLanguageKey) ?? language;
+    if (defaultLanguage !== language) {
+      isServerReachable().then((isReachable) => isReachable && speak(defaultLanguage));
     }
   }
 
@@ -174,14 +174,16 @@ export class Kiosk {
 
   /** @param {Visit} visit */
   choices(visit) {
-    const left = this.secondsLeft();
+    const remainingSeconds = this.secondsLeft();
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
         ${visit.view(this.isBusy, (work) => this.attempt(work))}
         ${this.alert()}
         <button class="wide done" @click=${() => this.startAgain()}>${say('kiosk-done')}</button>
-        <p class="small left">${left <= warnSeconds ? say('kiosk-left', { seconds: left }) : ''}</p>
+        <p class="small left">${
+          remainingSeconds <= warnSeconds ? say('kiosk-left', { seconds: remainingSeconds }) : ''
+        }</p>
       </main>`;
   }
 
@@ -189,10 +191,10 @@ export class Kiosk {
   signIn(event) {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
-    const missing = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
-    if (missing) {
+    const emptyField = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
+    if (emptyField) {
       // a scanner's trailing Enter submits the form too early
-      missing.focus();
+      emptyField.focus();
       return;
     }
     const body = Object.fromEntries(new FormData(form));
@@ -209,9 +211,9 @@ export class Kiosk {
    * @param {() => Promise<Visit>} work
    */
   async attempt(work) {
-    const began = {};
-    this.attempted = began;
-    const isAbandoned = () => this.attempted !== began || !this.isBusy;
+    const attemptToken = {};
+    this.attempted = attemptToken;
+    const isAbandoned = () => this.attempted !== attemptToken || !this.isBusy;
     this.isBusy = true;
     this.notice = '';
     this.show();

@@ -28,48 +28,60 @@ const rotationGainMin = 1.3;
  * @param {Schemas['Seat'][]} seats
  * @param {Schemas['PlanShape'][]} shapes
  * @param {Size} screen
- * @param {boolean} mayTurn
+ * @param {boolean} canRotate
  * @param {Schemas['Picture']} [picture]
  * @returns {Layout & {isBeside: boolean}} `isBeside` is true if the seat count goes beside the plan instead of above it
  */
-export function arrange(seats, shapes, screen, mayTurn, picture) {
-  const sorted = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
-  const drawn =
-    !sorted.length || sorted.some((seat) => !seat.position)
+export function arrange(seats, shapes, screen, canRotate, picture) {
+  const sortedSeats = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
+  const positionedLayout =
+    !sortedSeats.length || sortedSeats.some((seat) => !seat.position)
       ? undefined
       : picture?.hash
-        ? layoutOnPicture(sorted, shapes, picture)
-        : layoutFromPositions(sorted, shapes);
+        ? layoutOnPicture(sortedSeats, shapes, picture)
+        : layoutFromPositions(sortedSeats, shapes);
   // The fractions of the screen that hall.css leaves for the plan.
-  const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
-  const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
-  const choices = (screen.width > screen.height ? [above, beside] : [above]).flatMap((room) =>
-    (drawn ? [drawn, ...(mayTurn ? [rotated(drawn)] : [])] : [layoutInRows(sorted, room)]).map((layout, at) => ({
-      ...layout,
-      isBeside: room === beside,
-      worth: scaleIn(room, layout) / (at ? rotationGainMin : 1),
-    })),
+  const sizeBelowCount = {
+    width: screen.width * 0.96,
+    height: screen.height - 0.27 * Math.min(screen.width, screen.height),
+  };
+  const sizeBesideCount = { width: screen.width * 0.73, height: screen.height * 0.94 };
+  const choices = (screen.width > screen.height ? [sizeBelowCount, sizeBesideCount] : [sizeBelowCount]).flatMap(
+    (availableSize) =>
+      (positionedLayout
+        ? [positionedLayout, ...(canRotate ? [rotateLayout(positionedLayout)] : [])]
+        : [layoutInRows(sortedSeats, availableSize)]
+      ).map((layout, at) => ({
+        ...layout,
+        isBeside: availableSize === sizeBesideCount,
+        worth: scaleToFit(availableSize, layout) / (at ? rotationGainMin : 1),
+      })),
   );
   return choices.reduce((best, each) => (each.worth > best.worth ? each : best));
 }
 
-/** @param {Size} room @param {Size} plan */
-const scaleIn = (room, plan) => Math.min(room.width / plan.width, room.height / plan.height);
+/** @param {Size} availableSize @param {Size} plan */
+const scaleToFit = (availableSize, plan) =>
+  Math.min(availableSize.width / plan.width, availableSize.height / plan.height);
 
 /**
  * Lays out seats without positions in rows.
  * @param {Schemas['Seat'][]} seats
- * @param {Size} room
+ * @param {Size} availableSize
  * @returns {Layout}
  */
-function layoutInRows(seats, room) {
+function layoutInRows(seats, availableSize) {
   const sizeWith = (/** @type {number} */ columns) => ({
     width: seatPitch * columns,
     height: seatPitch * Math.max(1, Math.ceil(seats.length / columns)),
   });
   const columns = seats
     .map((_, at) => at + 1)
-    .reduce((best, each) => (scaleIn(room, sizeWith(each)) > scaleIn(room, sizeWith(best)) ? each : best), 1);
+    .reduce(
+      (best, each) =>
+        scaleToFit(availableSize, sizeWith(each)) > scaleToFit(availableSize, sizeWith(best)) ? each : best,
+      1,
+    );
   const places = seats.map((seat, at) => ({
     seat,
     x: seatPitch * ((at % columns) + 0.5),
@@ -78,9 +90,9 @@ function layoutInRows(seats, room) {
   return { ...sizeWith(columns), places, shapes: [] };
 }
 
-/** @param {Schemas['Seat'][]} seats @param {Schemas['PlanShape'][]} given @returns {Layout} */
-function layoutFromPositions(seats, given) {
-  const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) => ({
+/** @param {Schemas['Seat'][]} seats @param {Schemas['PlanShape'][]} apiShapes @returns {Layout} */
+function layoutFromPositions(seats, apiShapes) {
+  const shapes = apiShapes.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) => ({
     x,
     y,
     width,
@@ -90,25 +102,25 @@ function layoutFromPositions(seats, given) {
   }));
   const cell = seatSize(seats.map(seatPosition), shapes);
   const points = separateOverlapping(seats.map(seatPosition), cell);
-  return scaledToSvg(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => squareAround(each, cell))]);
+  return scaleToSvg(seats, { cell, points, shapes }, [...shapes, ...points.map((each) => squareAround(each, cell))]);
 }
 
 /**
  * @param {Schemas['Seat'][]} seats
- * @param {Schemas['PlanShape'][]} given
+ * @param {Schemas['PlanShape'][]} apiShapes
  * @param {Schemas['Picture']} picture
  * @returns {Layout}
  */
-function layoutOnPicture(seats, given, picture) {
-  const area = { plan: { shapes: given }, picture };
+function layoutOnPicture(seats, apiShapes, picture) {
+  const area = { plan: { shapes: apiShapes }, picture };
   const { cell, seats: points } = onPicture(seats, area);
-  const sheet = { x: 0, y: 0, ...extentOf(picture), picture };
-  const isUncropped = Math.max(sheet.width, sheet.height) <= uncroppedCellsMax * cell;
+  const pictureShape = { x: 0, y: 0, ...extentOf(picture), picture };
+  const isUncropped = Math.max(pictureShape.width, pictureShape.height) <= uncroppedCellsMax * cell;
   const boxes = points.map((each) => squareAround(each, isUncropped ? cell : cell * (1 + 2 * cropMarginCells)));
-  return scaledToSvg(
+  return scaleToSvg(
     seats,
-    { cell, points, shapes: [sheet, ...shapesOf(area)] },
-    isUncropped ? [sheet, ...boxes] : boxes,
+    { cell, points, shapes: [pictureShape, ...shapesOf(area)] },
+    isUncropped ? [pictureShape, ...boxes] : boxes,
   );
 }
 
@@ -119,19 +131,27 @@ const squareAround = ({ x, y }, size) => ({ x: x - size / 2, y: y - size / 2, wi
  * Scales a plan to SVG units.
  * @param {Schemas['Seat'][]} seats
  * @param {{cell: number, points: Point[], shapes: Shape[]}} plan
- * @param {(Point & Size)[]} boxes what must be visible
+ * @param {(Point & Size)[]} boxes the rectangles that must be visible
  * @returns {Layout}
  */
-function scaledToSvg(seats, { cell, points, shapes }, boxes) {
+function scaleToSvg(seats, { cell, points, shapes }, boxes) {
   const scale = seatPitch / cell;
   const left = Math.min(...boxes.map((each) => each.x));
   const top = Math.min(...boxes.map((each) => each.y));
-  const moved = (/** @type {Point} */ { x, y }) => ({ x: (x - left) * scale + margin, y: (y - top) * scale + margin });
+  const toSvgPoint = (/** @type {Point} */ { x, y }) => ({
+    x: (x - left) * scale + margin,
+    y: (y - top) * scale + margin,
+  });
   return {
     width: (Math.max(...boxes.map((each) => each.x + each.width)) - left) * scale + 2 * margin,
     height: (Math.max(...boxes.map((each) => each.y + each.height)) - top) * scale + 2 * margin,
-    places: seats.map((seat, at) => ({ seat, ...moved(points[at]) })),
-    shapes: shapes.map((each) => ({ ...each, ...moved(each), width: each.width * scale, height: each.height * scale })),
+    places: seats.map((seat, at) => ({ seat, ...toSvgPoint(points[at]) })),
+    shapes: shapes.map((each) => ({
+      ...each,
+      ...toSvgPoint(each),
+      width: each.width * scale,
+      height: each.height * scale,
+    })),
   };
 }
 
@@ -141,13 +161,13 @@ function scaledToSvg(seats, { cell, points, shapes }, boxes) {
  * @param {Shape[]} shapes
  */
 function seatSize(points, shapes) {
-  let free = Infinity;
+  let clearance = Infinity;
   for (const { x, y, width, height } of shapes) {
     for (const at of points) {
-      free = Math.min(free, 2 * Math.abs(Math.max(x - at.x, at.x - x - width, y - at.y, at.y - y - height)));
+      clearance = Math.min(clearance, 2 * Math.abs(Math.max(x - at.x, at.x - x - width, y - at.y, at.y - y - height)));
     }
   }
-  const size = Math.min(typicalDistance(points) ?? cellMax, Math.max(free, cellMax));
+  const size = Math.min(typicalDistance(points) ?? cellMax, Math.max(clearance, cellMax));
   return shapes.length ? Math.max(size, cellMin) : size;
 }
 
@@ -156,7 +176,7 @@ function seatSize(points, shapes) {
  * @param {Layout} plan
  * @returns {Layout}
  */
-const rotated = ({ width, height, places, shapes }) => ({
+const rotateLayout = ({ width, height, places, shapes }) => ({
   width: height,
   height: width,
   places: places.map(({ seat, x, y }) => ({ seat, x: height - y, y: x })),

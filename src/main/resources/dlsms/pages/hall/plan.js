@@ -30,23 +30,23 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
     now,
     isOpen,
   );
-  const figure = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
+  const headline = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   const counts = { free, all, count: all, context: contextOfAll(places.map(({ seat }) => seat)) };
-  const letters = Math.max(30, Math.max(width, height) / 60);
+  const captionSizeMax = Math.max(30, Math.max(width, height) / 60);
   const names = shortNames(
     places.map(({ seat }) => nameOf(seat)),
     2 * lineCharsMax,
   );
   return html`
     <main class="floor">
-      <p class="area ${kind}"><strong>${figure}</strong>
+      <p class="area ${kind}"><strong>${headline}</strong>
         ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', counts)}</span>`}
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
       <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}>
         ${shapes.map((each) => (each.picture ? backgroundPicture(each, each.picture) : outline(each)))}
         ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
-        ${shapes.map((each) => caption(each, letters))}</svg>
+        ${shapes.map((each) => caption(each, captionSizeMax))}</svg>
     </main>`;
 }
 
@@ -67,14 +67,15 @@ const outline = ({ kind, x, y, width, height }) =>
  * Renders a shape's caption. A room's name goes at the top, because seats occupy the middle. In a rotated plan, the
  * text is rotated with its shape so that it still fits.
  * @param {import('./layout.js').Shape} shape
- * @param {number} letters the maximum font size
+ * @param {number} captionSizeMax the maximum font size
  */
-function caption({ kind, x, y, width, height, text, isTurned }, letters) {
+function caption({ kind, x, y, width, height, text, isTurned }, captionSizeMax) {
   if (!text) {
     return nothing;
   }
   const [along, across] = isTurned ? [height, width] : [width, height];
-  const size = kind === 'LABEL' ? letters : Math.min(letters, Math.max(14, along / (widthInEms(text) + 1)));
+  const size =
+    kind === 'LABEL' ? captionSizeMax : Math.min(captionSizeMax, Math.max(14, along / (widthInEms(text) + 1)));
   const isRoom = kind !== 'TABLE' && kind !== 'LABEL';
   return svg`<text class="caption ${isRoom ? 'of-room' : ''}" font-size=${size}
     transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}
@@ -95,8 +96,8 @@ const widthInEms = (text) => [...text].reduce((sum, letter) => sum + (letter > '
  * @param {boolean} free
  */
 function seatPicture(seat, name, x, y, free) {
-  const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
-  const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];
+  const splitIndex = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
+  const lines = splitIndex > 0 ? [name.slice(0, splitIndex), name.slice(splitIndex + 1)] : [name];
   const size = seatPitch - 2 * seatInset;
   return svg`<g class="seat ${free ? 'free' : 'taken'}" data-seat=${seat.id ?? 0}
       transform="translate(${x - seatPitch / 2} ${y - seatPitch / 2})">

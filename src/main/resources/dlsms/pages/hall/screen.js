@@ -23,10 +23,10 @@ const reloadMillis = 15 * 60_000;
 const staleMillis = 60_000;
 
 export class Screen {
-  /** @param {HTMLElement} root @param {URLSearchParams} wanted */
-  constructor(root, wanted) {
+  /** @param {HTMLElement} root @param {URLSearchParams} urlParameters */
+  constructor(root, urlParameters) {
     this.root = root;
-    this.wanted = wanted;
+    this.wanted = urlParameters;
     this.notice = '';
     this.isBusy = false;
     /** @type {Branch[]} */
@@ -34,7 +34,7 @@ export class Screen {
     /** @type {Area[]} */
     this.areas = [];
     root.classList.add('wall');
-    root.classList.toggle('light', wanted.has('light'));
+    root.classList.toggle('light', urlParameters.has('light'));
   }
 
   async begin() {
@@ -159,23 +159,23 @@ export class Screen {
       );
     // Freeze the seat counts while offline. Otherwise seats would appear to become free as reservations end.
     const isStale = this.isStale();
-    const known = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
-    const since = { time: withDay(known, now) };
+    const seatDataTime = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
+    const textValues = { time: formatTimeWithDay(seatDataTime, now) };
     this.root.classList.toggle('stale', isStale);
     this.root.classList.toggle('plan', Boolean(layout));
     this.root.classList.toggle('beside', Boolean(layout?.isBeside));
     return html`
-      <header><h1>${area ? area.name : isStale ? say('hall-then', since) : say('hall-now')}</h1>
+      <header><h1>${area ? area.name : isStale ? say('hall-then', textValues) : say('hall-now')}</h1>
         <p class="where"><a href=${this.address(this.branch)}>${this.branch?.name}</a></p>
         <time>${clock(now)}</time></header>
       ${this.wanted.get('branch') === this.branch?.id ? nothing : this.choice()}
       ${
         layout
-          ? planOf(layout, known, Boolean(hours.closes(area.id ?? '', now)))
-          : areaCards(this.areas, seats, hours, { now, known }, (id) => this.address(this.branch, id))
+          ? planOf(layout, seatDataTime, Boolean(hours.closes(area.id ?? '', now)))
+          : areaCards(this.areas, seats, hours, { now, known: seatDataTime }, (id) => this.address(this.branch, id))
       }
       <footer>${brand()}<p role="status" class=${isStale ? 'lost' : nothing}>${
-        isStale ? say('hall-lost', since) : hours.closes('', now) ? say('hall-hint') : ''
+        isStale ? say('hall-lost', textValues) : hours.closes('', now) ? say('hall-hint') : ''
       }</p><p>${this.opening(now)}</p></footer>`;
   }
 
@@ -199,12 +199,12 @@ export class Screen {
 
   /** @param {Date} now */
   opening(now) {
-    const closes = this.hours?.closes('', now);
-    if (closes) {
-      return this.hours?.isEndless(closes, now) ? '' : say('hall-open', { time: clock(closes) });
+    const closingTime = this.hours?.closes('', now);
+    if (closingTime) {
+      return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: clock(closingTime) });
     }
-    const opens = this.hours?.opens('', now);
-    return !opens ? say('hall-closed') : say('hall-opens', { time: withDay(opens, now) });
+    const openingTime = this.hours?.opens('', now);
+    return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });
   }
 }
 
@@ -213,4 +213,5 @@ export class Screen {
  * @param {Date} moment
  * @param {Date} now
  */
-const withDay = (moment, now) => `${date(moment) === date(now) ? '' : `${shortDay(moment)} `}${clock(moment)}`;
+const formatTimeWithDay = (moment, now) =>
+  `${date(moment) === date(now) ? '' : `${shortDay(moment)} `}${clock(moment)}`;

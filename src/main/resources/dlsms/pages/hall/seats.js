@@ -24,31 +24,31 @@ export class ScreenSeats extends LiveSeats {
     }
   }
 
-  /** @param {AbortSignal} stop */
-  async keepWatching(stop) {
-    let pause = pauseMillis;
-    while (!stop.aborted) {
+  /** @param {AbortSignal} stopSignal */
+  async keepWatching(stopSignal) {
+    let delayMillis = pauseMillis;
+    while (!stopSignal.aborted) {
       try {
-        await this.watch(stop, () => {
-          pause = pauseMillis;
+        await this.watch(stopSignal, () => {
+          delayMillis = pauseMillis;
         });
       } catch {
-        pause = Math.min(2 * pause, pauseMillisMax);
+        delayMillis = Math.min(2 * delayMillis, pauseMillisMax);
       }
-      await sleep(pause);
+      await sleep(delayMillis);
     }
   }
 
   /**
    * Reads the stream until it ends.
-   * @param {AbortSignal} stop
-   * @param {() => void} heard is called whenever data arrives
+   * @param {AbortSignal} stopSignal
+   * @param {() => void} onData is called whenever data arrives
    */
-  async watch(stop, heard) {
+  async watch(stopSignal, onData) {
     const controller = new AbortController();
-    const end = () => controller.abort();
-    stop.addEventListener('abort', end);
-    let timer = setTimeout(end, silenceMillisMax);
+    const abortRequest = () => controller.abort();
+    stopSignal.addEventListener('abort', abortRequest);
+    let timer = setTimeout(abortRequest, silenceMillisMax);
     try {
       // Each stream starts with a full seat list and lasts at most half an hour, so time-dependent state is refreshed
       // regularly.
@@ -67,16 +67,16 @@ export class ScreenSeats extends LiveSeats {
       let text = '';
       const decoder = new TextDecoder();
       const reader = response.body.getReader();
-      for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+      for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
         clearTimeout(timer);
-        timer = setTimeout(end, silenceMillisMax);
-        heard();
-        text = this.takeEvents(text + decoder.decode(piece.value, { stream: true }));
+        timer = setTimeout(abortRequest, silenceMillisMax);
+        onData();
+        text = this.takeEvents(text + decoder.decode(chunk.value, { stream: true }));
         this.heardAt = Date.now();
       }
     } finally {
       clearTimeout(timer);
-      stop.removeEventListener('abort', end);
+      stopSignal.removeEventListener('abort', abortRequest);
     }
   }
 

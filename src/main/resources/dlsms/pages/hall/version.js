@@ -20,9 +20,9 @@ export const isServerReachable = () =>
  * connections.
  */
 export async function reloadIfChanged() {
-  const [before, now] = [await loadedETag, await fetchETag().catch(() => '')];
-  loadedETag = Promise.resolve(before || now);
-  if (before && now && before !== now) {
+  const [oldETag, currentETag] = [await loadedETag, await fetchETag().catch(() => '')];
+  loadedETag = Promise.resolve(oldETag || currentETag);
+  if (oldETag && currentETag && oldETag !== currentETag) {
     location.reload(); // safe, because a node has just responded
   }
 }

@@ -31,10 +31,11 @@ const durationHours = [1, 2, 3];
  */
 function roundEnd(now, millis, rules) {
   const quarter = hourMillis / 4;
-  const latest = now + (rules.minutes_max ?? Infinity) * minuteMillis;
-  const round = Math.min(Math.round((now + millis) / quarter), Math.floor(latest / quarter)) * quarter;
-  const isAllowed = (rules.length_step_minutes ?? 1) === 1 && round - now > (rules.minutes_min ?? 0) * minuteMillis;
-  return isAllowed ? round : Math.min(now + millis, latest);
+  const latestEnd = now + (rules.minutes_max ?? Infinity) * minuteMillis;
+  const roundedEnd = Math.min(Math.round((now + millis) / quarter), Math.floor(latestEnd / quarter)) * quarter;
+  const isAllowed =
+    (rules.length_step_minutes ?? 1) === 1 && roundedEnd - now > (rules.minutes_min ?? 0) * minuteMillis;
+  return isAllowed ? roundedEnd : Math.min(now + millis, latestEnd);
 }
 
 /** Maps each kiosk action to its API method. */
@@ -77,20 +78,20 @@ export class Visit {
   /**
    * Loads the user's reservations and the free seats. The fields are updated together at the end, because the page may
    * render during loading.
-   * @param {string} [done]
+   * @param {string} [confirmation]
    */
-  async look(done = '') {
+  async look(confirmation = '') {
     const { branches } = await this.ask('/v1/branches');
     this.branch = (branches.find((/** @type {{id: string}} */ each) => each.id === this.branch) ?? branches[0])?.id;
-    const place = `/v1/branches/${encodeURIComponent(this.branch)}`;
-    const hours = await this.ask(`${place}/openDays?day_count=2`);
-    const { areas } = await this.ask(`${place}/areas`);
+    const branchPath = `/v1/branches/${encodeURIComponent(this.branch)}`;
+    const hours = await this.ask(`${branchPath}/openDays?day_count=2`);
+    const { areas } = await this.ask(`${branchPath}/areas`);
     useZone(hours.time_zone);
     const statuses = 'statuses=CONFIRMED&statuses=CHECKED_IN';
     const answer = await this.ask(`/v1/users/me/reservations?upcoming_only=true&${statuses}`);
-    const next = /** @type {Reservation[]} */ (answer.reservations).slice(0, 2);
+    const nextReservations = /** @type {Reservation[]} */ (answer.reservations).slice(0, 2);
     const mine = await Promise.all(
-      next.map(async (reservation) => {
+      nextReservations.map(async (reservation) => {
         const seat = `/v1/seats/${reservation.seat_id}`;
         const [{ label }, actions] = await Promise.all([this.ask(seat), this.ask(`${seat}/actions`)]);
         return { reservation, label: label || String(reservation.seat_id), actions };
@@ -98,22 +99,22 @@ export class Visit {
     );
     const { seats } = hasStartedReservation(mine)
       ? { seats: [] }
-      : await this.ask(`${place}/seats?available_only=true`);
+      : await this.ask(`${branchPath}/seats?available_only=true`);
     this.names = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
     this.open = mergedPeriods(hours.days);
     this.free = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) => byName(nameOf(one), nameOf(other)));
     const first = this.free.find((seat) => !isRoom(seat)) ?? this.free[0];
     this.area = this.free.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
     this.mine = mine;
-    this.done = done;
+    this.done = confirmation;
     return this;
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
   view(isBusy, attempt) {
-    const { asked } = this;
-    if (asked) {
-      const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.proven(asked, digits));
+    const { asked: pendingAction } = this;
+    if (pendingAction) {
+      const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.proven(pendingAction, digits));
       return digitsForm(send, () =>
         attempt(async () => {
           this.asked = undefined;
@@ -130,25 +131,33 @@ export class Visit {
   /** @param {Visit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
   card({ reservation, label, actions }, isBusy, attempt) {
     const isPresent = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
-    const offered = (actions.actions ?? []).flatMap((each) =>
+    const kioskActions = (actions.actions ?? []).flatMap((each) =>
       (each.kind === 'CHECK_IN' && !isPresent) || each.kind === 'END' ? [{ ...each, kind: each.kind }] : [],
     );
-    const actionsApply = actions.reservation_id === reservation.id;
-    const possible = offered.filter((each) => actionsApply && (each.allowed || each.reason === 'CODE_NEEDED'));
-    const refused = offered.find((each) => actionsApply && !possible.length && each.kind === 'CHECK_IN');
+    const isSameReservation = actions.reservation_id === reservation.id;
+    const allowedActions = kioskActions.filter(
+      (each) => isSameReservation && (each.allowed || each.reason === 'CODE_NEEDED'),
+    );
+    const refusedCheckIn = kioskActions.find(
+      (each) => isSameReservation && !allowedActions.length && each.kind === 'CHECK_IN',
+    );
     const from = time(reservation.start_time);
     const times = { from: clock(from), until: formatEnd(time(reservation.end_time), from) };
     return html`
       <section class="card">
         <h2>${say('kiosk-seat', { label, context: contextOf(reservation.group_room) })}</h2>
         <p>${say('kiosk-times', times)}</p>
-        ${possible.map(
+        ${allowedActions.map(
           ({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
             @click=${() => attempt(() => this.proven((code) => this.act(reservation, kind, label, code)))}>
             ${say(`kiosk-${kind}`)}</button>`,
         )}
-        ${refused ? html`<p class="small">${sentence({ ...refused, detail: refused.text })}</p>` : nothing}
+        ${
+          refusedCheckIn
+            ? html`<p class="small">${sentence({ ...refusedCheckIn, detail: refusedCheckIn.text })}</p>`
+            : nothing
+        }
       </section>`;
   }
 
@@ -156,9 +165,11 @@ export class Visit {
    * @param {Reservation} reservation @param {keyof typeof methods} kind @param {string} label @param {string} [code]
    */
   async act(reservation, kind, label, code) {
-    const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
-    const context = contextOf(after.group_room);
-    return this.look(say(`kiosk-${kind}-done`, { label, context, until: formatEnd(time(after.end_time)) }));
+    const updatedReservation = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
+    const context = contextOf(updatedReservation.group_room);
+    return this.look(
+      say(`kiosk-${kind}-done`, { label, context, until: formatEnd(time(updatedReservation.end_time)) }),
+    );
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
@@ -211,9 +222,9 @@ export class Visit {
       await work(digits);
       this.asked = undefined;
     } catch (error) {
-      const isNeeded = error instanceof Problem && error.reason === 'CODE_NEEDED';
-      this.asked = isNeeded || (digits && error instanceof Problem && error.allowsAnotherCode) ? work : undefined;
-      if (!isNeeded) {
+      const isCodeNeeded = error instanceof Problem && error.reason === 'CODE_NEEDED';
+      this.asked = isCodeNeeded || (digits && error instanceof Problem && error.allowsAnotherCode) ? work : undefined;
+      if (!isCodeNeeded) {
         throw error;
       }
     }
@@ -230,9 +241,12 @@ export class Visit {
       seat.available_until ? time(seat.available_until).getTime() : Infinity,
       this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
     );
-    const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString(), code });
+    const newReservation = await this.change(`/v1/seats/${seat.id}:sitDown`, {
+      end_time: new Date(end).toISOString(),
+      code,
+    });
     const [label, context] = [nameOf(seat), contextOf(isRoom(seat))];
-    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(time(taken.end_time)) }));
+    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(time(newReservation.end_time)) }));
   }
 
   /**

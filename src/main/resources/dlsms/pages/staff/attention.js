@@ -33,19 +33,19 @@ export async function loadAttention() {
   if (!branch || !may('desk')) {
     return;
   }
-  const number = ++requestNumbers.asked;
+  const requestNumber = ++requestNumbers.asked;
   /** @type {[{reservations: import('./desk.js').Reservation[]}, Schemas['BookingRules'][]]} */
-  const [{ reservations }, all] = await Promise.all([
+  const [{ reservations }, libraryRules] = await Promise.all([
     may('manage') ? ask(`${branchPath(branch)}/approvals`) : { reservations: [] },
     allRules(),
   ]);
-  const rules = all.filter((each) => !each.branch || each.branch === branch);
+  const rules = libraryRules.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
   const areas = rules.some((each) => each.presence === 'code')
     ? (await ask(`${branchPath(branch)}/presence`)).areas
     : [];
-  if (number > requestNumbers.answered) {
-    requestNumbers.answered = number;
+  if (requestNumber > requestNumbers.answered) {
+    requestNumbers.answered = requestNumber;
     latestAttention = {
       branch,
       approvals: reservations,
@@ -72,14 +72,14 @@ export async function loadLending() {
   if (!branch || !may('desk')) {
     return;
   }
-  const number = ++lending.asked;
+  const requestNumber = ++lending.asked;
   /** @type {[{allocations: Schemas['Allocation'][]}, {loans: Schemas['Loan'][]}]} */
   const [{ allocations }, { loans }] = await Promise.all([
     ask('/v1/allocations'),
     ask(`${branchPath(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
   ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
-  if (number > lending.answered) {
-    lending.answered = number;
+  if (requestNumber > lending.answered) {
+    lending.answered = requestNumber;
     const awaitingNumber = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
     Object.assign(lending, { branch, awaited: may('manage') ? awaitingNumber : [], overdue: loans.length });
   }

@@ -12,9 +12,9 @@ import { desk, sayOfSeat, seatName } from './desk.js';
 /** The effects that don't cause the API to refuse a change. */
 const nonBlockingEffects = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
 
-const counts = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...nonBlockingEffects]);
+const effectNames = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...nonBlockingEffects]);
 
-/** @param {Preview[]} previews @param {typeof counts[number]} name */
+/** @param {Preview[]} previews @param {typeof effectNames[number]} name */
 const sum = (previews, name) => previews.reduce((total, each) => total + (each[`${name}_count`] ?? 0), 0);
 
 /** @param {Preview[]} previews */
@@ -29,7 +29,7 @@ const seatText = (text, seat = '') =>
   sayOfSeat(text, [...(desk.live?.seats.values() ?? [])].find((each) => seatName(each) === seat)?.id, { seat });
 
 /** @param {Schemas['AffectedReservation']} each */
-function effect(each) {
+function describeEffect(each) {
   switch (each.effect) {
     case 'SHORTENED':
       return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
@@ -42,7 +42,7 @@ function effect(each) {
 
 /** @param {Preview[]} previews */
 export const effects = (previews) => html`
-  <p role="status">${counts
+  <p role="status">${effectNames
     .filter((name) => sum(previews, name))
     .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) }))
     .join(' · ')}</p>
@@ -55,7 +55,7 @@ export const effects = (previews) => html`
         (each) => html`
       <li>${each.user_name} <small>${seatText('staff.seat-named', each.seat)},
         ${datedPeriod(each.start_time, each.end_time)}</small>
-        <span class="turns">→</span> ${effect(each)}</li>`,
+        <span class="turns">→</span> ${describeEffect(each)}</li>`,
       )}</ul>`
       : nothing
   }`;
@@ -69,14 +69,14 @@ export const effects = (previews) => html`
 export function previewedHours(path, previewPath) {
   /** @type {Preview[]} */
   let previews = [];
-  const otherCounts = () => nonBlockingEffects.map((name) => sum(previews, name));
+  const nonBlockingCounts = () => nonBlockingEffects.map((name) => sum(previews, name));
   return {
     view: () =>
-      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || otherCounts().some(Boolean) ? effects(previews) : nothing,
+      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || nonBlockingCounts().some(Boolean) ? effects(previews) : nothing,
     send: async (/** @type {object} */ body) => {
-      const shown = otherCounts().join();
+      const shownCounts = nonBlockingCounts().join();
       previews = [await ask(previewPath, { verb: 'POST', body })];
-      if (!affectedCount(previews) && otherCounts().some(Boolean) && otherCounts().join() !== shown) {
+      if (!affectedCount(previews) && nonBlockingCounts().some(Boolean) && nonBlockingCounts().join() !== shownCounts) {
         throw new Problem(400, { detail: say('staff.preview-confirm') });
       }
       await ask(path, { verb: 'POST', body });

@@ -64,14 +64,14 @@ export const desk = {
   page: undefined,
 };
 
-let draw = () => {};
+let renderPage = () => {};
 
 /** @param {() => void} renderer */
 export function setRenderer(renderer) {
-  draw = renderer;
+  renderPage = renderer;
 }
 
-export const show = () => draw();
+export const show = () => renderPage();
 
 /**
  * Loads all pages of a list.
@@ -80,14 +80,14 @@ export const show = () => draw();
  * @returns {Promise<any[]>}
  */
 export async function loadAllPages(path, name) {
-  const found = [];
+  const items = [];
   let token = '';
   do {
     const answer = await ask(path + (token && `&page_token=${encodeURIComponent(token)}`));
-    found.push(...answer[name]);
+    items.push(...answer[name]);
     token = answer.next_page_token;
   } while (token);
-  return found;
+  return items;
 }
 
 /** @param {string} branch */
@@ -117,10 +117,10 @@ export const awaitPendingReads = () => Promise.allSettled(pendingReads);
  */
 export async function refreshInBackground(work) {
   const { page } = desk;
-  const answered = work();
-  pendingReads.add(answered);
+  const request = work();
+  pendingReads.add(request);
   try {
-    await answered;
+    await request;
     if (desk.problem === lastRefreshError) {
       desk.problem = ''; // the server is responding again
     }
@@ -132,7 +132,7 @@ export async function refreshInBackground(work) {
       retryTimer = setTimeout(() => page === desk.page && refreshInBackground(work), retryMillis);
     }
   } finally {
-    pendingReads.delete(answered);
+    pendingReads.delete(request);
   }
   show();
 }
@@ -142,17 +142,17 @@ export async function refreshInBackground(work) {
  * @param {() => Promise<void>} work
  */
 export async function loadOptional(work) {
-  const answered = work();
-  pendingReads.add(answered);
+  const request = work();
+  pendingReads.add(request);
   try {
-    await answered;
+    await request;
     show();
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;
     }
   } finally {
-    pendingReads.delete(answered);
+    pendingReads.delete(request);
   }
 }
 
@@ -163,11 +163,11 @@ let currentAction = { done: Promise.resolve(), pressed: /** @type {Element | nul
  * Runs an action and shows any refusal. Only one action runs at a time: a second press of the same button is ignored,
  * and a press of another button is queued.
  * @param {() => Promise<void>} work
- * @param {string} [said] the confirmation message
+ * @param {string} [confirmation] the confirmation message
  */
-export async function attempt(work, said = '') {
-  const pressed = document.activeElement;
-  if (desk.isBusy && pressed === currentAction.pressed) {
+export async function attempt(work, confirmation = '') {
+  const pressedButton = document.activeElement;
+  if (desk.isBusy && pressedButton === currentAction.pressed) {
     return;
   }
   while (desk.isBusy) {
@@ -179,7 +179,7 @@ export async function attempt(work, said = '') {
     done: new Promise((resolve) => {
       finish = () => resolve(undefined);
     }),
-    pressed,
+    pressed: pressedButton,
   };
   desk.problem = '';
   desk.refusal = '';
@@ -188,14 +188,14 @@ export async function attempt(work, said = '') {
     desk.said = '';
     show();
   }
-  const slow = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
+  const busyTimer = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
   try {
     await work();
-    desk.said ||= said;
+    desk.said ||= confirmation;
   } catch (error) {
     showRefusal(error);
   } finally {
-    clearTimeout(slow);
+    clearTimeout(busyTimer);
     document.body.classList.remove('slow');
     desk.isBusy = false;
     finish();
@@ -206,12 +206,12 @@ export async function attempt(work, said = '') {
 
 /**
  * Clears a confirmation message after a delay.
- * @param {string} said
+ * @param {string} confirmation
  */
-function clearConfirmationLater(said) {
-  if (said) {
+function clearConfirmationLater(confirmation) {
+  if (confirmation) {
     setTimeout(() => {
-      if (desk.said === said) {
+      if (desk.said === confirmation) {
         desk.said = '';
         show();
       }
@@ -241,9 +241,9 @@ export function open(view) {
   desk.dialog = view;
   show();
   // Focus the first field instead of the close button.
-  const first =
+  const firstControl =
     document.querySelector('dialog [autofocus]') ?? document.querySelector('dialog :is(input, select, footer button)');
-  /** @type {HTMLElement | null} */ (first)?.focus();
+  /** @type {HTMLElement | null} */ (firstControl)?.focus();
 }
 
 export function close() {
@@ -297,8 +297,8 @@ export async function enter(user) {
   rememberLanguage(user);
   if (isStaff()) {
     await refreshBranches();
-    const last = desk.branches.find((each) => each.id === localStorage.getItem(lastBranchKey));
-    await selectBranch(last?.id ?? desk.branches[0]?.id ?? '');
+    const lastBranch = desk.branches.find((each) => each.id === localStorage.getItem(lastBranchKey));
+    await selectBranch(lastBranch?.id ?? desk.branches[0]?.id ?? '');
   } else {
     desk.page = undefined; // the page was opened before sign-in and has no data
   }
@@ -388,9 +388,12 @@ export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'sta
  * @param {Seat[]} seatList
  */
 export function seatCount(seatList) {
-  const rooms = seatList.filter(isRoom).length;
-  const desks = seatList.length - rooms;
-  return [(desks || !rooms) && count('staff.seat-count', desks), rooms && count('staff.room-count', rooms)]
+  const roomCount = seatList.filter(isRoom).length;
+  const deskCount = seatList.length - roomCount;
+  return [
+    (deskCount || !roomCount) && count('staff.seat-count', deskCount),
+    roomCount && count('staff.room-count', roomCount),
+  ]
     .filter(Boolean)
     .join(' · ');
 }

@@ -15,19 +15,19 @@ export function openDialog(dialog) {
     dialog.showModal();
     return;
   }
-  const old = /** @type {HTMLElement} */ (dialog);
+  const fallbackDialog = /** @type {HTMLElement} */ (dialog);
   previousFocus = /** @type {HTMLElement | null} */ (document.activeElement);
-  old.setAttribute('open', '');
-  old.setAttribute('role', 'dialog');
-  old.setAttribute('aria-modal', 'true');
-  old.addEventListener('keydown', (event) => {
+  fallbackDialog.setAttribute('open', '');
+  fallbackDialog.setAttribute('role', 'dialog');
+  fallbackDialog.setAttribute('aria-modal', 'true');
+  fallbackDialog.addEventListener('keydown', (event) => {
     if (event.key === 'Escape') {
-      old.dispatchEvent(new Event('cancel', { cancelable: true }));
+      fallbackDialog.dispatchEvent(new Event('cancel', { cancelable: true }));
     }
   });
-  old.addEventListener('focusout', ({ relatedTarget }) => {
-    if (relatedTarget instanceof Node && !old.contains(relatedTarget)) {
-      old.querySelector('button')?.focus();
+  fallbackDialog.addEventListener('focusout', ({ relatedTarget }) => {
+    if (relatedTarget instanceof Node && !fallbackDialog.contains(relatedTarget)) {
+      fallbackDialog.querySelector('button')?.focus();
     }
   });
 }

@@ -10,9 +10,9 @@ export const storedList = (list) => localStorage.getItem(`dlsms.${list}`)?.split
  * Adds a name to a list, or removes it.
  * @param {string} list
  * @param {string} name
- * @param {boolean} isIn
+ * @param {boolean} shouldInclude
  */
-export function setInStoredList(list, name, isIn) {
+export function setInStoredList(list, name, shouldInclude) {
   const others = storedList(list).filter((each) => each !== name);
-  localStorage.setItem(`dlsms.${list}`, (isIn ? [...others, name] : others).slice(-namesMax).join('\n'));
+  localStorage.setItem(`dlsms.${list}`, (shouldInclude ? [...others, name] : others).slice(-namesMax).join('\n'));
 }

@@ -175,7 +175,7 @@ function requestedPage() {
 /** The name of the visible page. A newly selected page may still be loading. */
 let visiblePage = requestedPage();
 
-const mayEnter = () => isStaff() || may('operate');
+const hasStaffAccess = () => isStaff() || may('operate');
 
 async function showRequestedPage() {
   const name = requestedPage();
@@ -187,7 +187,7 @@ async function showRequestedPage() {
     desk.problem = '';
     desk.said = '';
     document.title = say(pages[name].title);
-    if (mayEnter()) {
+    if (hasStaffAccess()) {
       page.enter?.();
     }
   }
@@ -200,12 +200,12 @@ async function showRequestedPage() {
 
 setRenderer(() => {
   render(
-    mayEnter()
+    hasStaffAccess()
       ? workspace()
       : desk.user
-        ? forStaffOnly()
+        ? accessDeniedPage()
         : desk.isKnown
-          ? signIn(begin)
+          ? signIn(onSignedIn)
           : desk.isSlow
             ? loadingPage()
             : nothing,
@@ -228,12 +228,12 @@ const signOut = () =>
   });
 
 /** @param {import('./desk.js').User} user */
-async function begin(user) {
+async function onSignedIn(user) {
   await enter(user);
   await showRequestedPage(); // this user may have a different start page
 }
 
-const forStaffOnly = () => html`
+const accessDeniedPage = () => html`
   <main class="sign-in">
     <h1>${say('staff.desk')}</h1>
     <p>${say('staff.only-staff')}</p>
@@ -264,8 +264,8 @@ function toggleMenu() {
 
 /** @param {MouseEvent | KeyboardEvent} event */
 function collapseMenu(event) {
-  const isDone = 'key' in event ? event.key === 'Escape' : /** @type {Element} */ (event.target).closest('a');
-  if (isMenuOpen && isDone) {
+  const shouldCollapse = 'key' in event ? event.key === 'Escape' : /** @type {Element} */ (event.target).closest('a');
+  if (isMenuOpen && shouldCollapse) {
     toggleMenu();
     document.getElementById('menu-button')?.focus();
   }
@@ -371,9 +371,9 @@ const workspace = () => html`
   }`;
 
 async function start() {
-  const refused = handleSignInRedirect();
+  const refusalMessage = handleSignInRedirect();
   loadLibrary(show);
-  const slow = setTimeout(() => {
+  const slowResponseTimer = setTimeout(() => {
     desk.isSlow = true;
     show();
   }, slowResponseMillis);
@@ -393,10 +393,10 @@ async function start() {
       await new Promise((resolve) => setTimeout(resolve, slowResponseMillis));
     }
   }
-  clearTimeout(slow);
+  clearTimeout(slowResponseTimer);
   desk.isKnown = true;
   await showRequestedPage();
-  desk.problem ||= refused;
+  desk.problem ||= refusalMessage;
   show();
 }
 

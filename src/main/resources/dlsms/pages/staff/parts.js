@@ -17,12 +17,12 @@ export const value = (event) => /** @type {HTMLInputElement} */ (event.target).v
 
 /**
  * Returns a form's values by field name. A checked box has the value `on`.
- * @param {HTMLFormElement} filled
+ * @param {HTMLFormElement} formElement
  * @returns {Record<string, string>}
  */
-export const valuesOf = (filled) =>
+export const valuesOf = (formElement) =>
   Object.fromEntries(
-    [...new FormData(filled)].map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']),
+    [...new FormData(formElement)].map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']),
   );
 
 /**
@@ -37,13 +37,13 @@ export function submittedValues(event) {
 /**
  * Renders the links to the parts of a page.
  * @param {string} label
- * @param {readonly (readonly [string, import('../words.js').Text])[]} all the address and the title of each part
- * @param {string} shown the address of the visible part
+ * @param {readonly (readonly [string, import('../words.js').Text])[]} links the address and the title of each part
+ * @param {string} currentAddress the address of the visible part
  */
-export const tabs = (label, all, shown) => html`
-  <nav class="tabs no-print" aria-label=${label}>${all.map(
+export const tabs = (label, links, currentAddress) => html`
+  <nav class="tabs no-print" aria-label=${label}>${links.map(
     ([address, title]) => html`
-    <a href=${address} aria-current=${address === shown ? 'true' : nothing}>${say(title)}</a>`,
+    <a href=${address} aria-current=${address === currentAddress ? 'true' : nothing}>${say(title)}</a>`,
   )}</nav>`;
 
 export const errorAlert = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
@@ -54,20 +54,20 @@ export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff
  * Renders a dialog's form, with the submit button last.
  * @param {string} title
  * @param {Drawn | Drawn[]} content
- * @param {{text: string, send: (values: Record<string, string>) => Promise<void>, said?: string}} [does]
- * @param {Drawn} [others] additional buttons
+ * @param {{text: string, send: (values: Record<string, string>) => Promise<void>, said?: string}} [submitAction]
+ * @param {Drawn} [extraButtons] additional buttons
  */
-export const form = (title, content, does, others) => html`
+export const form = (title, content, submitAction, extraButtons) => html`
   <form class="sheet" @submit=${(/** @type {SubmitEvent} */ event) => {
     const values = submittedValues(event);
-    return does && attempt(() => does.send(values), does.said);
+    return submitAction && attempt(() => submitAction.send(values), submitAction.said);
   }}>
     <header class="row"><h2 class="grow" id="dialog-title">${title}</h2>
       <button type="button" class="quiet close" aria-label=${say('staff.close')} @click=${close}>✕</button></header>
     ${errorAlert()}
     ${content}
-    <footer class="row">${others ?? nothing}<span class="grow"></span>
-      ${does ? html`<button class="main">${does.text}</button>` : nothing}</footer>
+    <footer class="row">${extraButtons ?? nothing}<span class="grow"></span>
+      ${submitAction ? html`<button class="main">${submitAction.text}</button>` : nothing}</footer>
   </form>`;
 
 /**
@@ -83,18 +83,20 @@ export const field = (label, name, text = '', options = {}) => html`
       maxlength=${options.max ?? 200} placeholder=${options.hint ?? nothing} min=${options.least ?? nothing}
       max=${options.most ?? nothing} autocomplete="off" ?autofocus=${options.focus}></label>`;
 
-const foundMax = 8;
+const searchResultsMax = 8;
 
 /**
  * @param {string} text a card number, an ID or a name
  * @returns {Promise<import('./desk.js').User[]>}
  */
 export const findPeople = async (text) =>
-  (await ask(`/v1/users?page_size=${foundMax}&query=${encodeURIComponent(text)}`)).users;
+  (await ask(`/v1/users?page_size=${searchResultsMax}&query=${encodeURIComponent(text)}`)).users;
 
 /** Returns a hint if `findPeople` may have left out matches. @param {unknown[]} people */
 export const moreHint = (people) =>
-  people.length < foundMax ? '' : say('today.found-first', { number: foundMax, count: foundMax });
+  people.length < searchResultsMax
+    ? ''
+    : say('today.found-first', { number: searchResultsMax, count: searchResultsMax });
 
 /** @param {string} label @param {string} name @param {boolean} [isOn] @param {(event: Event) => void} [changed] */
 export const checkbox = (label, name, isOn, changed) => html`
@@ -126,8 +128,8 @@ export const areaChoices = () => desk.areas.map((each) => ({ id: each.id ?? '', 
  */
 export function unavailableReason(seat, from, until) {
   const closures = seat.taken.filter((each) => each.closed);
-  const soon = new Date(+libraryNow() + 60_000);
-  const isClosedIndefinitely = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), soon));
+  const inOneMinute = new Date(+libraryNow() + 60_000);
+  const isClosedIndefinitely = isClosed(seat) && !closures.some((each) => overlaps(each, libraryNow(), inOneMinute));
   if (isClosedIndefinitely || closures.some((each) => overlaps(each, from, until))) {
     return say('today.key-closed');
   }
@@ -144,12 +146,12 @@ export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>
   from && time(from) < until ? say('staff.maybe-taken') : '';
 
 /**
- * @param {(seat: import('./desk.js').Seat) => boolean} [fits]
+ * @param {(seat: import('./desk.js').Seat) => boolean} [predicate]
  * @param {(seat: import('./desk.js').Seat) => string} [note]
  */
-export const seatChoices = (fits = () => true, note = () => '') =>
+export const seatChoices = (predicate = () => true, note = () => '') =>
   seats()
-    .filter(fits)
+    .filter(predicate)
     .map((seat) => ({
       id: seat.id ?? 0,
       text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · '),

@@ -22,9 +22,9 @@ const currentRead = () =>
 
 /** @param {() => Promise<void>} request */
 function run(request) {
-  const done = loadOptional(request);
+  const completion = loadOptional(request);
   show();
-  return done;
+  return completion;
 }
 
 /**
@@ -63,13 +63,13 @@ export const isLoaded = () => Boolean(currentRead()?.isLoaded);
 /**
  * Renders the page's content once its data has loaded, and a loading or error message until then.
  * @param {() => Drawn} view
- * @param {string} [empty] replaces the view if it is not an empty string
+ * @param {string} [emptyText] replaces the view if it is not an empty string
  * @returns {Drawn}
  */
-export function loaded(view, empty = '') {
+export function loaded(view, emptyText = '') {
   const read = currentRead();
   if (read) {
-    return whenLoaded(read, view, empty);
+    return whenLoaded(read, view, emptyText);
   }
   return desk.problem ? nothing : loading(); // the branch is still being opened
 }

@@ -44,17 +44,17 @@ const postPersistently = (path, body, intent) => ask(path, { verb: 'POST', body,
 export const act = (work, showsResult = false) =>
   attempt(async () => {
     const { undo } = page;
-    let isOver = true;
+    let isOutcomeKnown = true;
     let hasFailed = false;
     try {
       page.said = await work();
       page.chosen = undefined;
     } catch (error) {
-      isOver = !(error instanceof Problem && error.isPassing);
+      isOutcomeKnown = !(error instanceof Problem && error.isPassing);
       hasFailed = true;
       throw error;
     } finally {
-      page.undo = isOver && page.undo === undo ? undefined : page.undo;
+      page.undo = isOutcomeKnown && page.undo === undo ? undefined : page.undo;
       if (hasFailed || !showsResult) {
         await refreshAfter(hasFailed).catch((error) => {
           error.message = `${page.said} ${error.message}`.trim(); // a success must not look like a failure
@@ -72,24 +72,26 @@ function confirmSeat(id, until) {
 
 /**
  * Creates the reservations atomically.
- * @param {Wanted[]} all
+ * @param {Wanted[]} batch
  * @param {People} [people]
  * @returns {Promise<Reservation[]>}
  */
-const create = async (all, people) =>
-  all.length > 1 ? createBatch(all, people) : [await postPersistently('/v1/reservations', { ...all[0], ...people })];
+const create = async (batch, people) =>
+  batch.length > 1
+    ? createBatch(batch, people)
+    : [await postPersistently('/v1/reservations', { ...batch[0], ...people })];
 
 /**
  * Shows new reservations, and returns the confirmation message.
- * @param {Reservation[]} all
+ * @param {Reservation[]} batch
  */
-async function showReserved(all) {
-  const [first] = all;
+async function showReserved(batch) {
+  const [first] = batch;
   const seat = first.seat_id;
   const isAhead = Boolean(page.start);
-  await addOwn(all);
+  await addOwn(batch);
   Object.assign(page, { together: 1, weeks: 1, isAsking: false });
-  const isOnPlan = !first.party && all.every((each) => +time(each.start_time) === page.start?.getTime());
+  const isOnPlan = !first.party && batch.every((each) => +time(each.start_time) === page.start?.getTime());
   if (first.party?.guests.length || isPending(first) || (time(first.start_time) > libraryNow() && !isOnPlan)) {
     page.start = undefined;
     go('mine');
@@ -101,28 +103,28 @@ async function showReserved(all) {
     : confirmation;
   return isPending(first)
     ? say('party.said-held', seatTextValues(seat))
-    : all.length > 1
-      ? say('several.said', { count: all.length })
+    : batch.length > 1
+      ? say('several.said', { count: batch.length })
       : message;
 }
 
 /**
  * Creates a batch of reservations. If one is refused, reports its seat and day and offers to reserve the other weeks.
- * @param {Wanted[]} all
+ * @param {Wanted[]} batch
  * @param {People} [people]
  */
-async function createBatch(all, people) {
+async function createBatch(batch, people) {
   try {
-    return (await postPersistently('/v1/reservations:batchCreate', { reservations: all, ...people })).reservations;
+    return (await postPersistently('/v1/reservations:batchCreate', { reservations: batch, ...people })).reservations;
   } catch (error) {
     if (error instanceof Problem && error.details.item) {
       const { item, ...details } = error.details;
-      const { seat_id: seat, start_time: start } = all[Number(item) - 1];
+      const { seat_id: seat, start_time: start } = batch[Number(item) - 1];
       const day = shortDay(start);
       error.message = `${seatName(seat)}, ${day}: ${sentence({ reason: error.reason, details })}`;
-      const others = all.filter((each) => each.start_time.getTime() !== start.getTime());
-      if (others.length) {
-        page.wayOut = { text: say('several.without', { day }), act: () => reserveAll(others, people) };
+      const otherWeeks = batch.filter((each) => each.start_time.getTime() !== start.getTime());
+      if (otherWeeks.length) {
+        page.wayOut = { text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) };
       }
     }
     throw error;
@@ -134,27 +136,27 @@ async function createBatch(all, people) {
  * them.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
-const shorterOfferHandler = ([first, ...more], people, retry) =>
+const offerEarlierEndOnRefusal = ([first, ...rest], people, retry) =>
   alternativeOfferHandler({
     wanted: { ...first, ...people },
-    ends: more.length ? [] : undefined,
+    ends: rest.length ? [] : undefined,
     until: (end) => ({
       text: say('out.instead', { when: period(first.start_time, end) }),
       act: () => retry({ ...first, end_time: end }),
     }),
   });
 
-/** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
-export function reserveAll(all, people) {
-  const refused = shorterOfferHandler(all, people, (shorter) => reserveAll([shorter], people));
+/** @param {Wanted[]} batch @param {People} [people] @returns {Promise<void>} */
+export function reserveAll(batch, people) {
+  const onRefusal = offerEarlierEndOnRefusal(batch, people, (shorterRequest) => reserveAll([shorterRequest], people));
   return act(
     () =>
-      create(all, people).then(showReserved, (error) => {
-        if (all.length === 1 && isTaken(error)) {
-          page.chosen = all[0].seat_id; // the sheet then offers the nearest free seat
+      create(batch, people).then(showReserved, (error) => {
+        if (batch.length === 1 && isTaken(error)) {
+          page.chosen = batch[0].seat_id; // the sheet then offers the nearest free seat
           throw error;
         }
-        return refused(error);
+        return onRefusal(error);
       }),
     true,
   );
@@ -162,32 +164,33 @@ export function reserveAll(all, people) {
 
 /**
  * Lets the server choose the seats, or joins the waitlist if nothing fits.
- * @param {AnySeats} wish
- * @param {Wanted[]} instead the seats to reserve while an upgrade is in progress
+ * @param {AnySeats} request
+ * @param {Wanted[]} fallbackSeats the seats to reserve while an upgrade is in progress
  * @returns {Promise<void>}
  */
-export function reserveAny(wish, instead) {
-  const retry = (/** @type {Wanted} */ shorter) => reserveAny({ ...wish, end_time: shorter.end_time }, [shorter]);
-  const refused = shorterOfferHandler(instead, undefined, retry);
-  return act(() => createAny(wish, instead).catch(refused), true);
+export function reserveAny(request, fallbackSeats) {
+  const retry = (/** @type {Wanted} */ shorterRequest) =>
+    reserveAny({ ...request, end_time: shorterRequest.end_time }, [shorterRequest]);
+  const onRefusal = offerEarlierEndOnRefusal(fallbackSeats, undefined, retry);
+  return act(() => createAny(request, fallbackSeats).catch(onRefusal), true);
 }
 
-/** @param {AnySeats} wish @param {Wanted[]} instead */
-async function createAny(wish, instead) {
+/** @param {AnySeats} request @param {Wanted[]} fallbackSeats */
+async function createAny(request, fallbackSeats) {
   const { area } = page;
-  const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(instead[0].seat_id ?? 0)?.area];
+  const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(fallbackSeats[0].seat_id ?? 0)?.area];
   // Identify the request by the user's selection, because its body also changes with the clock and the free seats.
-  const intent = JSON.stringify([page.branch, area, page.start, page.minutes, wish.together, [...page.features]]);
+  const intent = JSON.stringify([page.branch, area, page.start, page.minutes, request.together, [...page.features]]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
   const { reservations, waitlist_entry: entry } = await postPersistently(
     '/v1/reservations:any',
-    { ...wish, join_waitlist: true },
+    { ...request, join_waitlist: true },
     intent,
   ).catch(async (error) => {
     if (!error.needsUpgrade) {
       throw error;
     }
-    return { reservations: await create(instead) };
+    return { reservations: await create(fallbackSeats) };
   });
   if (entry) {
     return showWaiting(entry, say('any.full'));
@@ -216,7 +219,8 @@ export const reserve = (seat, from, until, people) =>
  * @param {string} [digits]
  * @returns {Promise<void>}
  */
-export const actWithProof = (work, digits) => act(() => withProof(work, digits, (typed) => actWithProof(work, typed)));
+export const actWithProof = (work, digits) =>
+  act(() => withProof(work, digits, (enteredDigits) => actWithProof(work, enteredDigits)));
 
 /** @param {Seat} seat @param {Date} until */
 export const sitDown = (seat, until) =>
@@ -228,31 +232,35 @@ export const sitDown = (seat, until) =>
 /**
  * Moves a reservation to another seat, or to another time if one is given.
  *
- * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
+ * @param {Reservation} oldReservation @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
  * @returns {Promise<void>}
  */
-export function moveTo(old, seat, times) {
-  const refused =
+export function moveTo(oldReservation, seat, times) {
+  const onRefusal =
     times
     && alternativeOfferHandler({
       wanted: { seat_id: seat.id, ...times },
-      old,
+      old: oldReservation,
       until: (end) => ({
         text: say('change.to', { when: period(times.start_time, end) }),
-        act: () => moveTo(old, seat, { ...times, end_time: end }),
+        act: () => moveTo(oldReservation, seat, { ...times, end_time: end }),
       }),
     });
-  return actWithProof((code) => move(old, seat, times, code).catch(refused));
+  return actWithProof((code) => move(oldReservation, seat, times, code).catch(onRefusal));
 }
 
 /**
- * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
+ * @param {Reservation} oldReservation @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
  * @param {string} [code]
  */
-async function move(old, seat, times, code) {
-  const moved = await post(`/v1/reservations/${old.id}:move`, { seat_id: seat.id, code, ...times });
-  const [from, until] = [time(moved.start_time), time(moved.end_time)];
-  const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
+async function move(oldReservation, seat, times, code) {
+  const movedReservation = await post(`/v1/reservations/${oldReservation.id}:move`, {
+    seat_id: seat.id,
+    code,
+    ...times,
+  });
+  const [from, until] = [time(movedReservation.start_time), time(movedReservation.end_time)];
+  const oldTimes = times && { start_time: time(oldReservation.start_time), end_time: time(oldReservation.end_time) };
   const name = seatName(seat.id);
   page.undo =
     times && from <= libraryNow()
@@ -260,8 +268,8 @@ async function move(old, seat, times, code) {
       : {
           // a started reservation can't be moved back
           text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
-          freed: [old],
-          act: () => moveTo(moved, { id: old.seat_id }, before),
+          freed: [oldReservation],
+          act: () => moveTo(movedReservation, { id: oldReservation.seat_id }, oldTimes),
         };
   if (page.changing) {
     go('mine');
@@ -271,54 +279,62 @@ async function move(old, seat, times, code) {
 
 /**
  * Reports that a seat is occupied or broken, which moves the user to an equivalent one if possible.
- * @param {Reservation} old
+ * @param {Reservation} oldReservation
  * @param {'OCCUPIED' | 'BROKEN'} kind
  */
-export const reportProblem = (old, kind) =>
+export const reportProblem = (oldReservation, kind) =>
   actWithProof(async (code) => {
-    const now = await post(`/v1/reservations/${old.id}:reportProblem`, { kind, code });
-    rememberSeat(now.seat_id);
-    if (now.id === old.id) {
+    const currentReservation = await post(`/v1/reservations/${oldReservation.id}:reportProblem`, { kind, code });
+    rememberSeat(currentReservation.seat_id);
+    if (currentReservation.id === oldReservation.id) {
       page.notice = say('problem.none-free');
       return '';
     }
-    const text = say('problem.moved', seatTextValues(now.seat_id));
-    page.undo = { text, freed: [old], act: () => moveTo(now, { id: old.seat_id }) };
+    const text = say('problem.moved', seatTextValues(currentReservation.seat_id));
+    page.undo = {
+      text,
+      freed: [oldReservation],
+      act: () => moveTo(currentReservation, { id: oldReservation.seat_id }),
+    };
     return text;
   });
 
-/** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
-export function change(group, what) {
+/** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} method */
+export function change(group, method) {
   const remaining = [...group]; // a retry with a code skips completed ones
   return actWithProof(async (code) => {
-    let changed;
+    let updatedReservation;
     for (; remaining.length; remaining.shift()) {
-      changed = await post(`/v1/reservations/${remaining[0].id}:${what}`, { code });
+      updatedReservation = await post(`/v1/reservations/${remaining[0].id}:${method}`, { code });
     }
     rememberSeat(group[0].seat_id);
-    if (what === 'stepAway' && !changed.away) {
+    if (method === 'stepAway' && !updatedReservation.away) {
       page.notice = say('mine.said-no-break');
       return '';
     }
-    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
+    return say(method === 'checkIn' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
   });
 }
 
 /**
  * Cancels reservations, or checks out if the user is checked in.
- * @param {Reservation[]} all
+ * @param {Reservation[]} batch
  */
-export const cancelOrCheckOut = (all) =>
+export const cancelOrCheckOut = (batch) =>
   act(async () => {
     /** @type {Reservation[]} */
-    const freed = [];
+    const freedReservations = [];
     let refusal;
-    for (const each of all) {
+    for (const each of batch) {
       try {
         await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
-        freed.push(each);
-        const remaining = [...freed];
-        page.undo = { text: say('undo.given-back', groupTextValues(freed)), freed, act: () => undoAll(remaining) };
+        freedReservations.push(each);
+        const remaining = [...freedReservations];
+        page.undo = {
+          text: say('undo.given-back', groupTextValues(freedReservations)),
+          freed: freedReservations,
+          act: () => undoAll(remaining),
+        };
       } catch (error) {
         if (!(error instanceof Problem) || error.isPassing) {
           throw error;
@@ -329,8 +345,8 @@ export const cancelOrCheckOut = (all) =>
     if (refusal) {
       throw refusal;
     }
-    rememberSeat(all[0].seat_id);
-    return say('mine.said-over', groupTextValues(all));
+    rememberSeat(batch[0].seat_id);
+    return say('mine.said-over', groupTextValues(batch));
   });
 
 /**
@@ -339,7 +355,7 @@ export const cancelOrCheckOut = (all) =>
  */
 const undoAll = (remaining) =>
   actWithProof(async (code) => {
-    const [{ seat_id: seat, end_time: until }, ...more] = remaining;
+    const [{ seat_id: seat, end_time: until }, ...rest] = remaining;
     let refusal;
     for (; remaining.length; remaining.shift()) {
       try {
@@ -354,24 +370,31 @@ const undoAll = (remaining) =>
     if (refusal) {
       throw refusal;
     }
-    return more.length ? say('several.said', { count: more.length + 1 }) : confirmSeat(seat, time(until));
+    return rest.length ? say('several.said', { count: rest.length + 1 }) : confirmSeat(seat, time(until));
   });
 
 /**
- * A cluster that is being upgraded can't undo yet, so the seat is reserved again instead.
- * @param {Reservation} old @param {string} [code]
+ * Undoes one cancellation or check-out. If the cluster does not support undo yet, reserves the seat again.
+ * @param {Reservation} oldReservation @param {string} [code]
  */
-const undoOne = (old, code) =>
-  post(`/v1/reservations/${old.id}:undo`, { code }).catch((error) => {
+const undoOne = (oldReservation, code) =>
+  post(`/v1/reservations/${oldReservation.id}:undo`, { code }).catch((error) => {
     if (error.reason !== 'UPGRADE_UNDER_WAY') {
       throw error;
     }
-    if (old.status === 'CHECKED_IN' && !old.party) {
-      return post(`/v1/seats/${old.seat_id}:sitDown`, { end_time: old.end_time, code });
+    if (oldReservation.status === 'CHECKED_IN' && !oldReservation.party) {
+      return post(`/v1/seats/${oldReservation.seat_id}:sitDown`, { end_time: oldReservation.end_time, code });
     }
-    const guests = old.party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as);
-    const times = { start_time: fromNow(time(old.start_time)), end_time: old.end_time };
-    return post('/v1/reservations', { seat_id: old.seat_id, ...times, people: old.party?.people, guests });
+    const guests = oldReservation.party?.guests
+      .filter((each) => each.answer !== 'DECLINED')
+      .map((each) => each.invited_as);
+    const times = { start_time: fromNow(time(oldReservation.start_time)), end_time: oldReservation.end_time };
+    return post('/v1/reservations', {
+      seat_id: oldReservation.seat_id,
+      ...times,
+      people: oldReservation.party?.people,
+      guests,
+    });
   });
 
 /** The extension that is offered if the usual one is refused. */
@@ -379,27 +402,27 @@ const shortExtensionMinutes = 15;
 
 /** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */
 export function changeEnd(group, end) {
-  const [old] = group;
-  const minutes = extensionMinutesFor(rulesAt(old), time(old.end_time), shortExtensionMinutes);
+  const [oldReservation] = group;
+  const minutes = extensionMinutesFor(rulesAt(oldReservation), time(oldReservation.end_time), shortExtensionMinutes);
   const findAnother = () => {
     go('seats');
-    watchSeat({ ...old, start_time: old.end_time, end_time: end.toISOString() });
+    watchSeat({ ...oldReservation, start_time: oldReservation.end_time, end_time: end.toISOString() });
   };
-  const refused = alternativeOfferHandler({
-    wanted: { seat_id: old.seat_id, start_time: time(old.start_time), end_time: end },
-    old,
-    ends: group.length > 1 ? [] : [new Date(+time(old.end_time) + minutes * 60_000)],
-    until: (sooner) => ({
+  const onRefusal = alternativeOfferHandler({
+    wanted: { seat_id: oldReservation.seat_id, start_time: time(oldReservation.start_time), end_time: end },
+    old: oldReservation,
+    ends: group.length > 1 ? [] : [new Date(+time(oldReservation.end_time) + minutes * 60_000)],
+    until: (earlierEnd) => ({
       text: say('mine.extend', { span: formatMinutes(minutes) }),
-      act: () => changeEnd(group, sooner),
+      act: () => changeEnd(group, earlierEnd),
     }),
     otherwise: (refusal) => (isTaken(refusal) ? { text: say('mine.find'), act: findAnother } : undefined),
   });
   return act(async () => {
     for (const { id } of group) {
-      await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } }).catch(refused);
+      await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } }).catch(onRefusal);
     }
-    return confirmSeat(old.seat_id, end);
+    return confirmSeat(oldReservation.seat_id, end);
   });
 }
 

@@ -10,7 +10,10 @@ import { daysAfter } from './reservations/slots.js';
 
 /** @typedef {import('./page.js').Notice} Notice */
 
-/** A period can begin on the day before, and the branch's date can differ from the page's by a day. */
+/**
+ * The range of days to load. An opening period can begin on the day before, and the branch's date can differ from the
+ * page's by a day.
+ */
 const [daysBefore, dayCount] = [2, 5];
 
 /**
@@ -28,10 +31,10 @@ async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
   return !(await isOpen('')) && !(await isOpen(seat.area));
 }
 
-const readClosed = reader(async (ids) => {
+const readClosedNoticeIds = reader(async (ids) => {
   const notices = page.told.filter(({ id }) => ids.split(',').includes(id));
-  const closed = await Promise.all(notices.map(isClosed));
-  return notices.filter((_, at) => closed[at]).map(({ id }) => id);
+  const closedFlags = await Promise.all(notices.map(isClosed));
+  return notices.filter((_, at) => closedFlags[at]).map(({ id }) => id);
 });
 
 /**
@@ -40,5 +43,5 @@ const readClosed = reader(async (ids) => {
  */
 export function noticeIdsWhileClosed(notices) {
   const ids = notices.filter(({ kind }) => kind === 'CANCELLED' || kind === 'MEETING_CANCELLED').map(({ id }) => id);
-  return (ids.length && readClosed({ subject: ids.join(), version: page.visit }).value) || [];
+  return (ids.length && readClosedNoticeIds({ subject: ids.join(), version: page.visit }).value) || [];
 }

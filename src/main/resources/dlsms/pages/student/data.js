@@ -50,31 +50,35 @@ useZone(localStorage.getItem(zoneKey) ?? undefined);
  */
 export function rulesAt(place) {
   const isLater = place.start_time && time(place.start_time) > libraryNow();
-  return isLater && placeOf(place) === placeOf(page) && Object.keys(page.laterRules).length
+  return isLater && placeKey(place) === placeKey(page) && Object.keys(page.laterRules).length
     ? rulesFrom(time(place.start_time))
-    : (rules.get(placeOf(place)) ?? {});
+    : (rules.get(placeKey(place)) ?? {});
 }
 
 /** @param {{branch?: string, area?: string}} place */
-const placeOf = ({ branch, area }) => String([branch, area]);
+const placeKey = ({ branch, area }) => String([branch, area]);
 
 /** The number of `enter` calls in progress. Each also loads the current area's rules and opening hours. */
 let runningEnterCalls = 0;
 
 /** Loads the first view with one request, and opens the seat stream. */
 export async function enter() {
-  const last = localStorage.getItem(lastBranchKey) ?? '';
+  const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
-  const planned = page.start ? page.area : ''; // restored after a reload
+  const restoredArea = page.start ? page.area : ''; // restored after a reload
   runningEnterCalls += 1;
   try {
-    if (last && !page.desk && !page.live) {
-      watchBranch(last, planned);
+    if (lastBranch && !page.desk && !page.live) {
+      watchBranch(lastBranch, restoredArea);
     }
     const { user, place } = await load(
       isShown
         ? { branch: page.branch, area: page.area }
-        : { branch: last, area: planned || (localStorage.getItem(lastAreaKey) ?? ''), prefer_reserved: !planned },
+        : {
+            branch: lastBranch,
+            area: restoredArea || (localStorage.getItem(lastAreaKey) ?? ''),
+            prefer_reserved: !restoredArea,
+          },
       isShown,
     );
     page.refreshes += 1;
@@ -119,10 +123,10 @@ export async function enterWithRetries(afterFailure = () => {}) {
 
 /**
  * Reloads the user's reservations, waitlist entries and notices.
- * @param {boolean} isLatest whether somebody else is known to have changed them
+ * @param {boolean} needsLatest whether somebody else is known to have changed them
  */
-export async function refreshMine(isLatest = false) {
-  await load({ own_only: true }, isLatest);
+export async function refreshMine(needsLatest = false) {
+  await load({ own_only: true }, needsLatest);
   page.refreshes += 1;
 }
 
@@ -137,15 +141,15 @@ export const refreshAfter = (hasFailed) =>
 const requestOrder = { sent: 0, shown: 0, added: 0 };
 
 /** Requests the overview and shows the user's part. @type {typeof askOverview} */
-async function load(query, isLatest) {
+async function load(query, needsLatest) {
   requestOrder.sent += 1;
-  const { sent, added } = requestOrder;
-  const overview = await askOverview(query, isLatest);
-  if (added !== requestOrder.added) {
+  const { sent: requestNumber, added: addCountAtStart } = requestOrder;
+  const overview = await askOverview(query, needsLatest);
+  if (addCountAtStart !== requestOrder.added) {
     return load(query, false);
   }
-  if (sent > requestOrder.shown) {
-    requestOrder.shown = sent;
+  if (requestNumber > requestOrder.shown) {
+    requestOrder.shown = requestNumber;
     useOverview(overview);
     endOutage();
   }
@@ -165,18 +169,18 @@ function useOverview(overview) {
       .then((all) => page.overview === overview && useInvitations(all.reservations))
       .then(show, () => {});
   }
-  overview.own_rules.forEach((each) => rules.set(placeOf(each), each));
+  overview.own_rules.forEach((each) => rules.set(placeKey(each), each));
   for (const area of overview.own_areas) {
     areasByBranch.set(area.branch, [
       area,
       ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id),
     ]);
   }
-  const offered = page.waiting.filter((each) => each.held).map((each) => each.id);
+  const knownOfferIds = page.waiting.filter((each) => each.held).map((each) => each.id);
   page.waiting = overview.waitlist_entries.filter((each) =>
     each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each),
   );
-  for (const offer of page.waiting.filter((each) => each.held && !offered.includes(each.id))) {
+  for (const offer of page.waiting.filter((each) => each.held && !knownOfferIds.includes(each.id))) {
     page.heard = say('waiting.heard', {
       ...seatAndArea(offer.offered_seat_id),
       time: formatDeadline(offer.offer_end_time),
@@ -187,7 +191,7 @@ function useOverview(overview) {
   } else {
     useNotices(overview.notices);
   }
-  saveMine();
+  cacheOwnReservations();
 }
 
 /** @param {Reservation[]} invitations */
@@ -196,7 +200,7 @@ function useInvitations(invitations) {
   page.invitations = invitations;
 }
 
-function saveMine() {
+function cacheOwnReservations() {
   page.mine.forEach(rememberSeatName);
   if (page.user) {
     saveForOffline();
@@ -211,12 +215,12 @@ function saveMine() {
 export async function addOwn(reservations, entries = []) {
   // A reload may be needed: a reservation can end a waitlist entry, and a new entry can get an offer immediately.
   const isIncomplete =
-    page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeOf(each)));
+    page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeKey(each)));
   requestOrder.added += 1;
   page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations].sort(
     (one, other) => +time(one.start_time) - +time(other.start_time) || one.id - other.id,
   );
-  saveMine();
+  cacheOwnReservations();
   if (isIncomplete) {
     await refreshAfter(false).catch(() => {}); // the write has succeeded even if this fails
   } else {
@@ -238,25 +242,25 @@ async function loadNotices() {
 
 /** @param {import('./page.js').Notice[]} notices */
 function useNotices(notices) {
-  const last = notices[0]?.id ?? '';
-  const added = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
+  const latestId = notices[0]?.id ?? '';
+  const newNotices = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
   page.told = notices;
-  if (newestNoticeId !== undefined && newestNoticeId !== last) {
+  if (newestNoticeId !== undefined && newestNoticeId !== latestId) {
     // A new notice may mean that staff have closed this area, so reload it. Skip draw results, which imply no closure
     // and reach thousands of pages at once.
-    if (added.some((each) => !each.kind.startsWith('DRAW_'))) {
+    if (newNotices.some((each) => !each.kind.startsWith('DRAW_'))) {
       refreshPlace();
     }
-    announce(added);
+    announce(newNotices);
   }
-  newestNoticeId = last;
+  newestNoticeId = latestId;
   show();
 }
 
-/** Announces new notices to screen readers. @param {import('./page.js').Notice[]} added */
-function announce(added) {
-  const current = currentNotices().map(({ id }) => id);
-  const toAnnounce = added.filter((each) => each.kind === 'INVITED' || current.includes(each.id));
+/** Announces new notices to screen readers. @param {import('./page.js').Notice[]} newNotices */
+function announce(newNotices) {
+  const currentIds = currentNotices().map(({ id }) => id);
+  const toAnnounce = newNotices.filter((each) => each.kind === 'INVITED' || currentIds.includes(each.id));
   if (toAnnounce.length) {
     page.heard = toAnnounce.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
     page.said = ''; // the last confirmation may be outdated
@@ -265,12 +269,12 @@ function announce(added) {
 
 /** @param {{seat_id?: number}[]} records */
 async function loadSeatNames(records) {
-  const unknown = new Set(
+  const unknownSeatIds = new Set(
     records.map((each) => each.seat_id ?? 0).filter((id) => !otherSeatNames.has(id) && !page.live?.seats.has(id)),
   );
-  unknown.delete(0); // a notice without a seat
+  unknownSeatIds.delete(0); // a notice without a seat
   await Promise.all(
-    [...unknown].map(async (id) => {
+    [...unknownSeatIds].map(async (id) => {
       const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
       if (seat) {
         otherSeatNames.set(id, nameOf(seat));
@@ -325,7 +329,7 @@ export function watchBranch(branch, area = '') {
   page.chosen = undefined;
   requestedPlace = '';
   localStorage.setItem(lastBranchKey, branch);
-  page.live = new LiveSeats(branch, onSeatsChanged, refreshOwn);
+  page.live = new LiveSeats(branch, onSeatsChanged, refreshUserData);
   loadPlaceIfDue();
 }
 
@@ -355,7 +359,7 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
   Object.assign(page, { chosen: seat, together: 1, people: 0, features: new Set() });
 }
 
-function refreshOwn() {
+function refreshUserData() {
   if (page.asOf && page.isKnown) {
     // the page shows saved data, without buttons
     enter()
@@ -375,17 +379,17 @@ let lastOffers = '';
 function onSeatsChanged() {
   const seats = [...(page.live?.seats.values() ?? [])];
   if ((seats.length || !page.area) && !seats.some((each) => each.area === page.area)) {
-    const last = seats.find((each) => each.area === localStorage.getItem(lastAreaKey));
-    page.area = (page.mine.find((each) => each.branch === page.branch) ?? last ?? seats[0])?.area ?? '';
+    const seatInLastArea = seats.find((each) => each.area === localStorage.getItem(lastAreaKey));
+    page.area = (page.mine.find((each) => each.branch === page.branch) ?? seatInLastArea ?? seats[0])?.area ?? '';
   }
   loadPlaceIfDue();
-  const offered = offersFingerprint(seats);
-  if (page.waiting.length && offered !== lastOffers) {
+  const currentOffers = offersFingerprint(seats);
+  if (page.waiting.length && currentOffers !== lastOffers) {
     refreshMine(true)
       .catch(() => {})
       .finally(show);
   }
-  lastOffers = offered;
+  lastOffers = currentOffers;
   show();
 }
 
@@ -393,9 +397,9 @@ function onSeatsChanged() {
 let requestedPlace = '';
 let placeRequestedAt = 0;
 
-const placeMillisMax = 3_600_000;
+const placeCacheMillis = 3_600_000;
 
-const placeToday = () => [page.branch, page.area, date(libraryNow())].join();
+const placeAndDateKey = () => [page.branch, page.area, date(libraryNow())].join();
 
 /** The request counter for rules and opening hours, used to ignore stale responses. */
 let placeRequestCount = 0;
@@ -411,7 +415,7 @@ function loadPlaceIfDue() {
     page.user
     && page.area
     && !runningEnterCalls
-    && (requestedPlace !== placeToday() || Date.now() - placeRequestedAt > placeMillisMax)
+    && (requestedPlace !== placeAndDateKey() || Date.now() - placeRequestedAt > placeCacheMillis)
   ) {
     loadPlace(askOverview, false)
       .catch(() => {})
@@ -419,13 +423,13 @@ function loadPlaceIfDue() {
   }
 }
 
-/** @param {typeof askOverview} source @param {boolean} isLatest */
-async function loadPlace(source, isLatest) {
-  [requestedPlace, placeRequestedAt] = [placeToday(), Date.now()];
+/** @param {typeof askOverview} source @param {boolean} needsLatest */
+async function loadPlace(source, needsLatest) {
+  [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
   placeRequestCount += 1;
   const request = placeRequestCount;
   try {
-    const { place } = await source({ branch: page.branch, area: page.area }, isLatest);
+    const { place } = await source({ branch: page.branch, area: page.area }, needsLatest);
     if (request === placeRequestCount && place?.branch === page.branch && place.area === page.area) {
       await usePlace(place);
     }
@@ -436,23 +440,23 @@ async function loadPlace(source, isLatest) {
 }
 
 /** @param {import('dlsms/api').components['schemas']['PlaceOverview']} place */
-async function usePlace({ branch, area, areas, open_days: near, ...place }) {
-  useZone(near.time_zone);
-  localStorage.setItem(zoneKey, near.time_zone);
+async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) {
+  useZone(nearDays.time_zone);
+  localStorage.setItem(zoneKey, nearDays.time_zone);
   areasByBranch.set(branch, areas);
   // An older node reports only the rules of the requested area.
   for (const { id } of place.other_area_rules ? areas : [{ id: area }]) {
-    const own = place.other_area_rules?.find((each) => each.area === id);
-    rules.set(placeOf({ branch, area: id }), own ?? place.booking_rules);
+    const areaRules = place.other_area_rules?.find((each) => each.area === id);
+    rules.set(placeKey({ branch, area: id }), areaRules ?? place.booking_rules);
   }
   Object.assign(page, { area, areas, rules: place.booking_rules, laterRules: place.later_rules });
-  [requestedPlace, placeRequestedAt] = [placeToday(), Date.now()];
+  [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
   // The overview covers two weeks. A later start or draw needs the days around it too.
-  const beyond = daysAfter(date(libraryNow()), daysMax + 1);
-  const drawn = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';
-  const day = [page.start ? date(page.start) : '', drawn].find((each) => each >= beyond) ?? '';
-  const laterDays = day ? (await openDays(branch, area, [beyond, daysAfter(day, -6)].sort()[1])).days : [];
+  const firstUnloadedDay = daysAfter(date(libraryNow()), daysMax + 1);
+  const nextDrawDay = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';
+  const day = [page.start ? date(page.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
+  const laterDays = day ? (await openDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days : [];
   if (page.rules === place.booking_rules) {
-    page.open = [...near.days, ...laterDays].flatMap((each) => each.open_periods ?? []);
+    page.open = [...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []);
   }
 }

@@ -21,10 +21,12 @@ export function recordView() {
   }
   isSheetEntry = Boolean(history.state?.isSheet);
   const { start, minutes, weeks, together, area } = page;
-  const chosen = JSON.stringify(isPlanningAhead() && !page.changing ? { start, minutes, weeks, together, area } : null);
-  if (chosen !== storedTime) {
-    storedTime = chosen;
-    sessionStorage.setItem(timeKey, chosen);
+  const chosenTime = JSON.stringify(
+    isPlanningAhead() && !page.changing ? { start, minutes, weeks, together, area } : null,
+  );
+  if (chosenTime !== storedTime) {
+    storedTime = chosenTime;
+    sessionStorage.setItem(timeKey, chosenTime);
   }
 }
 
@@ -43,8 +45,8 @@ export function leaveSheet() {
 
 export function restoreTime() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
-  const chosen = navigation?.type !== 'navigate' && JSON.parse(sessionStorage.getItem(timeKey) ?? 'null');
-  if (chosen) {
-    Object.assign(page, chosen, { start: new Date(chosen.start) });
+  const chosenTime = navigation?.type !== 'navigate' && JSON.parse(sessionStorage.getItem(timeKey) ?? 'null');
+  if (chosenTime) {
+    Object.assign(page, chosenTime, { start: new Date(chosenTime.start) });
   }
 }

@@ -10,9 +10,9 @@ const browserSessionCookie = 'dlsms_kept=yes';
 export function saveForOffline() {
   document.cookie = `${browserSessionCookie}; Path=/; SameSite=Strict`;
   const seatNames = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
-  const areas = [...areasByBranch].map(([branch, all]) => [
+  const areas = [...areasByBranch].map(([branch, branchAreas]) => [
     branch,
-    all.map(({ id, name, floor }) => ({ id, name, floor })),
+    branchAreas.map(({ id, name, floor }) => ({ id, name, floor })),
   ]);
   const { user, mine, branches } = page;
   localStorage.setItem(
@@ -30,11 +30,11 @@ export function showOfflineData() {
   if (!text || !(staysSignedIn() || document.cookie.includes(browserSessionCookie))) {
     return false;
   }
-  const { user, mine, called, branches = [], areas = [], asOf } = JSON.parse(text);
+  const { user, mine, called: savedSeatNames, branches = [], areas = [], asOf } = JSON.parse(text);
   mine.forEach(rememberSeatName);
-  called.forEach((/** @type {[number, string]} */ [id, name]) => otherSeatNames.set(id, name));
-  for (const [branch, all] of areas) {
-    areasByBranch.set(branch, areasByBranch.get(branch) ?? all);
+  savedSeatNames.forEach((/** @type {[number, string]} */ [id, name]) => otherSeatNames.set(id, name));
+  for (const [branch, branchAreas] of areas) {
+    areasByBranch.set(branch, areasByBranch.get(branch) ?? branchAreas);
   }
   Object.assign(page, { user, mine, branches, asOf: new Date(asOf) });
   return true;
@@ -48,10 +48,10 @@ export async function startWorker() {
 
 /** Tells the service worker to cache this version of the pages. */
 export async function cachePages() {
-  const linked = [...document.querySelectorAll('link, script[src]')].map(
+  const linkedFiles = [...document.querySelectorAll('link, script[src]')].map(
     (each) => each.getAttribute('href') ?? each.getAttribute('src'),
   );
   if (textsAddress) {
-    (await startWorker()).active?.postMessage({ linked, textsAddress });
+    (await startWorker()).active?.postMessage({ linked: linkedFiles, textsAddress });
   }
 }

@@ -28,17 +28,17 @@ const stayOf = (notice) =>
 const isWaiting = ({ start_time: start }) => page.waiting.some((each) => !start || each.desired_time === start);
 
 /** Whether no later notice is about the same allocation or loan. @type {Check} */
-const isLatest = (notice, later) =>
+const isLatest = (notice, laterNotices) =>
   isRecent(notice)
-  && !later.some((each) =>
+  && !laterNotices.some((each) =>
     notice.loan_id ? each.loan_id === notice.loan_id : each.allocation_id === notice.allocation_id,
   );
 
 /** @param {string[]} statuses @returns {Check} */
 const hasApplication =
   (...statuses) =>
-  (notice, later) =>
-    isLatest(notice, later)
+  (notice, laterNotices) =>
+    isLatest(notice, laterNotices)
     && (knownLoans()?.applications.some(
       (each) => each.allocation_id === notice.allocation_id && statuses.includes(each.status),
     )
@@ -57,11 +57,11 @@ const hasDrawEntry = ({ start_time: start, end_time: end }) =>
  * @param {Notice} notice
  */
 function needsReplacement(notice) {
-  const [told, end] = [time(notice.create_time), time(notice.end_time)];
-  const until = end > told ? end : new Date(+told + dayMillis);
+  const [noticeTime, end] = [time(notice.create_time), time(notice.end_time)];
+  const until = end > noticeTime ? end : new Date(+noticeTime + dayMillis);
   return (
     until > libraryNow()
-    && !page.mine.some((each) => time(each.create_time) > told && overlaps(each, time(notice.start_time), until))
+    && !page.mine.some((each) => time(each.create_time) > noticeTime && overlaps(each, time(notice.start_time), until))
   );
 }
 
@@ -89,9 +89,9 @@ const relevanceChecks = [
   ],
   [
     ['NO_SHOW', 'STAYED_AWAY'],
-    (notice, later) =>
+    (notice, laterNotices) =>
       isRecent(notice)
-      && !later.some(
+      && !laterNotices.some(
         (each) => ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time,
       ),
   ],
@@ -126,7 +126,7 @@ const relevanceChecks = [
   [['APPLICATION_WAITS', 'PLACE_LOST'], hasApplication('WAITING')],
   [['PLACE_REPLACED'], hasApplication('OFFERED')],
   [['PLACE_IMPROVED'], hasApplication('OFFERED', 'ACCEPTED')],
-  [['LOAN_MADE'], (notice, later) => isLatest(notice, later) && loanOf(notice)?.state !== 'OVER'],
+  [['LOAN_MADE'], (notice, laterNotices) => isLatest(notice, laterNotices) && loanOf(notice)?.state !== 'OVER'],
   [
     ['LOAN_ENDS_SOON'],
     (notice) =>
@@ -144,9 +144,9 @@ const subjectOf = (notice) =>
 /** Returns the notices that still apply, newest first and without duplicates. */
 export const currentNotices = () =>
   page.told.filter((notice, at) => {
-    const later = page.told.slice(0, at);
-    const holds = relevanceChecks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
-    return holds(notice, later) && !later.some((each) => subjectOf(each) === subjectOf(notice));
+    const laterNotices = page.told.slice(0, at);
+    const isRelevant = relevanceChecks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
+    return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
 const readKey = () => `dlsms.seen.${page.user?.id}`;

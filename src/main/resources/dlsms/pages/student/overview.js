@@ -14,11 +14,11 @@ export const pathOf = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 
 /**
  * @param {Query} query
- * @param {boolean} isLatest whether the response must reflect all changes, not only those that this tab has seen
+ * @param {boolean} needsLatest whether the response must reflect all changes, not only those that this tab has seen
  * @returns {Promise<Overview>}
  */
-export async function askOverview(query, isLatest) {
-  needsLeader ||= isLatest;
+export async function askOverview(query, needsLatest) {
+  needsLeader ||= needsLatest;
   const isLocal = !needsLeader;
   const search = Object.entries(query)
     .filter(([, value]) => value)
@@ -32,7 +32,7 @@ export async function askOverview(query, isLatest) {
     needsLeader = true;
     forgetIndex(); // a cluster that was restored from a backup may never reach it
     if (error instanceof Problem && error.needsUpgrade) {
-      return fromOlderNode(query);
+      return loadFromOlderNode(query);
     }
     if (error instanceof Problem && error.reason === 'ACCOUNT_UNKNOWN' && isLocal) {
       // the account may be new
@@ -47,7 +47,7 @@ export async function askOverview(query, isLatest) {
  * @param {Query} query
  * @returns {Promise<any>}
  */
-async function fromOlderNode(query) {
+async function loadFromOlderNode(query) {
   const [{ user }, { reservations }, { entries }, settings] = await Promise.all([
     ask('/v1/sessions/current'),
     ask('/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN'),
@@ -64,26 +64,27 @@ async function fromOlderNode(query) {
     push_key: settings.push_key,
     push_subscription_keys: [],
     own_areas: [],
-    own_rules: await Promise.all(reservations.map(rulesOf)),
-    place: query.own_only ? undefined : await placeOf((query.prefer_reserved && reservations[0]) || query),
+    own_rules: await Promise.all(reservations.map(loadRules)),
+    place: query.own_only ? undefined : await loadPlace((query.prefer_reserved && reservations[0]) || query),
   };
 }
 
 /** @param {Query} place */
-const rulesOf = ({ branch = '', area = '' }) => ask(`${pathOf(branch)}/bookingRules?area=${encodeURIComponent(area)}`);
+const loadRules = ({ branch = '', area = '' }) =>
+  ask(`${pathOf(branch)}/bookingRules?area=${encodeURIComponent(area)}`);
 
-/** @param {Query} wish */
-async function placeOf(wish) {
-  /** @param {{id: string}[]} all @param {string} [id] */
-  const pick = (all, id) => (all.find((each) => each.id === id) ?? all[0])?.id ?? '';
+/** @param {Query} requestedPlace */
+async function loadPlace(requestedPlace) {
+  /** @param {{id: string}[]} places @param {string} [id] */
+  const pick = (places, id) => (places.find((each) => each.id === id) ?? places[0])?.id ?? '';
   const [{ branches }, library] = await Promise.all([ask('/v1/branches'), ask('/v1/library').catch(() => ({}))]);
-  const branch = pick(branches, wish.branch);
+  const branch = pick(branches, requestedPlace.branch);
   if (!branch) {
     return { library, branches };
   }
   const { areas } = await ask(`${pathOf(branch)}/areas`);
-  const area = pick(areas, wish.area);
-  const [rules, days] = await Promise.all([rulesOf({ branch, area }), openDays(branch, area)]);
+  const area = pick(areas, requestedPlace.area);
+  const [rules, days] = await Promise.all([loadRules({ branch, area }), openDays(branch, area)]);
   return { library, branches, branch, areas, area, booking_rules: rules, open_days: days, later_rules: {} };
 }
 

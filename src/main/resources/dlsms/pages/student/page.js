@@ -155,8 +155,8 @@ export const roomIds = new Set();
  * @param {number | undefined} id
  */
 export function seatTextValues(id = 0, seat = seatName(id)) {
-  const known = page.live?.seats.get(id);
-  return { seat, context: contextOf(known ? isRoom(known) : roomIds.has(id)) };
+  const liveSeat = page.live?.seats.get(id);
+  return { seat, context: contextOf(liveSeat ? isRoom(liveSeat) : roomIds.has(id)) };
 }
 
 /** @param {Reservation[]} group */
@@ -187,9 +187,9 @@ export const areasByBranch = new Map();
  * @param {{branch?: string, area?: string}} place
  */
 export function locationText({ branch = '', area = '' }) {
-  const found = areasByBranch.get(branch)?.find((each) => each.id === area);
+  const knownArea = areasByBranch.get(branch)?.find((each) => each.id === area);
   const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
-  return [found?.name ?? area, floorName(found?.floor), library].filter(Boolean).join(' · ');
+  return [knownArea?.name ?? area, floorName(knownArea?.floor), library].filter(Boolean).join(' · ');
 }
 
 /**
@@ -213,8 +213,8 @@ export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party
  * @param {Date} start
  */
 export function openingDay(start) {
-  const open = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
-  return date(open ? time(open.start_time) : start);
+  const openPeriod = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
+  return date(openPeriod ? time(openPeriod.start_time) : start);
 }
 
 /** Returns the user's entry in the daily draw for a date. @param {string} day */
@@ -232,12 +232,12 @@ export const lastSeat = () => Number(localStorage.getItem(lastSeatKey));
 /** @param {number | undefined} seat */
 export const rememberSeat = (seat) => localStorage.setItem(lastSeatKey, String(seat ?? 0));
 
-let draw = () => {};
+let renderPage = () => {};
 let isRenderScheduled = false;
 
 /** @param {() => void} renderer */
 export function setRenderer(renderer) {
-  draw = renderer;
+  renderPage = renderer;
 }
 
 /** Schedules a render for the next frame, so that many changes cause only one render. */
@@ -246,23 +246,23 @@ export function show() {
     isRenderScheduled = true;
     requestAnimationFrame(() => {
       isRenderScheduled = false;
-      draw();
+      renderPage();
     });
   }
 }
 
 /** @type {Element | null} the control that was pressed last */
-let pressed = null;
+let lastPressedControl = null;
 document.addEventListener(
   'click',
   ({ target }) => {
-    pressed = target instanceof Element ? target.closest('button, a, input, select') : null;
+    lastPressedControl = target instanceof Element ? target.closest('button, a, input, select') : null;
   },
   true,
 );
 
 /** @type {Set<Element | null>} the controls whose actions are running or queued */
-const pending = new Set();
+const pendingControls = new Set();
 let lastAction = Promise.resolve();
 
 /**
@@ -271,20 +271,20 @@ let lastAction = Promise.resolve();
  * @param {() => Promise<void>} work
  */
 export async function attempt(work) {
-  const control = pressed;
+  const control = lastPressedControl;
   const card = control?.closest('.card')?.querySelector('.refusal')?.getAttribute('data-name') ?? '';
   const start = () => run(work, card);
-  if (!pending.has(control)) {
-    pending.add(control);
+  if (!pendingControls.has(control)) {
+    pendingControls.add(control);
     // After a refusal the queued actions are dropped, so that its message stays visible.
     const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? start() : undefined)) : start();
     lastAction = action.catch(() => {});
-    await action.finally(() => pending.delete(control));
+    await action.finally(() => pendingControls.delete(control));
   }
 }
 
-/** Runs `then` when the current action is over. @param {() => unknown} then */
-export const afterAction = (then) => lastAction.then(then);
+/** Runs `callback` when the current action is over. @param {() => unknown} callback */
+export const afterAction = (callback) => lastAction.then(callback);
 
 /** @param {() => Promise<void>} work @param {string} card */
 async function run(work, card) {
@@ -388,9 +388,9 @@ export function go(tab) {
   page.desk = undefined;
   page.notice = '';
   page.said = '';
-  const place = tab === 'seats' ? '/' : `/#${tab}`;
-  if (location.pathname + location.hash !== place) {
-    history[history.state?.isSheet ? 'replaceState' : 'pushState'](null, '', place);
+  const targetUrl = tab === 'seats' ? '/' : `/#${tab}`;
+  if (location.pathname + location.hash !== targetUrl) {
+    history[history.state?.isSheet ? 'replaceState' : 'pushState'](null, '', targetUrl);
   }
   show();
 }

@@ -18,15 +18,16 @@ function escalate(error) {
 
 /**
  * Returns a function that provides a view's `Read`, and starts the request if necessary. When `subject` or the user
- * changes, the last response is discarded. When `version` changes, it stays visible until the next one arrives.
+ * changes, the last response is discarded. When `version` changes, the last response stays visible until the next one
+ * arrives.
  * @template T
  * @param {(subject: string) => Promise<T>} work
  * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}
  */
 export function reader(work) {
   /** @type {{read: Read<T>, owner: string, version: unknown, occasion: string} | undefined} */
-  let last;
-  const occasion = () => [page.user?.id, page.visit, page.refreshes].join();
+  let latestEntry;
+  const currentViewKey = () => [page.user?.id, page.visit, page.refreshes].join();
 
   /** @param {string} subject */
   function create(subject) {
@@ -36,21 +37,31 @@ export function reader(work) {
         show();
         return request().finally(show);
       },
-      isShown: () => last?.read === read && last.occasion === occasion() && !page.asOf && !document.hidden,
+      isShown: () =>
+        latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !page.asOf && !document.hidden,
       escalate,
     });
     return read;
   }
 
   return ({ subject = '', version }) => {
-    const owner = [page.user?.id, subject].join();
-    const old = last?.owner === owner ? last : undefined;
-    last = { read: old?.read ?? create(subject), owner, version, occasion: occasion() };
-    if (!old || old.version !== version || (old.read.problem && old.occasion !== last.occasion)) {
-      last.read.problem = '';
-      last.read.start();
+    const ownerKey = [page.user?.id, subject].join();
+    const previousEntry = latestEntry?.owner === ownerKey ? latestEntry : undefined;
+    latestEntry = {
+      read: previousEntry?.read ?? create(subject),
+      owner: ownerKey,
+      version,
+      occasion: currentViewKey(),
+    };
+    if (
+      !previousEntry
+      || previousEntry.version !== version
+      || (previousEntry.read.problem && previousEntry.occasion !== latestEntry.occasion)
+    ) {
+      latestEntry.read.problem = '';
+      latestEntry.read.start();
     }
-    return last.read;
+    return latestEntry.read;
   };
 }
 
@@ -60,7 +71,7 @@ export function reader(work) {
  * @param {Read<any>[]} reads
  */
 export function stateOf(...reads) {
-  const open = reads.filter((each) => !each.isLoaded);
-  const read = open.find((each) => each.problem) ?? open[0];
+  const unfinishedReads = reads.filter((each) => !each.isLoaded);
+  const read = unfinishedReads.find((each) => each.problem) ?? unfinishedReads[0];
   return read && !page.asOf ? loaded(read, () => nothing) : nothing;
 }

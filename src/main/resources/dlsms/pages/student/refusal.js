@@ -44,18 +44,18 @@ const refusal = () => html`
  */
 export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
-  const best = ['main', page.actionCard, 'top']
+  const bestSlot = ['main', page.actionCard, 'top']
     .map((name) => slots.find((each) => each.dataset.name === name))
     .find(Boolean);
   const isNew = shownRefusal.text !== page.notice;
   const selection = currentSelection();
-  if (page.notice && !isNew && shownRefusal.selection !== selection && best?.dataset.name === 'main') {
+  if (page.notice && !isNew && shownRefusal.selection !== selection && bestSlot?.dataset.name === 'main') {
     Object.assign(page, { notice: '', wayOut: undefined });
     show();
   }
   shownRefusal = { text: page.notice, selection };
-  slots.forEach((slot) => render(slot === best && page.notice ? refusal() : nothing, slot));
+  slots.forEach((slot) => render(slot === bestSlot && page.notice ? refusal() : nothing, slot));
   if (isNew) {
-    best?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+    bestSlot?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }
 }

@@ -15,7 +15,7 @@ import { load, loaded } from '../view-state.js';
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
 
-const shownMax = 200;
+const visibleRowsMax = 200;
 const monthChoices = [6, 12, 18, 24, 36, 48];
 const dayChoices = [7, 14, 30, 60, 90];
 
@@ -25,9 +25,9 @@ const state = {
 };
 
 async function read() {
-  const [known, ending] = await Promise.all([ask('/v1/accountEnds'), ask('/v1/users:ending')]);
-  capacity.known = known;
-  state.ending = ending.users;
+  const [accountSummary, endingResponse] = await Promise.all([ask('/v1/accountEnds'), ask('/v1/users:ending')]);
+  capacity.known = accountSummary;
+  state.ending = endingResponse.users;
 }
 
 const refresh = () => refreshInBackground(read);
@@ -72,14 +72,19 @@ const missingAccountsCard = () => html`
     <p>${say('ends.missing-how')}</p>
     <div class="row"><button id="compare" @click=${compareWithFile}>${say('ends.compare')}</button></div></section>`;
 
-/** @param {AccountEnds} known */
-const capacityCard = (known) => html`
+/** @param {AccountEnds} accountSummary */
+const capacityCard = (accountSummary) => html`
   <section class="card"><h2>${say('ends.room')}</h2>
-    <p>${say('ends.expected', { count: formatNumber(known.expected_count), quantity: known.expected_count ?? 0 })}</p>
-    <label class="filled">${say('ends.accounts', usageTextValues(known.user_count, known.users_max))}
-      <progress max=${known.users_max ?? 1} value=${known.user_count ?? 0}></progress></label>
-    <label class="filled">${say('ends.seats', usageTextValues(known.seat_count, known.seats_max))}
-      <progress max=${known.seats_max ?? 1} value=${known.seat_count ?? 0}></progress></label></section>`;
+    <p>${say('ends.expected', {
+      count: formatNumber(accountSummary.expected_count),
+      quantity: accountSummary.expected_count ?? 0,
+    })}</p>
+    <label class="filled">${say('ends.accounts', usageTextValues(accountSummary.user_count, accountSummary.users_max))}
+      <progress max=${accountSummary.users_max ?? 1} value=${accountSummary.user_count ?? 0}></progress></label>
+    <label class="filled">${say('ends.seats', usageTextValues(accountSummary.seat_count, accountSummary.seats_max))}
+      <progress max=${accountSummary.seats_max ?? 1} value=${
+        accountSummary.seat_count ?? 0
+      }></progress></label></section>`;
 
 /** @param {User[]} users @param {string} name */
 const saveButton = (users, name) =>
@@ -91,7 +96,7 @@ const saveButton = (users, name) =>
 
 /** @param {number} total */
 const truncationNote = (total) =>
-  total > shownMax ? html`<p class="small">${say('ends.first-shown', { count: shownMax })}</p>` : nothing;
+  total > visibleRowsMax ? html`<p class="small">${say('ends.first-shown', { count: visibleRowsMax })}</p>` : nothing;
 
 /** @param {AccountEnds} known */
 const endingList = ({ ending_count: total = 0 }) =>
@@ -104,7 +109,7 @@ const endingList = ({ ending_count: total = 0 }) =>
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
       <th scope="col">${say('staff.group')}</th><th scope="col">${say('ends.mail')}</th>
       <th scope="col" colspan="2">${say('ends.on')}</th></tr></thead>
-    <tbody>${state.ending.slice(0, shownMax).map(
+    <tbody>${state.ending.slice(0, visibleRowsMax).map(
       (each) => html`<tr>
       <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
       <td>${each.email || say('ends.no-mail')}</td><td>${day(time(each.end_time))}</td>
@@ -128,22 +133,22 @@ const keepAccounts = (users) =>
 /** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
 function compareWithFile() {
   /** @type {{users: User[], total_count: number} | undefined} */
-  let found;
+  let missingUsers;
   /** @type {Set<User>} */
-  let ticked = new Set();
-  const chosen = (/** @type {Event} */ event) =>
+  let selectedUsers = new Set();
+  const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
       const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
-      found = undefined;
+      missingUsers = undefined;
       if (file) {
-        found = await upload('/v1/users:findMissing', { file: await readTable(file) });
+        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) });
       }
-      ticked = new Set(found?.users);
+      selectedUsers = new Set(missingUsers?.users);
     });
   const send = async (/** @type {Record<string, string>} */ values) => {
-    const body = { user_ids: [...ticked].map((each) => each.id), days: Number(values.days) };
+    const body = { user_ids: [...selectedUsers].map((each) => each.id), days: Number(values.days) };
     await ask('/v1/users:end', { verb: 'POST', body });
-    desk.said = count('ends.ending', ticked.size);
+    desk.said = count('ends.ending', selectedUsers.size);
     close();
     await refresh();
   };
@@ -153,10 +158,10 @@ function compareWithFile() {
       html`
     <p>${say('ends.file-how')}</p>
     <label class="field">${say('staff.file')}
-      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
-    ${found ? missingList(found, ticked) : progressBar()}`,
-      found && ticked.size ? { text: count('ends.end', ticked.size), send } : undefined,
-      found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing,
+      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
+    ${missingUsers ? missingList(missingUsers, selectedUsers) : progressBar()}`,
+      missingUsers && selectedUsers.size ? { text: count('ends.end', selectedUsers.size), send } : undefined,
+      missingUsers?.users.length ? saveButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,
     ),
   );
 }
@@ -165,38 +170,42 @@ function compareWithFile() {
  * Renders a checkbox that selects or deselects the given accounts.
  * @param {string} label
  * @param {User[]} users
- * @param {Set<User>} ticked
+ * @param {Set<User>} selectedUsers
  */
-const selectionBox = (label, users, ticked) => html`
-  <label class="box"><input type="checkbox" .checked=${users.some((each) => ticked.has(each))}
+const selectionBox = (label, users, selectedUsers) => html`
+  <label class="box"><input type="checkbox" .checked=${users.some((each) => selectedUsers.has(each))}
     @change=${(/** @type {Event} */ event) => {
       const { checked } = /** @type {HTMLInputElement} */ (event.target);
-      users.forEach((each) => (checked ? ticked.add(each) : ticked.delete(each)));
+      users.forEach((each) => (checked ? selectedUsers.add(each) : selectedUsers.delete(each)));
       show();
     }}>${label}</label>`;
 
-/** @param {{users: User[], total_count: number}} found @param {Set<User>} ticked */
-function missingList({ users, total_count: total }, ticked) {
+/** @param {{users: User[], total_count: number}} found @param {Set<User>} selectedUsers */
+function missingList({ users, total_count: total }, selectedUsers) {
   if (!users.length) {
     return html`<p role="status"><b>${say('ends.nobody-missing')}</b></p>`;
   }
   const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
-  const withoutEmailCount = [...ticked].filter((each) => !each.email).length;
+  const withoutEmailCount = [...selectedUsers].filter((each) => !each.email).length;
   return html`
     <p role="status"><b>${count('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
     ${
       groups.length > 1
         ? html`<div class="row groups">${groups.map((group) =>
-            selectionBox(`${group[0].group || say('ends.no-group')} (${formatNumber(group.length)})`, group, ticked),
+            selectionBox(
+              `${group[0].group || say('ends.no-group')} (${formatNumber(group.length)})`,
+              group,
+              selectedUsers,
+            ),
           )}</div>`
         : nothing
     }
     <div class="sheets preview" tabindex="0" role="region" aria-label=${say('staff.preview')}><table class="table">
       <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
         <th scope="col">${say('staff.group')}</th></tr></thead>
-      <tbody>${users.slice(0, shownMax).map(
-        (each) => html`<tr><td>${selectionBox(each.name ?? '', [each], ticked)}</td>
+      <tbody>${users.slice(0, visibleRowsMax).map(
+        (each) => html`<tr><td>${selectionBox(each.name ?? '', [each], selectedUsers)}</td>
         <td>${each.student_id}</td><td>${each.group}</td></tr>`,
       )}</tbody></table></div>
     ${truncationNote(users.length)}

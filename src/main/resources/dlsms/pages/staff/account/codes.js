@@ -9,7 +9,9 @@ import { save, select, value } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
 
-/** The number of slips that are shown and printed together. A browser can't lay out those of a whole university. */
+/**
+ * The number of slips that are shown and printed together. A browser can't lay out one slip for every student at once.
+ */
 const slipsMax = 2_000;
 
 const state = {
@@ -34,7 +36,7 @@ const codesTable = () => [
   ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? '']),
 ];
 
-const slipRanges = () =>
+const slipRangeSelect = () =>
   select(
     say('staff.slips-shown'),
     '',
@@ -59,7 +61,7 @@ export const codes = () => html`
     }}>${say('staff.done')}</button></div>
   <p class="lead no-print">${say(signInMethods(show)?.strict ? 'staff.codes-how-strict' : 'staff.codes-how')}</p>
   <div class="printed-address no-print">${addressField(show)}</div>
-  ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRanges()}</div>` : nothing}
+  ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRangeSelect()}</div>` : nothing}
   <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map(
     (each) => html`<li>
     <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>

@@ -18,49 +18,49 @@ import { load, loaded, loading, update } from '../view-state.js';
 
 const debounceMillis = 120;
 const pageSize = 50;
-const sharingMax = 1_000;
+const sharedCardUsersMax = 1_000;
 
 const state = {
   /** The search and the filters, as parameters of the request. Empty ones are left out. */
   search: /** @type {Record<string, string>} */ ({}),
   /** @type {User[]} */
   users: [],
-  more: '',
+  nextPageToken: '',
   /** The search that produced `users`. Undefined if the user typed again before the first response arrived. */
-  found: /** @type {Record<string, string> | undefined} */ (undefined),
+  loadedSearch: /** @type {Record<string, string> | undefined} */ (undefined),
   /**
    * The users who share their card number with another account.
    * @type {User[]}
    */
-  sharing: [],
+  sharedCardUsers: [],
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  next: undefined,
+  debounceTimer: undefined,
 };
 
-async function read(token = '') {
+async function loadUsers(pageToken = '') {
   const { search } = state;
-  const query = new URLSearchParams({ page_size: String(pageSize), ...search, page_token: token });
+  const query = new URLSearchParams({ page_size: String(pageSize), ...search, page_token: pageToken });
   const answer = await ask(`/v1/users?${query}`);
   if (search === state.search) {
     // Skip erased users, who have only an id.
     const users = answer.users.filter((/** @type {User} */ each) => each.name);
-    state.users = token ? [...state.users, ...users] : users;
-    state.more = answer.next_page_token;
-    state.found = search;
+    state.users = pageToken ? [...state.users, ...users] : users;
+    state.nextPageToken = answer.next_page_token;
+    state.loadedSearch = search;
   }
 }
 
-const refresh = (token = '') => update(() => read(token));
+const refresh = (pageToken = '') => update(() => loadUsers(pageToken));
 
 /** @type {import('../desk.js').Page} */
 export const people = {
   enter: () =>
     load(() => {
       loadOptional(async () => {
-        state.sharing = (await ask(`/v1/users?shared_cards=true&page_size=${sharingMax}`)).users;
-        state.sharing.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
+        state.sharedCardUsers = (await ask(`/v1/users?shared_cards=true&page_size=${sharedCardUsersMax}`)).users;
+        state.sharedCardUsers.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
       });
-      return read();
+      return loadUsers();
     }),
   view: () =>
     hasCodes()
@@ -73,12 +73,15 @@ export const people = {
         <button @click=${() => importTable('users', onImported)}>${say('staff.import')}</button>
         <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
         <a class="button" href="#accounts">${say('ends.title')}</a>
-        <button class="main" @click=${() => add()}>${say('staff.add-person')}</button>`
+        <button class="main" @click=${() => openAddUserDialog()}>${say('staff.add-person')}</button>`
           : nothing
       }</div>
-    ${state.sharing.length ? sharedCards() : nothing}
+    ${state.sharedCardUsers.length ? sharedCards() : nothing}
     ${searchForm()}
-    ${loaded(state.found ? results : loading, state.found && !state.users.length ? noResultsText(state.found) : '')}`,
+    ${loaded(
+      state.loadedSearch ? results : loading,
+      state.loadedSearch && !state.users.length ? noResultsText(state.loadedSearch) : '',
+    )}`,
 };
 
 const searchForm = () => html`
@@ -107,8 +110,8 @@ function onSearchInput(event) {
     suspended,
   } = valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
   state.search = Object.fromEntries(Object.entries({ query, role, group, suspended }).filter(([, text]) => text));
-  clearTimeout(state.next);
-  state.next = setTimeout(refresh, debounceMillis);
+  clearTimeout(state.debounceTimer);
+  state.debounceTimer = setTimeout(refresh, debounceMillis);
 }
 
 /** @param {Record<string, string>} search */
@@ -118,7 +121,7 @@ function noResultsText({ query = '', ...filters }) {
 
 const sharedCards = () => html`
   <details class="shared-cards"><summary class="alert">${say('staff.shared-cards')}</summary>
-    ${table(state.sharing, say('staff.shared-cards'))}</details>`;
+    ${table(state.sharedCardUsers, say('staff.shared-cards'))}</details>`;
 
 /** @param {User[]} users @param {string} label */
 const table = (users, label) => html`
@@ -135,7 +138,11 @@ const table = (users, label) => html`
 
 const results = () => html`
   ${table(state.users, say('staff.people'))}
-  ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`;
+  ${
+    state.nextPageToken
+      ? html`<p><button @click=${() => refresh(state.nextPageToken)}>${say('staff.more')}</button></p>`
+      : nothing
+  }`;
 
 /** @param {User} each */
 const accountStatus = (each) =>
@@ -149,7 +156,7 @@ const accountStatus = (each) =>
     .join(', ');
 
 // Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
-const add = (roles = roleFields()) =>
+const openAddUserDialog = (roles = roleFields()) =>
   open(() =>
     form(
       say('staff.add-person'),
@@ -167,8 +174,8 @@ const add = (roles = roleFields()) =>
           const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
           const body = importOf([columns, columns.map((each) => values[each])]);
           // An import would overwrite the account of somebody who already has this ID.
-          const trial = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
-          const report = trial.added ? await ask('/v1/users:import', { verb: 'POST', body }) : trial;
+          const dryRunReport = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
+          const report = dryRunReport.added ? await ask('/v1/users:import', { verb: 'POST', body }) : dryRunReport;
           if (!report.new_accounts?.length) {
             desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
             return;

@@ -25,22 +25,22 @@ import { loading, reload } from '../view-state.js';
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
-const shownMax = 6;
-const programsMax = 1_000;
+const reservationsShownMax = 6;
+const apiAccountsMax = 1_000;
 
 /** @param {User} user */
-const post = (user, /** @type {string} */ what, body = {}) =>
-  ask(`/v1/users/${user.id}:${what}`, { verb: 'POST', body });
+const post = (user, /** @type {string} */ method, body = {}) =>
+  ask(`/v1/users/${user.id}:${method}`, { verb: 'POST', body });
 
-/** @param {User} user @param {string} [foundBy] names the match, if it was neither the card nor the name */
-export function openPerson(user, foundBy) {
+/** @param {User} user @param {string} [matchDescription] says how the user was found, if not by card or name */
+export function openPerson(user, matchDescription) {
   /** @type {Reservation[] | undefined} */
   let reservations;
   /** @type {import('../loans/person-loans.js').Lent | undefined} */
-  let lent;
+  let userLoans;
   /** @type {User[]} */
-  let programs = [];
-  const isAdministrator = mayChange(user);
+  let apiAccounts = [];
+  const canEditUser = mayChange(user);
   open(() =>
     form(
       user.name ?? '',
@@ -48,9 +48,9 @@ export function openPerson(user, foundBy) {
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${
       user.group ? ` · ${user.group}` : ''
     }</p>
-    ${foundBy ? html`<p><b>${foundBy}</b></p>` : nothing}
+    ${matchDescription ? html`<p><b>${matchDescription}</b></p>` : nothing}
     ${accountStatus(user)}
-    ${user.email_bounce_time ? bounceNotice(user, isAdministrator) : nothing}
+    ${user.email_bounce_time ? bounceNotice(user, canEditUser) : nothing}
     <h3>${say('staff.seats-of')}</h3>
     ${
       reservations === undefined
@@ -87,15 +87,15 @@ export function openPerson(user, foundBy) {
             )}</ul>`
           : html`<p class="small">${say('staff.no-seats-of')}</p>`
     }
-    ${userLoanLists(lent)}
-    ${programs.length ? issuedKeys(user, programs) : nothing}`,
+    ${userLoanLists(userLoans)}
+    ${apiAccounts.length ? issuedKeys(user, apiAccounts) : nothing}`,
       undefined,
       html`
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
     ${
-      isAdministrator
+      canEditUser
         ? html`
-      <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
+      <button type="button" @click=${() => openEditDialog(user)}>${say('staff.edit')}</button>
       <button type="button" @click=${() => createSignInCode(user)}>${say('staff.code')}</button>
       <button type="button" @click=${() => downloadPersonalData(user)}>${say('staff.save-data')}</button>`
         : nothing
@@ -103,19 +103,20 @@ export function openPerson(user, foundBy) {
     ),
   );
   loadOptional(async () => {
-    lent = await loadUserLoans(user);
+    userLoans = await loadUserLoans(user);
   });
   if (may('administer')) {
     loadOptional(async () => {
-      programs = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${programsMax}`)).users;
+      apiAccounts = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${apiAccountsMax}`)).users;
     });
   }
   refreshInBackground(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
     // After a card scan, one more Enter checks the user in.
-    const first = document.querySelector('dialog [data-check-in]') ?? document.querySelector('dialog .seats-of button');
-    /** @type {HTMLElement | null} */ (first)?.focus();
+    const firstButton =
+      document.querySelector('dialog [data-check-in]') ?? document.querySelector('dialog .seats-of button');
+    /** @type {HTMLElement | null} */ (firstButton)?.focus();
   });
 }
 
@@ -125,16 +126,20 @@ export function openPerson(user, foundBy) {
  * @returns {Promise<Reservation[]>}
  */
 async function reservationsOf({ id }) {
-  const [own, invited] = await Promise.all([
-    ask(`/v1/users/${id}/reservations?page_size=${shownMax}`),
+  const [ownResponse, invitationResponse] = await Promise.all([
+    ask(`/v1/users/${id}/reservations?page_size=${reservationsShownMax}`),
     ask(`/v1/users/${id}/invitations`),
   ]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
-  return [...own.reservations, ...invited.reservations.filter(isConfirmed).slice(0, shownMax)];
+  return [
+    ...ownResponse.reservations,
+    ...invitationResponse.reservations.filter(isConfirmed).slice(0, reservationsShownMax),
+  ];
 }
 
 /**
- * Loads the whole reservation and opens it, because an invitation has only what the guest may see.
+ * Opens the reservation of an invitation. It is loaded first, because the invitation has only the fields that a guest
+ * may see.
  * @param {Reservation} invitation
  */
 const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/v1/reservations/${id}`)));
@@ -142,11 +147,11 @@ const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/
 /**
  * Lists the programs and devices for which a person has created a key that is still valid.
  * @param {User} issuer
- * @param {User[]} programs
+ * @param {User[]} apiAccounts
  */
-const issuedKeys = (issuer, programs) => html`
+const issuedKeys = (issuer, apiAccounts) => html`
   <h3>${say('staff.issued-keys')}</h3>
-  <ul class="seats-of issued-keys">${programs.map(
+  <ul class="seats-of issued-keys">${apiAccounts.map(
     (each) => html`<li>
     <span class="grow"><b>${each.name}</b> ${staffRoleName(each)}<br><small>${say('staff.key-until', {
       day: fullDate(
@@ -165,18 +170,18 @@ const issuedKeys = (issuer, programs) => html`
     }</li>`,
   )}</ul>`;
 
-/** @param {User} program */
-const revokeKeys = (program) =>
+/** @param {User} apiAccount */
+const revokeKeys = (apiAccount) =>
   open(() =>
     form(
       say('staff.revoke-keys'),
       html`
-  <p>${say('staff.revoke-keys-what', { name: program.name ?? '' })}</p>`,
+  <p>${say('staff.revoke-keys-what', { name: apiAccount.name ?? '' })}</p>`,
       {
         text: say('staff.revoke-keys'),
-        said: say('staff.said-revoked', { name: program.name ?? '' }),
+        said: say('staff.said-revoked', { name: apiAccount.name ?? '' }),
         send: async () => {
-          await post(program, 'signOut');
+          await post(apiAccount, 'signOut');
           close();
         },
       },
@@ -207,7 +212,7 @@ const localSuspensions = (user) => user.local_suspensions?.filter((each) => time
 
 /** @param {User} user */
 function accountStatus(user) {
-  const missed = user.no_show_times?.length ?? 0;
+  const noShowCount = user.no_show_times?.length ?? 0;
   return html`
     ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
     ${
@@ -222,7 +227,7 @@ function accountStatus(user) {
           day: day(time(each.end_time)),
         })}</p>`,
     )}
-    ${missed ? html`<p class="small">${count('staff.missed', missed)}</p>` : nothing}`;
+    ${noShowCount ? html`<p class="small">${count('staff.missed', noShowCount)}</p>` : nothing}`;
 }
 
 /** @param {User} user @param {boolean} mayResume */
@@ -248,19 +253,21 @@ const resumeMail = (user) =>
 
 /**
  * Returns the language options. They include the user's current language, which may be unsupported if it was imported.
- * @param {string} [known]
+ * @param {string} [currentLanguage]
  */
-const languageChoices = (known = '') => [
+const languageChoices = (currentLanguage = '') => [
   { id: '', text: say('staff.language-unknown') },
   ...Object.entries(languages).map(([tag, text]) => ({ id: tag.toLowerCase(), text })),
-  ...(known && languageName(known) === known ? [{ id: known, text: known }] : []),
+  ...(currentLanguage && languageName(currentLanguage) === currentLanguage
+    ? [{ id: currentLanguage, text: currentLanguage }]
+    : []),
 ];
 
-/** @param {string | undefined} before @param {string} now */
-const valueIfChanged = (before, now) => (now === (before ?? '') ? undefined : now);
+/** @param {string | undefined} oldValue @param {string} newValue */
+const valueIfChanged = (oldValue, newValue) => (newValue === (oldValue ?? '') ? undefined : newValue);
 
 /** @param {User} user */
-function edit(user) {
+function openEditDialog(user) {
   const roles = roleFields(user);
   const isOwn = user.id === desk.user?.id; // users can't change their own role
   open(() =>
@@ -291,7 +298,7 @@ function edit(user) {
             student_id: values.student_id,
             card: values.card,
             group: values.group,
-            // Send these only if changed: older nodes lack them, so during an upgrade only a new value is refused.
+            // Older nodes refuse these fields, so omit unchanged values to keep other edits working during an upgrade.
             email: valueIfChanged(user.email, values.email),
             language: valueIfChanged(user.language, values.language),
             ...(isOwn ? {} : roles.changes(values)),
@@ -319,7 +326,7 @@ function edit(user) {
       <button type="button" @click=${() => removeSecondFactor(user)}>${say('staff.remove-factor')}</button>`
         : nothing
     }
-    <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`,
+    <button type="button" class="danger" @click=${() => openEraseDialog(user)}>${say('staff.erase')}</button>`,
     ),
   );
 }
@@ -340,19 +347,19 @@ const downloadPersonalData = (user) =>
 /** @param {User} user */
 const createSignInCode = (user) =>
   attempt(async () => {
-    const created = await post(user, 'createCode');
+    const signInCode = await post(user, 'createCode');
     open(() =>
       form(
         say('staff.code'),
         html`
-    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(created.expire_time)) })}</p>
-    ${copyable(created.code, 'code')}`,
+    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(signInCode.expire_time)) })}</p>
+    ${copyable(signInCode.code, 'code')}`,
       ),
     );
   });
 
 /** @param {User} user */
-const erase = (user) =>
+const openEraseDialog = (user) =>
   open(() =>
     form(
       say('staff.erase'),

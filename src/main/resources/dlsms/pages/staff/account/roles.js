@@ -43,22 +43,22 @@ export const mayChange = (user) => may(user.role === 'STUDENT' ? 'administer' : 
  */
 export function roleFields(user = {}) {
   let role = /** @type {string} */ (roleOf(user));
-  let isEverywhere = Boolean(user.staff_of_all_branches) && branchRoles.includes(role);
-  const ids = desk.branches.map((each) => each.id ?? '');
+  let isForAllBranches = Boolean(user.staff_of_all_branches) && branchRoles.includes(role);
+  const branchIds = desk.branches.map((each) => each.id ?? '');
   const choices = ['STUDENT', ...libraryRoles, ...(may('full') ? ['OPERATOR', 'STAFF'] : [])];
-  const branches = () => html`<fieldset><legend>${say('staff.staff-of')}</legend>
-    ${checkbox(say('staff.all-libraries'), 'all-branches', isEverywhere, () => {
-      isEverywhere = !isEverywhere;
+  const branchFields = () => html`<fieldset><legend>${say('staff.staff-of')}</legend>
+    ${checkbox(say('staff.all-libraries'), 'all-branches', isForAllBranches, () => {
+      isForAllBranches = !isForAllBranches;
       show();
     })}
     ${
-      isEverywhere
+      isForAllBranches
         ? nothing
         : desk.branches.map((each, at) =>
             checkbox(
-              each.name || ids[at],
+              each.name || branchIds[at],
               `branch-${at}`,
-              user.staff_branches?.length ? user.staff_branches.includes(ids[at]) : ids[at] === desk.branch,
+              user.staff_branches?.length ? user.staff_branches.includes(branchIds[at]) : branchIds[at] === desk.branch,
             ),
           )
     }</fieldset>`;
@@ -80,12 +80,12 @@ export function roleFields(user = {}) {
           ? html`<p class="small">${say('staff.promotion-ends')}</p>`
           : nothing
       }
-      ${branchRoles.includes(role) ? branches() : nothing}`,
+      ${branchRoles.includes(role) ? branchFields() : nothing}`,
     /** @param {Record<string, string>} values */
     changes: (values) => ({
       role: libraryRoles.includes(role) ? 'STUDENT' : role,
       staff_of: {
-        branches: ids.filter((_, at) => values[`branch-${at}`]),
+        branches: branchIds.filter((_, at) => values[`branch-${at}`]),
         // Older nodes don't know these fields, so they are sent only if they matter.
         role: libraryRoles.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
         all_branches: Boolean(values['all-branches']) || undefined,

@@ -23,7 +23,7 @@ const toolCommands = /** @type {const} */ ([
 ]);
 
 /** @type {(() => unknown) | undefined} renders the forms for a forgotten password while they are open */
-let reset;
+let renderPasswordReset;
 
 let isPolling = false;
 
@@ -36,14 +36,14 @@ export function signIn(enter) {
     <main class="sign-in">
       ${brand()}
       <h1>${say('staff.desk')}</h1>
-      ${methods?.needs_first_account && methods.passwords ? firstAccount(methods) : nothing}
+      ${methods?.needs_first_account && methods.passwords ? firstAccountCard(methods) : nothing}
       ${errorAlert()}
       ${methods?.university ? universityLinks(methods) : nothing}
       ${
         needsLink()
           ? linkForm(submit)
           : methods?.passwords
-            ? (reset?.() ?? passwordForm(methods, submit, enter))
+            ? (renderPasswordReset?.() ?? passwordForm(methods, submit, enter))
             : nothing
       }
       ${legalLinks()}</main>`;
@@ -63,20 +63,20 @@ const passwordForm = (methods, submit, enter) => html`
 /** @param {SignInWays} methods @param {Enter} enter */
 const startPasswordReset = (methods, enter) =>
   attempt(async () => {
-    reset = await passwordReset({
+    renderPasswordReset = await passwordReset({
       ways: methods,
       idLabel: say('staff.id'),
       isForStaff: true,
       attempt,
       enter,
       leave: () => {
-        reset = undefined;
+        renderPasswordReset = undefined;
       },
     });
   });
 
 /** @param {SignInWays} methods */
-function firstAccount(methods) {
+function firstAccountCard(methods) {
   if (!isPolling) {
     isPolling = true;
     awaitFirstAccount(methods);

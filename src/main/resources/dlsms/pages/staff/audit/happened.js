@@ -16,7 +16,7 @@ import { weekdayName, weekdays } from '../weekdays.js';
  * @typedef {object} Told
  * @property {{text: string, isName: boolean}[]} parts the parts of the sentence
  * @property {string} where the seat's area and branch
- * @property {string[]} details what has changed, and what else the sentence leaves out
+ * @property {string[]} details the changed fields, and other facts that are not in the sentence
  */
 
 /** Maps each record type to a field that distinguishes it from the types listed after it. */
@@ -117,14 +117,16 @@ function actorName({ actor = '', actor_id: id = 0 }) {
 const dayAndTime = (moment) => `${shortDay(time(moment))}, ${clock(time(moment))}`;
 
 /**
- * Formats a time, adding the date if it is not on the same day as `near`.
+ * Formats a time, adding the date if it is not on the same day as `referenceTime`.
  * @param {string} moment
- * @param {string} [near]
+ * @param {string} [referenceTime]
  */
-const timeNear = (moment, near) => (date(time(moment)) === date(time(near)) ? clock(time(moment)) : dayAndTime(moment));
+const formatTimeNear = (moment, referenceTime) =>
+  date(time(moment)) === date(time(referenceTime)) ? clock(time(moment)) : dayAndTime(moment);
 
-/** @param {string} start @param {string} end @param {string} [near] */
-const period = (start, end, near) => `${timeNear(start, near)} – ${timeNear(end, start)}`;
+/** @param {string} start @param {string} end @param {string} [referenceTime] */
+const formatPeriod = (start, end, referenceTime) =>
+  `${formatTimeNear(start, referenceTime)} – ${formatTimeNear(end, start)}`;
 
 /**
  * Returns an event's sentence key, followed by the changed fields that the sentence already covers.
@@ -133,18 +135,18 @@ const period = (start, end, near) => `${timeNear(start, near)} – ${timeNear(en
  * @param {Row} after
  * @returns {string[]}
  */
-function sentenceFor(event, before, after) {
-  const isNew = (/** @type {string} */ name) => before[name] !== after[name];
-  if (event === 'SeatChanged' && isNew('retired') && after.retired) {
+function chooseSentence(event, before, after) {
+  const hasChanged = (/** @type {string} */ name) => before[name] !== after[name];
+  if (event === 'SeatChanged' && hasChanged('retired') && after.retired) {
     return ['SeatRetired', 'retired', 'maintenance'];
   }
   if (event === 'SeatChanged' && addedClosure(before, after)) {
     return ['SeatClosedFor'];
   }
-  if (event === 'SeatChanged' && (isNew('maintenance') || closures(after).length < closures(before).length)) {
+  if (event === 'SeatChanged' && (hasChanged('maintenance') || closures(after).length < closures(before).length)) {
     return [after.maintenance ? 'SeatClosed' : 'SeatOpened', 'maintenance'];
   }
-  if (event === 'UserChanged' && isNew('blocked')) {
+  if (event === 'UserChanged' && hasChanged('blocked')) {
     return [after.blocked ? 'UserBlocked' : 'UserUnblocked', 'blocked'];
   }
   if (event === 'PlaceChanged' && !(after.branch ?? before.branch)) {
@@ -182,9 +184,9 @@ const addedClosure = (before, after) =>
   );
 
 /** @param {Entry} entry @param {Row} row @param {PlaceName} placeName @returns {Record<string, string>} */
-function valuesOf(entry, row, placeName) {
-  const near = entry.create_time;
-  const at = (/** @type {string | undefined} */ moment) => (moment ? timeNear(moment, near) : '');
+function placeholderValues(entry, row, placeName) {
+  const referenceTime = entry.create_time;
+  const at = (/** @type {string | undefined} */ moment) => (moment ? formatTimeNear(moment, referenceTime) : '');
   const place = row.branch ? placeName(row.branch, row.area) : say('staff.all-libraries');
   const seat = seatName(entry.seat);
   const [start, end] = [row.starts_at, row.ends_at];
@@ -195,7 +197,7 @@ function valuesOf(entry, row, placeName) {
     from: seatName(entry.previous_seat),
     place,
     wish: row.seat_id ? seat : say('did.any-seat', { place }),
-    when: start ? period(start, end, near) : '',
+    when: start ? formatPeriod(start, end, referenceTime) : '',
     end: at(end),
     release: at(row.release_at),
     time: row.time ? dayAndTime(row.time) : '',
@@ -220,7 +222,7 @@ function loanValues(entry, row) {
 }
 
 /** @param {string} name @param {any} value @param {(area: string) => string} areaName @returns {string} */
-function valueInWords(name, value, areaName) {
+function formatValue(name, value, areaName) {
   if (typeof value === 'boolean') {
     return say(value ? 'staff.choice-true' : 'staff.choice-false');
   }
@@ -228,7 +230,7 @@ function valueInWords(name, value, areaName) {
     return say('did.nothing');
   }
   /** @type {Record<string, () => string>} */
-  const special = {
+  const formatters = {
     area: () => areaName(value),
     features: () =>
       value
@@ -245,7 +247,7 @@ function valueInWords(name, value, areaName) {
     staff_branches: () => value.split('\n').join(', '),
     staff_role: () => optionalText(`staff.role-${value}`),
   };
-  return special[name]?.() ?? String(value);
+  return formatters[name]?.() ?? String(value);
 }
 
 /**
@@ -253,53 +255,55 @@ function valueInWords(name, value, areaName) {
  * @param {string | null} before
  * @param {string | null} after
  */
-function daysChanged(before, after) {
-  const [old, now] = [before, after].map(
+function describeChangedDays(before, after) {
+  const [oldHours, newHours] = [before, after].map(
     (text) =>
       new Map((text ? text.split(', ') : []).map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])),
   );
-  return [...new Set([...now.keys(), ...old.keys()])]
-    .filter((day) => old.get(day) !== now.get(day))
+  return [...new Set([...newHours.keys(), ...oldHours.keys()])]
+    .filter((day) => oldHours.get(day) !== newHours.get(day))
     .map((day) => {
       const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));
-      const hours = now.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
+      const hours = newHours.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
       return say('did.value', { name: weekday < 0 ? calendarDay(day) : weekdayName(weekday), value: hours });
     });
 }
 
-/** @param {Row} before @param {Row} after @param {string[]} said @param {PlaceName} placeName */
-function fieldsChanged(before, after, said, placeName) {
-  const isNew = (/** @type {string} */ name) => (before[name] || '') !== (after[name] || '');
+/** @param {Row} before @param {Row} after @param {string[]} coveredFields @param {PlaceName} placeName */
+function describeChangedFields(before, after, coveredFields, placeName) {
+  const hasChanged = (/** @type {string} */ name) => (before[name] || '') !== (after[name] || '');
   const branch = after.branch ?? before.branch;
-  const inWords = (/** @type {string} */ name, /** @type {Row} */ row) =>
-    valueInWords(name, row[name], (area) => placeName(branch, area));
+  const formatField = (/** @type {string} */ name, /** @type {Row} */ row) =>
+    formatValue(name, row[name], (area) => placeName(branch, area));
   return Object.keys({ ...before, ...after })
-    .filter((name) => !unlisted.includes(name) && !said.includes(name) && (name !== 'area' || 'has_power' in after))
-    .filter((name) => isNew(name) || (name === 'plan_x' && isNew('plan_y')))
+    .filter(
+      (name) => !unlisted.includes(name) && !coveredFields.includes(name) && (name !== 'area' || 'has_power' in after),
+    )
+    .filter((name) => hasChanged(name) || (name === 'plan_x' && hasChanged('plan_y')))
     .flatMap((name) => {
-      const [, translated, tag] = name.match(/^(name|description)_(.+)/) ?? [];
+      const [, translatedField, tag] = name.match(/^(name|description)_(.+)/) ?? [];
       const title = tag
-        ? optionalText(`field.${translated}-in`, { language: languageName(tag) })
+        ? optionalText(`field.${translatedField}-in`, { language: languageName(tag) })
         : optionalText(`field.${name}`);
       if (name === 'picture') {
         const value = say(!before.picture ? 'did.added' : after.picture ? 'did.replaced' : 'did.removed');
         return [say('did.value', { name: title, value })];
       }
       if (name === 'week' || name === 'special_days') {
-        return daysChanged(before[name], after[name]);
+        return describeChangedDays(before[name], after[name]);
       }
       const showsOldValue =
         before[name] && typeof before[name] !== 'boolean' && !['terms_text', 'terms_translations'].includes(name);
-      const from = showsOldValue ? `${inWords(name, before)} → ` : '';
-      const value = opaqueFields.includes(name) ? say('did.changed') : from + inWords(name, after);
+      const from = showsOldValue ? `${formatField(name, before)} → ` : '';
+      const value = opaqueFields.includes(name) ? say('did.changed') : from + formatField(name, after);
       return title ? [say('did.value', { name: title, value })] : [];
     });
 }
 
 /** @param {Row} before @param {Row} after */
-function rulesChanged(before, after) {
+function describeChangedRules(before, after) {
   const row = { ...before, ...after };
-  const inWords = (/** @type {string} */ name, /** @type {any} */ value) =>
+  const formatField = (/** @type {string} */ name, /** @type {any} */ value) =>
     say('rules.with-value', {
       rule: ruleLabel(name),
       value:
@@ -313,8 +317,8 @@ function rulesChanged(before, after) {
       .filter((name) => (before[name] ?? null) !== (after[name] ?? null))
       .map((name) =>
         (after[name] ?? null) === null
-          ? say('did.rule-removed', { rule: inWords(name, before[name]) })
-          : inWords(name, after[name]),
+          ? say('did.rule-removed', { rule: formatField(name, before[name]) })
+          : formatField(name, after[name]),
       ),
     after.explanation !== before.explanation && after.explanation,
   ];
@@ -341,9 +345,13 @@ export function tell(entry, placeName) {
   const row = { ...before, ...after };
   const event = entry.event ?? '';
   const closure = addedClosure(before, after);
-  const values = valuesOf(entry, closure ? { ...row, starts_at: closure[0], ends_at: closure[1] } : row, placeName);
+  const values = placeholderValues(
+    entry,
+    closure ? { ...row, starts_at: closure[0], ends_at: closure[1] } : row,
+    placeName,
+  );
   const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
-  const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
+  const [name, ...coveredFields] = isRetimed ? ['Retimed'] : chooseSentence(event, before, after);
   const isByOther = entry.actor_id
     ? entry.actor_id !== entry.person?.id
     : !['system', 'anonymous', ''].includes(entry.actor ?? '');
@@ -364,8 +372,8 @@ export function tell(entry, placeName) {
         : { text, isName: false },
     );
   const details = [
-    ...(eventsWithFieldList.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
-    ...(event === 'BookingRulesSet' ? rulesChanged(before, after) : []),
+    ...(eventsWithFieldList.includes(event) ? describeChangedFields(before, after, coveredFields, placeName) : []),
+    ...(event === 'BookingRulesSet' ? describeChangedRules(before, after) : []),
     event === 'AllocationFrozen' && `SHA-256: ${row.list_sha256}`,
     event === 'AllocationDrawn' && row.public_number,
     event.startsWith('Key') && row.key_name && say('did.key', { key: row.key_name }),

@@ -68,13 +68,13 @@ const placeName = (branch, area) =>
 
 /** @param {Entry[]} entries */
 function loadAreas(entries) {
-  const named = new Set(
+  const branchIds = new Set(
     entries.map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch),
   );
   return Promise.all(
     desk.branches
       .map(({ id = '' }) => id)
-      .filter((id) => named.has(id) && !state.areas.has(id))
+      .filter((id) => branchIds.has(id) && !state.areas.has(id))
       .map(async (id) => state.areas.set(id, (await ask(`${branchPath(id)}/areas`)).areas)),
   );
 }
@@ -92,62 +92,69 @@ const isSameMove = (one, other) =>
   && one.previous_seat?.id === other?.previous_seat?.id
   && one.person?.id === other?.person?.id;
 
-/** @param {Line[]} shown the lines already shown, to which the next page is appended */
-async function read(shown) {
+/** @param {Line[]} visibleLines the lines already shown, to which the next page is appended */
+async function read(visibleLines) {
   const { search } = state;
-  const token = shown.length ? state.next : '';
+  const token = visibleLines.length ? state.next : '';
   const page = await ask(`/v1/auditEntries?${search}&page_token=${token}`, { millisMax: 60_000 });
   /** @type {Entry[]} */
   const entries = page.entries;
   await loadAreas(entries);
   if (search === state.search) {
     const newEntries = entries.filter(
-      (each, at) => !isSameMove(each, entries[at - 1] ?? shown[shown.length - 1]?.entry),
+      (each, at) => !isSameMove(each, entries[at - 1] ?? visibleLines[visibleLines.length - 1]?.entry),
     );
-    state.lines = [...shown, ...newEntries.map((entry) => ({ entry, ...tell(entry, placeName) }))];
+    state.lines = [...visibleLines, ...newEntries.map((entry) => ({ entry, ...tell(entry, placeName) }))];
     Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
   }
 }
 
-/** @param {string} typed @returns {Promise<Choice[]>} */
-async function peopleNamed(typed) {
-  const found = await findPeople(typed);
-  const exact = found.filter((each) =>
-    [each.student_id, each.card].some((id) => toSearchText(id ?? '') === toSearchText(typed)),
+/** @param {string} searchText @returns {Promise<Choice[]>} */
+async function findUserChoices(searchText) {
+  const users = await findPeople(searchText);
+  const exactMatches = users.filter((each) =>
+    [each.student_id, each.card].some((id) => toSearchText(id ?? '') === toSearchText(searchText)),
   );
-  return (exact.length ? exact : found).map((each) => ({
+  return (exactMatches.length ? exactMatches : users).map((each) => ({
     id: each.id ?? 0,
     text: `${each.name} (${each.student_id})`,
   }));
 }
 
-/** @param {string} typed @returns {Choice[]} */
-const seatsNamed = (typed) =>
+/** @param {string} searchText @returns {Choice[]} */
+const findSeatChoices = (searchText) =>
   seats()
-    .filter((seat) => toSearchText(seatName(seat)) === toSearchText(typed))
+    .filter((seat) => toSearchText(seatName(seat)) === toSearchText(searchText))
     .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
 /** Runs the search, unless the entered user or seat is unknown or ambiguous. */
 async function search() {
-  const { typed, chosen } = state;
+  const { typed: formValues, chosen: chosenFilters } = state;
   Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });
-  for (const [of, text] of /** @type {const} */ ([
-    ['user', typed.who],
-    ['seat_id', typed.seat],
+  for (const [filterName, text] of /** @type {const} */ ([
+    ['user', formValues.who],
+    ['seat_id', formValues.seat],
   ])) {
-    if (text && !chosen[of]) {
-      const all = of === 'user' ? await peopleNamed(text) : seatsNamed(text);
-      if (all.length !== 1) {
-        const none = say(of === 'user' ? 'log.no-person' : 'log.no-seat', { text, branch: placeName(desk.branch) });
-        Object.assign(state, { lines: undefined, choices: { of, all }, hint: all.length ? say('log.which') : none });
+    if (text && !chosenFilters[filterName]) {
+      const matches = filterName === 'user' ? await findUserChoices(text) : findSeatChoices(text);
+      if (matches.length !== 1) {
+        const noMatchText = say(filterName === 'user' ? 'log.no-person' : 'log.no-seat', {
+          text,
+          branch: placeName(desk.branch),
+        });
+        Object.assign(state, {
+          lines: undefined,
+          choices: { of: filterName, all: matches },
+          hint: matches.length ? say('log.which') : noMatchText,
+        });
         return;
       }
-      chosen[of] = all[0];
+      chosenFilters[filterName] = matches[0];
     }
   }
-  const end = typed.last || typed.first ? moment(typed.last || typed.first, '24:00') : undefined;
-  const start = typed.first
-    ? moment(typed.first, '00:00')
+  const end = formValues.last || formValues.first ? moment(formValues.last || formValues.first, '24:00') : undefined;
+  const start = formValues.first
+    ? moment(formValues.first, '00:00')
     : new Date((end ?? libraryNow()).getTime() - defaultSearchDays * dayMillis);
   if (end && end <= start) {
     Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
@@ -155,26 +162,26 @@ async function search() {
   }
   state.search = new URLSearchParams({
     page_size: String(pageSize),
-    query: typed.query ?? '',
-    user: String(chosen.user?.id ?? ''),
-    seat_id: String(chosen.seat_id?.id ?? 0),
+    query: formValues.query ?? '',
+    user: String(chosenFilters.user?.id ?? ''),
+    seat_id: String(chosenFilters.seat_id?.id ?? 0),
     start_time: start.toISOString(),
     end_time: (end ?? new Date(libraryNow().getTime() + dayMillis)).toISOString(),
   });
   await read([]);
 }
 
-/** @param {Record<string, string>} typed */
-function searchFor(typed) {
-  Object.assign(state, { typed, chosen: {} });
+/** @param {Record<string, string>} formValues */
+function searchFor(formValues) {
+  Object.assign(state, { typed: formValues, chosen: {} });
   return search();
 }
 
 const searchForm = () => html`
   <form class="card log-search" role="search" @reset=${() => load(() => searchFor({}))}
       @submit=${(/** @type {SubmitEvent} */ event) => {
-        const typed = submittedValues(event);
-        return load(() => searchFor(typed));
+        const formValues = submittedValues(event);
+        return load(() => searchFor(formValues));
       }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
     ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
@@ -186,32 +193,34 @@ const searchForm = () => html`
 
 /** Describes the search criteria and the number of results. */
 function summary() {
-  const { lines, chosen, typed } = state;
+  const { lines, chosen: chosenFilters, typed: formValues } = state;
   if (!lines) {
     return state.hint;
   }
-  const found = state.next
+  const countText = state.next
     ? say('log.newest', { count: lines.length })
     : lines.length
       ? count('log.found', lines.length)
       : say('log.none');
-  const days = [typed.first, typed.last]
+  const days = [formValues.first, formValues.last]
     .filter(Boolean)
     .map((each) => day(moment(each, '12:00')))
     .join(' – ');
-  const before = typed.last
+  const defaultPeriodText = formValues.last
     ? say('log.days-until', { count: defaultSearchDays, day: days })
     : say('log.last-days', { count: defaultSearchDays });
-  return [found, chosen.user?.text, chosen.seat_id?.text, typed.first ? days : before].filter(Boolean).join(' · ');
+  return [countText, chosenFilters.user?.text, chosenFilters.seat_id?.text, formValues.first ? days : defaultPeriodText]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 /** @param {{of: 'user' | 'seat_id', all: Choice[]}} choices */
-const choiceButtons = ({ of, all }) =>
-  html`<div class="tools log-choices">${all.map(
+const choiceButtons = ({ of: filterName, all: matches }) =>
+  html`<div class="tools log-choices">${matches.map(
     (each) => html`
   <button @click=${() =>
     attempt(() => {
-      state.chosen[of] = each;
+      state.chosen[filterName] = each;
       document.getElementById('log-summary')?.focus(); // the focused button is about to disappear
       return search();
     })}>${each.text}</button>`,
@@ -233,7 +242,7 @@ const row = ({ entry, parts, where, details }) => html`
       ${details.map((each) => html`<small>${each}</small>`)}</div></li>`;
 
 /** @param {Line[]} lines */
-function byDay(lines) {
+function daySections(lines) {
   /** @type {Map<string, Line[]>} */
   const days = new Map();
   for (const line of lines) {
@@ -251,11 +260,11 @@ function byDay(lines) {
 }
 
 /** Caches the rendered lines, so that live seat updates don't rebuild them. */
-let renderCache = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
+let renderCache = { lines: /** @type {Line[]} */ ([]), days: daySections([]) };
 
 /** @param {Line[]} lines */
 function list(lines) {
-  renderCache = renderCache.lines === lines ? renderCache : { lines, days: byDay(lines) };
+  renderCache = renderCache.lines === lines ? renderCache : { lines, days: daySections(lines) };
   const isTruncated =
     state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
   return html`${renderCache.days}
@@ -269,7 +278,7 @@ function list(lines) {
     }`;
 }
 
-const table = () => [
+const exportRows = () => [
   [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
   ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
     date(time(entry.create_time)),
@@ -288,8 +297,8 @@ export const log = {
       return;
     }
     // Keep the input if the form is still shown, as after switching branches. A newly rendered form is empty.
-    const typed = document.querySelector('.log-search') ? state.typed : {};
-    Object.assign(state, { typed, lines: undefined, hint: '', areas: new Map() });
+    const formValues = document.querySelector('.log-search') ? state.typed : {};
+    Object.assign(state, { typed: formValues, lines: undefined, hint: '', areas: new Map() });
     load(() => searchFor(state.typed));
   },
   view: () =>
@@ -297,7 +306,7 @@ export const log = {
       ? serverLog.view()
       : html`
     <div class="title"><h1>${say('staff.log')}</h1>
-      <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
+      <button @click=${() => save('log.csv', exportRows())}>${say('staff.save-codes')}</button>
       <button @click=${() => load(search)}>${say('staff.look-again')}</button></div>
     ${searchForm()}
     <p id="log-summary" role="status" tabindex="-1">${isLoaded() ? summary() : nothing}</p>

@@ -31,7 +31,7 @@ async function read(size) {
 const refresh = (size = state.size) => refreshInBackground(() => read(size));
 
 /** @param {Entry[]} entries */
-const table = (entries) => [
+const exportRows = (entries) => [
   ['index', 'time', 'text'],
   ...entries.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
 ];
@@ -41,10 +41,12 @@ export const serverLog = {
   enter: () => load(() => read(smallPageSize)),
   view() {
     const words = toSearchText(state.words).split(' ');
-    const found = state.entries.filter((each) => words.every((word) => toSearchText(each.text ?? '').includes(word)));
+    const matchingEntries = state.entries.filter((each) =>
+      words.every((word) => toSearchText(each.text ?? '').includes(word)),
+    );
     return html`
       <div class="title"><h1>${say('staff.log')}</h1>
-        <button @click=${() => save('log.csv', table(found))}>${say('staff.save-codes')}</button>
+        <button @click=${() => save('log.csv', exportRows(matchingEntries))}>${say('staff.save-codes')}</button>
         <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
       <p class="lead">${say('staff.log-how')}</p>
       <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
@@ -57,7 +59,7 @@ export const serverLog = {
         <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
           <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
-          <tbody>${found.map(
+          <tbody>${matchingEntries.map(
             (each) => html`<tr>
             <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td>
             <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`,

@@ -22,7 +22,7 @@ const daysAfter = (from, days) => new Date(Date.parse(from) + days * 86_400_000)
  * @param {Period} period
  * @param {Date} at
  */
-const covers = (period, at) =>
+const overlapsMinute = (period, at) =>
   time(period.start_time).getTime() < at.getTime() + minuteMillis && time(period.end_time) > at;
 
 /**
@@ -37,25 +37,25 @@ const stayPeriod = (stay) =>
 
 /** @param {import('../desk.js').Seat} seat */
 export function whoSatHere(seat) {
-  const asked = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
+  const selection = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
   // Bind the fields only to their initial values, because a browser discards a half-typed date when a script sets it.
-  const first = { ...asked };
+  const initialSelection = { ...selection };
   /** @type {{day: string, stays: Stay[], incomplete: boolean} | undefined} */
-  let found;
-  const chooseDay = (/** @type {string} */ wanted) => {
-    asked.day = wanted;
+  let loadedDay;
+  const chooseDay = (/** @type {string} */ requestedDay) => {
+    selection.day = requestedDay;
     show();
     // Ignore intermediate values such as 0002 and 0020 while the year is being typed.
     return (
-      /^2\d{3}-/.test(wanted)
+      /^2\d{3}-/.test(requestedDay)
       && refreshInBackground(async () => {
         // Load the adjacent days too, because the previous or next stay may fall on one of them.
         const period = new URLSearchParams({
-          start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
-          end_time: moment(daysAfter(wanted, 2), '00:00').toISOString(),
+          start_time: moment(daysAfter(requestedDay, -1), '00:00').toISOString(),
+          end_time: moment(daysAfter(requestedDay, 2), '00:00').toISOString(),
         });
         const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
-        found = asked.day === wanted ? { day: wanted, ...answer } : found;
+        loadedDay = selection.day === requestedDay ? { day: requestedDay, ...answer } : loadedDay;
       })
     );
   };
@@ -66,12 +66,12 @@ export function whoSatHere(seat) {
     <p class="small">${areaName(seat.area)}</p>
     <div class="sat-when">
       <label class="field">${say('staff.day')}
-        <input type="date" name="day" required max=${date(libraryNow())} .value=${first.day}
+        <input type="date" name="day" required max=${date(libraryNow())} .value=${initialSelection.day}
           @change=${(/** @type {Event} */ event) => chooseDay(value(event))}></label>
       <label class="field">${say('staff.time')}
-        <input type="time" name="time" required .value=${first.time}
+        <input type="time" name="time" required .value=${initialSelection.time}
           @change=${(/** @type {Event} */ event) => {
-            asked.time = value(event);
+            selection.time = value(event);
             show();
           }}></label>
       <button type="button" @click=${() => {
@@ -81,24 +81,30 @@ export function whoSatHere(seat) {
       }}>${say('sat.yesterday')}</button>
     </div>
     <div class="sat" role="status">${
-      found?.day === asked.day && asked.time
-        ? answerAt(seat, found, moment(asked.day, asked.time))
+      loadedDay?.day === selection.day && selection.time
+        ? staysAroundTime(seat, loadedDay, moment(selection.day, selection.time))
         : html`<p class="small">${
-            desk.problem ? nothing : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')
+            desk.problem
+              ? nothing
+              : say(/^2\d{3}-/.test(selection.day) && selection.time ? 'sat.looking' : 'sat.choose')
           }</p>`
     }</div>
-    ${found?.day === asked.day && asked.time ? dayTimeline(found.stays, moment(asked.day, asked.time)) : nothing}`,
+    ${
+      loadedDay?.day === selection.day && selection.time
+        ? dayTimeline(loadedDay.stays, moment(selection.day, selection.time))
+        : nothing
+    }`,
     ),
   );
-  chooseDay(asked.day);
+  chooseDay(selection.day);
 }
 
 /** @param {import('../desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
-function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
-  const staysAtTime = stays.filter((stay) => covers(stayPeriod(stay), at));
+function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
+  const staysAtTime = stays.filter((stay) => overlapsMinute(stayPeriod(stay), at));
   const others = stays.filter((stay) => !staysAtTime.includes(stay));
-  const before = others.filter((stay) => time(stay.start_time) < at).pop();
-  const after = others.find((stay) => time(stay.start_time) >= at);
+  const previousStay = others.filter((stay) => time(stay.start_time) < at).pop();
+  const nextStay = others.find((stay) => time(stay.start_time) >= at);
   const adjacentStay = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
     <section><h3>${title}</h3>
       ${stay ? stayDescription(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
@@ -110,7 +116,10 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
           ? staysAtTime.map((stay) => stayDescription(stay, at))
           : html`<p>${say(loanPeriodAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`
       }</section>
-    <div class="pair">${adjacentStay(say('sat.before'), before)}${adjacentStay(say('sat.after'), after)}</div>`;
+    <div class="pair">${adjacentStay(
+      say('sat.before'),
+      previousStay,
+    )}${adjacentStay(say('sat.after'), nextStay)}</div>`;
 }
 
 /**
@@ -118,10 +127,10 @@ function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
  * @param {Date} at times on the same day as this are shown without a date
  */
 function stayDescription(stay, at) {
-  const when = (/** @type {string} */ text) =>
+  const formatTime = (/** @type {string} */ text) =>
     date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`;
-  const isOpen = stay.ending === 'STILL_THERE';
-  const times = { from: when(stay.start_time), until: formatEnd(time(stay.end_time), time(stay.start_time)) };
+  const isOngoing = stay.ending === 'STILL_THERE';
+  const times = { from: formatTime(stay.start_time), until: formatEnd(time(stay.end_time), time(stay.start_time)) };
   /** @type {Record<string, string>} */
   const endings = {
     LEFT_EARLY: say('sat.left-early'),
@@ -132,7 +141,7 @@ function stayDescription(stay, at) {
   const facts = [
     stay.previous_seat && say('sat.came-from', { seat: seatName(stay.previous_seat) }),
     ...(stay.breaks ?? []).map((each) =>
-      say(isOpen && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away', {
+      say(isOngoing && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away', {
         from: clock(time(each.start_time)),
         until: clock(time(each.end_time)),
       }),
@@ -142,7 +151,7 @@ function stayDescription(stay, at) {
   ].filter(Boolean);
   return html`
     <p class="who"><b>${personName(stay.person)}</b> <small>${stay.person.student_id}</small></p>
-    <p>${isOpen ? say('sat.since', times) : `${times.from} – ${times.until}`}</p>
+    <p>${isOngoing ? say('sat.since', times) : `${times.from} – ${times.until}`}</p>
     ${facts.length ? html`<p class="small">${facts.join(' · ')}</p>` : nothing}`;
 }
 
@@ -153,26 +162,26 @@ function stayDescription(stay, at) {
  */
 function dayTimeline(stays, at) {
   const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
-  const share = (/** @type {Date} */ when) =>
+  const percentOfDay = (/** @type {Date} */ when) =>
     Math.min(100, Math.max(0, ((when.getTime() - start) / (end - start)) * 100));
   const dayStays = stays.filter(
-    (stay) => share(time(stay.start_time)) < 100 && share(time(stayPeriod(stay).end_time)) > 0,
+    (stay) => percentOfDay(time(stay.start_time)) < 100 && percentOfDay(time(stayPeriod(stay).end_time)) > 0,
   );
   return dayStays.length
     ? html`
     <svg class="sat-bar" aria-hidden="true" width="100%" height="44">
       <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
       ${dayStays.map(stayPeriod).map(
-        (each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
-        x="${share(time(each.start_time))}%"
-        width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`,
+        (each) => svg`<rect class=${overlapsMinute(each, at) ? 'then' : ''} y="4" height="20" rx="4"
+        x="${percentOfDay(time(each.start_time))}%"
+        width="${Math.max(0.5, percentOfDay(time(each.end_time)) - percentOfDay(time(each.start_time)))}%"></rect>`,
       )}
-      <line x1="${share(at)}%" x2="${share(at)}%" y2="28"></line>
+      <line x1="${percentOfDay(at)}%" x2="${percentOfDay(at)}%" y2="28"></line>
       ${['06:00', '12:00', '18:00']
         .map((hour) => moment(date(at), hour))
         .map(
           (hour) => svg`
-        <text x="${share(hour)}%" y="41">${clock(hour)}</text>`,
+        <text x="${percentOfDay(hour)}%" y="41">${clock(hour)}</text>`,
         )}</svg>
     <details class="sat-day"><summary>${say('sat.whole-day', { count: dayStays.length })}</summary>
       <ol>${dayStays.map((stay) => html`<li>${stayDescription(stay, at)}</li>`)}</ol></details>`

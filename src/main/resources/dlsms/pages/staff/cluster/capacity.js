@@ -38,19 +38,19 @@ export function refreshCapacity() {
 }
 
 export function capacityNotice() {
-  const known = may('administer') ? capacity.known : undefined;
+  const usage = may('administer') ? capacity.known : undefined;
   return html`
     ${
-      known?.users_nearly_full
+      usage?.users_nearly_full
         ? html`<p class="alert full no-print">
-      ${say('ends.users-full', usageTextValues(known.user_count, known.users_max))}
+      ${say('ends.users-full', usageTextValues(usage.user_count, usage.users_max))}
       ${location.hash === '#accounts' ? nothing : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>`
         : nothing
     }
     ${
-      known?.seats_nearly_full
+      usage?.seats_nearly_full
         ? html`<p class="alert full no-print">
-      ${say('ends.seats-full', usageTextValues(known.seat_count, known.seats_max))}</p>`
+      ${say('ends.seats-full', usageTextValues(usage.seat_count, usage.seats_max))}</p>`
         : nothing
     }`;
 }

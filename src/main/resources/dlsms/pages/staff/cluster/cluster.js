@@ -19,7 +19,7 @@ const pollMillis = 5_000;
  * response as the backup file.
  * @param {MouseEvent} event
  */
-function beforeBackup(event) {
+function onBackupClick(event) {
   if (idleMinutes()) {
     event.preventDefault();
     const link = /** @type {HTMLElement} */ (/** @type {HTMLElement} */ (event.currentTarget).cloneNode());
@@ -62,7 +62,9 @@ export const cluster = {
   },
   view: () => html`
     <div class="title"><h1>${say('staff.cluster')}</h1>
-      <a class="button" href="/v1/node/backup" download="dlsms.backup" @click=${beforeBackup}>${say('staff.backup')}</a>
+      <a class="button" href="/v1/node/backup" download="dlsms.backup" @click=${onBackupClick}>${say(
+        'staff.backup',
+      )}</a>
     </div>
     ${loaded(() => (state.node ? summary(state.node) : nothing))}${diagnosis()}
     ${
@@ -75,12 +77,14 @@ export const cluster = {
 /** @param {Schemas['Node']} node */
 function summary(node) {
   const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
-  const allAnswer = answering === total;
+  const areAllReachable = answering === total;
   const values = { away: away.join(', '), answering, needed, total, count: answering >= needed ? total : needed };
   return html`
-    <ul class="states"><li class="card ${allAnswer ? '' : 'bad'}"><b aria-hidden="true">${allAnswer ? '✓' : '!'}</b>
+    <ul class="states"><li class="card ${
+      areAllReachable ? '' : 'bad'
+    }"><b aria-hidden="true">${areAllReachable ? '✓' : '!'}</b>
       ${
-        allAnswer
+        areAllReachable
           ? count('staff.nodes-answer', total)
           : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)
       }</li></ul>`;

@@ -17,7 +17,7 @@ const severitySymbols = { problem: '✕', warning: '!', ok: '✓', off: '–' };
 
 const state = { findings: /** @type {Finding[]} */ ([]), time: '', isRunning: false };
 
-/** Runs the checks. They sign in at other servers, so the page doesn't poll them. */
+/** Runs the checks. The page does not repeat them periodically, because they sign in to external servers. */
 export const diagnose = () =>
   refreshInBackground(async () => {
     state.isRunning = true;
@@ -32,11 +32,11 @@ export const diagnose = () =>
   });
 
 /** @param {Finding} finding */
-const rank = (finding) => Object.keys(severitySymbols).indexOf(finding.severity);
+const severityRank = (finding) => Object.keys(severitySymbols).indexOf(finding.severity);
 
 export function diagnosis() {
-  const sorted = [...state.findings].sort((one, other) => rank(one) - rank(other));
-  const topics = [...new Set(sorted.map((each) => each.topic))];
+  const sortedFindings = [...state.findings].sort((one, other) => severityRank(one) - severityRank(other));
+  const topics = [...new Set(sortedFindings.map((each) => each.topic))];
   return html`
     <section class="card doctor">
       <div class="row"><h2 class="grow">${say('doctor.title')}</h2>
@@ -45,24 +45,24 @@ export function diagnosis() {
         }</span>
         <button @click=${() => state.isRunning || diagnose()}>${say('doctor.again')}</button></div>
       <p class="small">${say('doctor.hint')}</p>
-      ${topics.map((name) => topic(sorted.filter((each) => each.topic === name)))}
+      ${topics.map((name) => topicSection(sortedFindings.filter((each) => each.topic === name)))}
     </section>`;
 }
 
 /** @param {Finding[]} findings those of one topic, the most severe first */
-function topic(findings) {
-  const [worst] = findings;
-  const needsAttention = ['problem', 'warning'].includes(worst.severity);
+function topicSection(findings) {
+  const [worstFinding] = findings;
+  const needsAttention = ['problem', 'warning'].includes(worstFinding.severity);
   return html`
-    <details class=${worst.severity} ?open=${needsAttention}>
-      <summary>${translated(worst.topic)}
+    <details class=${worstFinding.severity} ?open=${needsAttention}>
+      <summary>${translated(worstFinding.topic)}
         <span><span aria-hidden="true">${
-          severitySymbols[worst.severity]
-        }</span> ${translated(worst.severity)}</span></summary>
+          severitySymbols[worstFinding.severity]
+        }</span> ${translated(worstFinding.severity)}</span></summary>
       <ul lang="en">${findings.map(
         (each) => html`
         <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,
       )}</ul>
-      ${needsAttention ? html`<p class="small">${say('doctor.manual', { section: worst.manual })}</p>` : nothing}
+      ${needsAttention ? html`<p class="small">${say('doctor.manual', { section: worstFinding.manual })}</p>` : nothing}
     </details>`;
 }

@@ -153,8 +153,9 @@ export function allowedValues(kind, column) {
     : [];
 }
 
-/** @param {Record<string, string>} all @param {(key: string, text: string) => boolean} keeps */
-const filterEntries = (all, keeps) => Object.fromEntries(Object.entries(all).filter(([key, text]) => keeps(key, text)));
+/** @param {Record<string, string>} all @param {(key: string, text: string) => boolean} predicate */
+const filterEntries = (all, predicate) =>
+  Object.fromEntries(Object.entries(all).filter(([key, text]) => predicate(key, text)));
 
 /**
  * Returns the mapping as fields of an import request.
@@ -184,14 +185,15 @@ const selectField = (label, name, choices, chosen, choose) => html`
 
 /** @param {string} label @param {string} name @param {string} text @param {(text: string) => void} choose */
 function textField(label, name, text, choose) {
-  const take = (/** @type {Event} */ event) => {
+  const commitInput = (/** @type {Event} */ event) => {
     event.preventDefault(); // Enter updates the preview, and must not start the import
     choose(value(event).trim());
   };
   return html`
     <label class="field">${label}
-      <input name=${name} .value=${text} maxlength="200" autocomplete="off" @change=${take}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && !event.isComposing && take(event)}>
+      <input name=${name} .value=${text} maxlength="200" autocomplete="off" @change=${commitInput}
+        @keydown=${(/** @type {KeyboardEvent} */ event) =>
+          event.key === 'Enter' && !event.isComposing && commitInput(event)}>
     </label>`;
 }
 
@@ -214,9 +216,9 @@ const needsMapping = (kind, { columns = [], problems = [] }) =>
   );
 
 /** @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
-function columnChoices({ columns: found = [], known_columns: known = [] }, mapping, change) {
-  const choices = [{ id: '', text: say('staff.column-none') }, ...known.map((id) => ({ id, text: nameOf(id) }))];
-  return found.map(({ title = '', name = '' }) =>
+function columnChoices({ columns: fileColumns = [], known_columns: knownColumns = [] }, mapping, change) {
+  const choices = [{ id: '', text: say('staff.column-none') }, ...knownColumns.map((id) => ({ id, text: nameOf(id) }))];
+  return fileColumns.map(({ title = '', name = '' }) =>
     selectField(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
       change(({ columns, fixed }) => ({
         columns: { ...columns, [title]: chosen },
@@ -227,25 +229,25 @@ function columnChoices({ columns: found = [], known_columns: known = [] }, mappi
 }
 
 /** @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
-function fixedValues(kind, { columns: found = [], known_columns: known = [] }, mapping, change) {
-  const usual = known.filter(
-    (column) => ['branch', 'area', 'group'].includes(column) && found.every((each) => each.name !== column),
+function fixedValues(kind, { columns: fileColumns = [], known_columns: knownColumns = [] }, mapping, change) {
+  const defaultColumns = knownColumns.filter(
+    (column) => ['branch', 'area', 'group'].includes(column) && fileColumns.every((each) => each.name !== column),
   );
-  const shown = [...new Set([...usual, ...Object.keys(mapping.fixed)])];
-  const none = { id: '', text: '–' };
+  const visibleColumns = [...new Set([...defaultColumns, ...Object.keys(mapping.fixed)])];
+  const emptyChoice = { id: '', text: '–' };
   const field = (/** @type {string} */ column) => {
     const label = say('mapping.fixed', { column: nameOf(column) });
     const choices = allowedValues(kind, column);
-    const set = (/** @type {string} */ text) =>
+    const setValue = (/** @type {string} */ text) =>
       change(({ columns, fixed }) => ({
         fixed: { ...fixed, [column]: text },
         columns: filterEntries(columns, (title) => columns[title] !== column),
       }));
     return choices.length
-      ? selectField(label, `fixed-${column}`, [none, ...choices], mapping.fixed[column] ?? '', set)
-      : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', set);
+      ? selectField(label, `fixed-${column}`, [emptyChoice, ...choices], mapping.fixed[column] ?? '', setValue)
+      : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', setValue);
   };
-  // Arrow keys select each column in passing, so drop the empty fields that earlier selections have added.
+  // Moving through the list with arrow keys adds a field for each column passed, so remove the other empty fields.
   const add = (/** @type {string} */ column) =>
     change(({ fixed }) => ({
       fixed: filterEntries({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) =>
@@ -253,11 +255,11 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
       ),
     }));
   return html`
-    ${shown.map(field)}
+    ${visibleColumns.map(field)}
     ${selectField(
       say('mapping.add-fixed'),
       'add-fixed',
-      [none, ...known.map((id) => ({ id, text: nameOf(id) }))],
+      [emptyChoice, ...knownColumns.map((id) => ({ id, text: nameOf(id) }))],
       '',
       add,
     )}`;
@@ -267,31 +269,36 @@ function fixedValues(kind, { columns: found = [], known_columns: known = [] }, m
  * Renders the mapping controls for the values of status columns, and of other columns with unrecognised values.
  * @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change
  */
-function wordChoices(kind, { words: found = [], problems = [] }, mapping, change) {
-  const open = ['status', 'active', ...[...problems, ...mapping.words].map((each) => each.column)];
-  return found.map(({ column = '', word = '', meaning = '' }) => {
+function wordChoices(kind, { words: fileWords = [], problems = [] }, mapping, change) {
+  const mappableColumns = ['status', 'active', ...[...problems, ...mapping.words].map((each) => each.column)];
+  return fileWords.map(({ column = '', word = '', meaning = '' }) => {
     const choices = allowedValues(kind, column);
-    if (!open.includes(column) || !(choices.length || ['branch', 'area', 'group', 'language'].includes(column))) {
+    if (
+      !mappableColumns.includes(column)
+      || !(choices.length || ['branch', 'area', 'group', 'language'].includes(column))
+    ) {
       return nothing;
     }
     const label = say(word ? 'mapping.word' : 'mapping.empty', { column: nameOf(column), word });
-    const set = (/** @type {string} */ text) =>
+    const setValue = (/** @type {string} */ text) =>
       change(({ words }) => ({
         words: [
           ...words.filter((each) => each.column !== column || each.word !== word),
           { column, word, meaning: text },
         ],
       }));
-    const all = [...choices, { id: '', text: say('staff.column-none') }];
-    const own = all.some((each) => each.id === meaning.toLowerCase()) ? [] : [{ id: meaning, text: meaning }];
+    const standardChoices = [...choices, { id: '', text: say('staff.column-none') }];
+    const customChoices = standardChoices.some((each) => each.id === meaning.toLowerCase())
+      ? []
+      : [{ id: meaning, text: meaning }];
     return choices.length
       ? selectField(
           label,
           `word-${column}-${word}`,
-          [...all, ...own],
-          own.length ? meaning : meaning.toLowerCase(),
-          set,
+          [...standardChoices, ...customChoices],
+          customChoices.length ? meaning : meaning.toLowerCase(),
+          setValue,
         )
-      : textField(label, `word-${column}-${word}`, meaning, set);
+      : textField(label, `word-${column}-${word}`, meaning, setValue);
   });
 }

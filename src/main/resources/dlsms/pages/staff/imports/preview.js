@@ -38,7 +38,7 @@ export const changeList = (kind, { rows = [] }) =>
       .map((each) => ({
         ...each,
         effect: say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed'),
-        details: details(kind, each),
+        details: describeRow(kind, each),
       })),
   );
 
@@ -46,17 +46,21 @@ export const changeList = (kind, { rows = [] }) =>
  * Describes a row's values with the names that the other pages use.
  * @param {string} kind @param {import('../desk.js').Schemas['ImportedRow']} row
  */
-function details(kind, { change, fields = [], remark = '', details: text = '' }) {
-  const described = fields
-    .filter(({ name = '', new_value: next }) => change === 'CHANGED' || next !== 'no' || !booleanColumns.includes(name))
-    .map(({ name = '', old_value: old = '', new_value: next = '' }) => {
+function describeRow(kind, { change, fields = [], remark = '', details: text = '' }) {
+  const descriptions = fields
+    .filter(
+      ({ name = '', new_value: newValue }) =>
+        change === 'CHANGED' || newValue !== 'no' || !booleanColumns.includes(name),
+    )
+    .map(({ name = '', old_value: oldValue = '', new_value: newValue = '' }) => {
       const isRule = kind === 'bookingRules' && name !== 'explanation';
       const choices = allowedValues(kind, isRule ? 'active' : name); // a rule may be yes or no
-      const shown = (/** @type {string} */ value) => choices.find((each) => each.id === value)?.text ?? (value || '–');
-      const before = change === 'CHANGED' ? `${shown(old)} → ` : '';
-      return `${isRule ? ruleLabel(name) : nameOf(name)}: ${before}${shown(next)}`;
+      const formatValue = (/** @type {string} */ value) =>
+        choices.find((each) => each.id === value)?.text ?? (value || '–');
+      const oldValuePrefix = change === 'CHANGED' ? `${formatValue(oldValue)} → ` : '';
+      return `${isRule ? ruleLabel(name) : nameOf(name)}: ${oldValuePrefix}${formatValue(newValue)}`;
     });
-  return fields.length ? remark + described.join(', ') : text;
+  return fields.length ? remark + descriptions.join(', ') : text;
 }
 
 /** @param {ImportReport} report @param {() => void} download */
@@ -92,7 +96,7 @@ export const missingList = (kind, { rows = [], missing = 0 }) =>
     count('transfer.missing', missing),
     rows
       .filter((each) => each.change === 'MISSING')
-      .map((each) => ({ ...each, effect: '', details: details(kind, each) })),
+      .map((each) => ({ ...each, effect: '', details: describeRow(kind, each) })),
   );
 
 /** @param {string} name @param {string} title @param {Line[]} lines */
@@ -123,11 +127,12 @@ const problemList = (report) => html`
  * Whether any problem is caused by a column that has not been mapped yet.
  * @param {ImportReport} report
  */
-function lacksColumns({ columns: found = [], known_columns: names = [], problems = [] }) {
-  const unknown = found.filter((each) => !each.name).map((each) => each.title);
-  const missing = names.filter((name) => found.every((each) => each.name !== name));
+function lacksColumns({ columns: fileColumns = [], known_columns: names = [], problems = [] }) {
+  const unmappedTitles = fileColumns.filter((each) => !each.name).map((each) => each.title);
+  const missing = names.filter((name) => fileColumns.every((each) => each.name !== name));
   return (
-    unknown.length > 0 && problems.some((each) => !each.row || [...unknown, ...missing].includes(each.column ?? ''))
+    unmappedTitles.length > 0
+    && problems.some((each) => !each.row || [...unmappedTitles, ...missing].includes(each.column ?? ''))
   );
 }
 

@@ -40,8 +40,8 @@ export function recordStart(kind, id, name, mapping) {
 }
 
 /** @param {string} kind @param {string} id @param {Counts} counts */
-export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: skipped }) {
-  const counts = { added, changed, unchanged, skipped_count: skipped };
+export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: skippedCount }) {
+  const counts = { added, changed, unchanged, skipped_count: skippedCount };
   store(
     kind,
     load(kind).map((each) => (each.id === id ? { ...each, counts } : each)),
@@ -55,8 +55,9 @@ export const mappingOfSkippedRows = (kind) => load(kind).find((each) => each.map
 export const lastFinished = (kind) => load(kind).find((each) => each.counts);
 
 /** @param {Counts} counts */
-export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: skipped = 0 }) =>
-  say('staff.import-sum', { added, changed, unchanged }) + (skipped ? ` · ${count('transfer.skipped', skipped)}` : '');
+export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: skippedCount = 0 }) =>
+  say('staff.import-sum', { added, changed, unchanged })
+  + (skippedCount ? ` · ${count('transfer.skipped', skippedCount)}` : '');
 
 /**
  * Returns the view of the latest imports for the open dialog, and polls those that are still running.
@@ -65,8 +66,8 @@ export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: 
  */
 export function recentImports(kind, showCodes) {
   const imports = load(kind);
-  const unpolled = new Set(imports.filter((each) => !each.counts));
-  unpolled.forEach((each) => pollProgress(kind, each, () => unpolled.delete(each)));
+  const unpolledImports = new Set(imports.filter((each) => !each.counts));
+  unpolledImports.forEach((each) => pollProgress(kind, each, () => unpolledImports.delete(each)));
   const fetchCodes = (/** @type {Recent} */ { id }) =>
     attempt(async () => {
       const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
@@ -91,22 +92,24 @@ export function recentImports(kind, showCodes) {
       ${imports.map(
         (each) => html`<div><b>${each.name}</b>
         <small>${new Date(each.time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })}</small>
-        ${unpolled.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)}</div>`,
+        ${
+          unpolledImports.has(each) ? nothing : isRunning(each.progress) ? progressBar(each.progress) : result(each)
+        }</div>`,
       )}
     </section>`
       : nothing;
 }
 
-/** @param {string} kind @param {Recent} recent @param {() => void} answered */
-async function pollProgress(kind, recent, answered) {
+/** @param {string} kind @param {Recent} recentImport @param {() => void} onResponse */
+async function pollProgress(kind, recentImport, onResponse) {
   do {
-    recent.progress = await progressOf(recent.id);
-    if (recent.progress?.step === 'DONE' && !recent.progress.problem_count) {
-      recent.counts = recent.progress;
-      recordEnd(kind, recent.id, recent.progress);
+    recentImport.progress = await progressOf(recentImport.id);
+    if (recentImport.progress?.step === 'DONE' && !recentImport.progress.problem_count) {
+      recentImport.counts = recentImport.progress;
+      recordEnd(kind, recentImport.id, recentImport.progress);
     }
-    answered();
+    onResponse();
     show();
     await pause();
-  } while (isRunning(recent.progress) && document.querySelector('.recent-imports'));
+  } while (isRunning(recentImport.progress) && document.querySelector('.recent-imports'));
 }

@@ -21,9 +21,9 @@ import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone
 
 /**
  * @param {Kind} kind
- * @param {(report: Pick<ImportReport, 'new_accounts'>) => void} done receives the codes of new users
+ * @param {(report: Pick<ImportReport, 'new_accounts'>) => void} onImported receives the codes of new users
  */
-export function importTable(kind, done) {
+export function importTable(kind, onImported) {
   let file = '';
   let fileName = '';
   /** Every attempt to import the chosen file has this id, so that the last one returns all codes. */
@@ -46,14 +46,14 @@ export function importTable(kind, done) {
       new Blob([Uint8Array.from(atob(content), (byte) => byte.charCodeAt(0))]),
     );
   };
-  const recent = recentImports(kind, (accounts) => {
+  const renderRecentImports = recentImports(kind, (accounts) => {
     close();
-    done({ new_accounts: accounts });
+    onImported({ new_accounts: accounts });
   });
-  /** @param {boolean} isTrial @param {string} [id] */
-  const send = (isTrial, id) =>
-    upload(`/v1/${kind}:import`, { file, validate_only: isTrial, ...options, ...mappingFields(mapping) }, id);
-  const chosen = (/** @type {Event} */ event) =>
+  /** @param {boolean} isDryRun @param {string} [id] */
+  const send = (isDryRun, id) =>
+    upload(`/v1/${kind}:import`, { file, validate_only: isDryRun, ...options, ...mappingFields(mapping) }, id);
+  const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
       const input = /** @type {HTMLInputElement} */ (event.target);
       report = undefined;
@@ -77,16 +77,16 @@ export function importTable(kind, done) {
   const updatePreview = async () => {
     while (report && reportMapping !== mapping) {
       // staff may go on choosing during a preview
-      const sent = mapping;
+      const sentMapping = mapping;
       report = await send(true);
-      reportMapping = sent;
+      reportMapping = sentMapping;
     }
   };
   /** @type {import('./mapping.js').Change} */
   const changeMapping = (edit) => {
-    const changed = { ...mapping, ...edit(mapping) };
-    if (JSON.stringify(changed) !== JSON.stringify(mapping)) {
-      mapping = changed;
+    const newMapping = { ...mapping, ...edit(mapping) };
+    if (JSON.stringify(newMapping) !== JSON.stringify(mapping)) {
+      mapping = newMapping;
     }
     return reportMapping !== mapping && attempt(updatePreview);
   };
@@ -99,17 +99,19 @@ export function importTable(kind, done) {
         report = await send(true);
       });
     });
-  const skipping = (/** @type {ImportReport} */ shown) => [
-    options.skip_invalid_rows || (shown.problem_count && shown.problems?.every((each) => each.row))
+  const skipControls = (/** @type {ImportReport} */ shownReport) => [
+    options.skip_invalid_rows || (shownReport.problem_count && shownReport.problems?.every((each) => each.row))
       ? option('skip_invalid_rows', say('transfer.skip-invalid'))
       : nothing,
-    shown.skipped_count ? skippedList(shown, () => saveSkipped(shown)) : nothing,
+    shownReport.skipped_count ? skippedList(shownReport, () => saveSkipped(shownReport)) : nothing,
   ];
-  const removing = (/** @type {ImportReport} */ { missing = 0, missing_outside_period: outside = 0 }) => [
-    missing > outside
-      ? option('remove_missing', say(outside ? 'transfer.remove-in-period' : 'transfer.remove-missing'))
+  const removalControls = (
+    /** @type {ImportReport} */ { missing = 0, missing_outside_period: outsidePeriodCount = 0 },
+  ) => [
+    missing > outsidePeriodCount
+      ? option('remove_missing', say(outsidePeriodCount ? 'transfer.remove-in-period' : 'transfer.remove-missing'))
       : nothing,
-    outside ? option('remove_all_missing', count('transfer.remove-all', outside)) : nothing,
+    outsidePeriodCount ? option('remove_all_missing', count('transfer.remove-all', outsidePeriodCount)) : nothing,
   ];
   const view = (/** @type {typeof mapping} */ shownMapping) =>
     form(
@@ -117,10 +119,10 @@ export function importTable(kind, done) {
       html`
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
-      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
-    ${file ? progressBar() : recent()}
+      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
+    ${file ? progressBar() : renderRecentImports()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
-    ${report ? [overview(report), skipping(report), changeList(kind, report)] : nothing}
+    ${report ? [overview(report), skipControls(report), changeList(kind, report)] : nothing}
     ${report?.conflict_count ? conflictList(kind, report) : nothing}
     ${
       report?.conflict_count && kind === 'reservations'
@@ -129,7 +131,7 @@ export function importTable(kind, done) {
     }
     ${
       report?.missing && ['reservations', 'loans'].includes(kind)
-        ? [missingList(kind, report), removing(report)]
+        ? [missingList(kind, report), removalControls(report)]
         : nothing
     }
     ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
@@ -146,8 +148,8 @@ export function importTable(kind, done) {
               if (zone) {
                 await refreshBranches(); // a branch that a colleague has added must not count as new
               }
-              const previewed = report;
-              recordStart(kind, importId, fileName, previewed?.skipped_count ? mapping : undefined);
+              const previewReport = report;
+              recordStart(kind, importId, fileName, previewReport?.skipped_count ? mapping : undefined);
               const result = await send(false, importId);
               if (!result?.done) {
                 report = result;
@@ -155,10 +157,12 @@ export function importTable(kind, done) {
                 return;
               }
               // After a retry on another node, the report covers only the rows that were left.
-              const fullReport = previewed && result.unchanged > (previewed.unchanged ?? 0) ? previewed : result;
-              const withFile = result.skipped_rows_file ? result : previewed; // a retry's response has no file
-              if (withFile?.skipped_rows_file && JSON.stringify(withFile.skipped_rows) !== savedRows) {
-                saveSkipped(withFile);
+              const fullReport =
+                previewReport && result.unchanged > (previewReport.unchanged ?? 0) ? previewReport : result;
+              // A retry's response has no file.
+              const reportWithFile = result.skipped_rows_file ? result : previewReport;
+              if (reportWithFile?.skipped_rows_file && JSON.stringify(reportWithFile.skipped_rows) !== savedRows) {
+                saveSkipped(reportWithFile);
               }
               recordEnd(kind, importId, fullReport);
               desk.said = summary(fullReport);
@@ -167,7 +171,7 @@ export function importTable(kind, done) {
               } else {
                 close();
               }
-              done(result);
+              onImported(result);
             },
           }
         : undefined,

@@ -22,8 +22,8 @@ const steps = [
 
 /** Returns the first required step after the last imported one, because staff may have done a step by hand. */
 function nextStep() {
-  const last = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;
-  return steps.slice(last + 1).find((step) => !step.isOptional);
+  const lastDoneIndex = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;
+  return steps.slice(lastDoneIndex + 1).find((step) => !step.isOptional);
 }
 
 /** @type {import('../desk.js').Page} */
@@ -40,13 +40,17 @@ export const transfer = {
 /** @param {Step} step @param {number} at */
 function item(step, at) {
   const { kind } = step;
-  const last = lastFinished(kind);
+  const lastImport = lastFinished(kind);
   const isNext = step === nextStep();
   return html`
-    <li data-kind=${kind} class=${last ? 'done' : isNext ? 'next' : ''}>
-      <i aria-hidden="true">${last ? '✓' : at + 1}</i>
+    <li data-kind=${kind} class=${lastImport ? 'done' : isNext ? 'next' : ''}>
+      <i aria-hidden="true">${lastImport ? '✓' : at + 1}</i>
       <div><h2 id="transfer-${kind}">${say(`transfer.${kind}`)}</h2>
-        <p>${last?.counts ? html`<bdi>${last.name}</bdi> · ${summary(last.counts)}` : say(`transfer.${kind}-how`)}</p>
+        <p>${
+          lastImport?.counts
+            ? html`<bdi>${lastImport.name}</bdi> · ${summary(lastImport.counts)}`
+            : say(`transfer.${kind}-how`)
+        }</p>
       </div>
       ${
         step.needsSeats && !desk.branch

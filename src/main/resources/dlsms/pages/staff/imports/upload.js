@@ -40,7 +40,7 @@ export const progressOf = (id) =>
 export const isRunning = (progress) => Boolean(progress && progress.step !== 'DONE' && progress.step !== 'FAILED');
 
 /** @type {Progress | undefined} the progress of the current upload, once it has taken a while */
-let current;
+let currentProgress;
 
 /**
  * Sends a request with a spreadsheet from a dialog, without a timeout. Closing the dialog abandons the request: a
@@ -51,31 +51,31 @@ let current;
  * @returns {Promise<any>} the response, or undefined if the dialog was closed
  */
 export async function upload(path, body, id = newIdempotencyKey()) {
-  const stop = new AbortController();
-  pollProgress(id, stop);
+  const controller = new AbortController();
+  pollProgress(id, controller);
   try {
-    return await write(() => sendRepeatedly(path, JSON.stringify(body), id, stop.signal));
+    return await write(() => sendWithRetries(path, JSON.stringify(body), id, controller.signal));
   } finally {
-    stop.abort();
-    current = undefined;
+    controller.abort();
+    currentProgress = undefined;
   }
 }
 
-/** @param {string} id @param {AbortController} stop */
-async function pollProgress(id, stop) {
+/** @param {string} id @param {AbortController} controller */
+async function pollProgress(id, controller) {
   const { dialog } = desk;
-  for (await pause(); !stop.signal.aborted && desk.dialog === dialog; await pause()) {
+  for (await pause(); !controller.signal.aborted && desk.dialog === dialog; await pause()) {
     const progress = await progressOf(id);
-    if (!stop.signal.aborted) {
-      current = progress ?? current ?? /** @type {Progress} */ ({});
+    if (!controller.signal.aborted) {
+      currentProgress = progress ?? currentProgress ?? /** @type {Progress} */ ({});
       show();
     }
   }
-  stop.abort();
+  controller.abort();
 }
 
 /** @param {string} path @param {string} body @param {string} id @param {AbortSignal} signal */
-async function sendRepeatedly(path, body, id, signal) {
+async function sendWithRetries(path, body, id, signal) {
   const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': id };
   for (let attempt = 1; !signal.aborted; attempt++) {
     const { status, answer } = await fetch(path, { method: 'POST', headers, body, signal })
@@ -89,10 +89,10 @@ async function sendRepeatedly(path, body, id, signal) {
       throw problem;
     }
     // Wait for the first attempt to end. A retry on any node then returns its codes and imports the remaining rows.
-    const ended = await awaitImportEnd(id, signal);
-    if (status === 0 && ended?.error) {
+    const finalProgress = await awaitImportEnd(id, signal);
+    if (status === 0 && finalProgress?.error) {
       // the server aborts a slow response on failure, so take the error from the import's status
-      throw new Problem(400, { detail: ended.error });
+      throw new Problem(400, { detail: finalProgress.error });
     }
   }
   return undefined;
@@ -111,7 +111,7 @@ async function awaitImportEnd(id, signal) {
 }
 
 /** @type {Record<string, import('../../words.js').Text>} */
-const steps = {
+const stepTextKeys = {
   OFFLINE: 'staff.import-offline',
   WAITING: 'staff.import-waiting',
   READING: 'staff.import-reading',
@@ -121,14 +121,14 @@ const steps = {
 };
 
 /** @param {Progress} [progress] by default that of the current upload */
-export function progressBar(progress = current) {
+export function progressBar(progress = currentProgress) {
   if (!progress) {
     return nothing;
   }
-  const { step = '', rows_done: done = 0, rows_total: total = 0 } = progress;
-  const rows = { done: done.toLocaleString(locale), total: total.toLocaleString(locale), count: total };
+  const { step = '', rows_done: rowsDone = 0, rows_total: total = 0 } = progress;
+  const textValues = { done: rowsDone.toLocaleString(locale), total: total.toLocaleString(locale), count: total };
   return html`
-    <label class="field import-progress">${say(steps[step] ?? 'staff.import-sending', rows)}
-      <progress max=${total || 1} value=${total ? done : nothing}></progress></label>
+    <label class="field import-progress">${say(stepTextKeys[step] ?? 'staff.import-sending', textValues)}
+      <progress max=${total || 1} value=${total ? rowsDone : nothing}></progress></label>
     ${step === 'WRITING' ? html`<p class="small">${say('staff.import-continues')}</p>` : nothing}`;
 }

@@ -5,7 +5,7 @@ const sheetTypes = 'application/vnd.openxmlformats-officedocument.spreadsheetml.
 const xmlDeclaration = '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>';
 
 /** @param {string} text */
-const escaped = (text) =>
+const escapeXml = (text) =>
   text
     // eslint-disable-next-line no-control-regex -- XML can't hold these
     .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f]/g, '')
@@ -22,7 +22,7 @@ const relationshipXml = (
   </Relationships>`;
 
 /** @param {string[][]} rows */
-const parts = (rows) => ({
+const workbookFiles = (rows) => ({
   '[Content_Types].xml': `${xmlDeclaration}<Types xmlns="${namespace}package/2006/content-types">
     <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
     <Override PartName="/xl/workbook.xml" ContentType="${sheetTypes}sheet.main+xml"/>
@@ -36,7 +36,7 @@ const parts = (rows) => ({
     .map(
       (row) =>
         `<row>${row
-          .map((text) => `<c t="inlineStr"><is><t xml:space="preserve">${escaped(text)}</t></is></c>`)
+          .map((text) => `<c t="inlineStr"><is><t xml:space="preserve">${escapeXml(text)}</t></is></c>`)
           .join('')}</row>`,
     )
     .join('')}</sheetData></worksheet>`,
@@ -75,7 +75,7 @@ export function xlsx(rows) {
   const files = [];
   const directory = [];
   let offset = 0;
-  for (const [path, text] of Object.entries(parts(rows))) {
+  for (const [path, text] of Object.entries(workbookFiles(rows))) {
     const name = encoder.encode(path);
     const content = encoder.encode(text);
     /**

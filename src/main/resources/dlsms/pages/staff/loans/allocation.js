@@ -57,11 +57,11 @@ const isRunning = ({ stage }) => stage === 'DRAWN' || stagesBeforeDraw.includes(
 const hasApplicants = (allocation) => Boolean(allocation.draw_time) && allocation.stage !== 'ARCHIVED';
 
 async function read() {
-  const number = ++state.asked;
+  const requestNumber = ++state.asked;
   const address = `/v1/allocations/${state.id}`;
   /** @type {Allocation} */
   const allocation = await ask(address);
-  if (number !== state.asked) {
+  if (requestNumber !== state.asked) {
     return;
   }
   if (allocation.terms.branch !== desk.branch) {
@@ -69,7 +69,7 @@ async function read() {
     return;
   }
   const { entries } = allocation.stage === 'AWAITS_NUMBER' ? await ask(`${address}/numberEntries`) : { entries: [] };
-  if (number === state.asked) {
+  if (requestNumber === state.asked) {
     Object.assign(state, { allocation, entries });
     if (hasApplicants(allocation)) {
       applicants.refresh();
@@ -78,8 +78,8 @@ async function read() {
 }
 
 /**
- * Handles an allocation of another branch: switches to that branch after a link was followed, or shows the allocation
- * list if staff switched branches themselves.
+ * Handles an allocation that belongs to another branch. If staff followed a link to it, switches to its branch. If they
+ * switched branches while viewing it, returns to the allocation list.
  */
 async function handleOtherBranch(/** @type {string} */ branch) {
   if (!state.allocation && desk.branches.some((each) => each.id === branch)) {
@@ -113,7 +113,7 @@ const view = (allocation) => html`<div class="allocation" data-stage=${allocatio
   ${allocation.stage === 'AWAITS_NUMBER' ? numberEntry(allocation, state.entries) : nothing}
   ${hasApplicants(allocation) ? applicantList(allocation) : nothing}
   <section class="card"><h2>${say('lending.terms')}</h2>${facts(termFacts(allocation.terms))}</section>
-  ${isRunning(allocation) ? changes(allocation) : nothing}</div>`;
+  ${isRunning(allocation) ? changesCard(allocation) : nothing}</div>`;
 
 /** @param {Allocation} allocation */
 function statusCard(allocation) {
@@ -124,15 +124,15 @@ function statusCard(allocation) {
     cancelled: formatDateTime(allocation.cancel_time),
     reason: allocation.cancel_reason,
   };
-  const drawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
+  const countIfDrawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
   return html`<section class="card"><h2>${enumLabel('stage', allocation.stage)}</h2>
     <p>${say(/** @type {import('../../words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
     <div class="counts">${facts([
       ['lending.places', String(allocation.place_count - allocation.out_place_ids.length)],
       ['lending.tickets', String(allocation.ticket_count)],
-      ['lending.ticket-OFFERED', drawn(allocation.offered_count)],
-      ['lending.ticket-ACCEPTED', drawn(allocation.accepted_count)],
-      ['lending.ticket-WAITING', drawn(allocation.waiting_count)],
+      ['lending.ticket-OFFERED', countIfDrawn(allocation.offered_count)],
+      ['lending.ticket-ACCEPTED', countIfDrawn(allocation.accepted_count)],
+      ['lending.ticket-WAITING', countIfDrawn(allocation.waiting_count)],
     ])}</div>
     ${
       allocation.list_sha256
@@ -181,15 +181,15 @@ const row = (each, mayChange) => html`<tr data-holder=${each.student_id} data-st
 // Changes ------------------------------------------------------------------------------------------------------------
 
 /** @param {Allocation} allocation */
-function changes(allocation) {
-  const isOut = (/** @type {{id: number}} */ place) => allocation.out_place_ids.includes(place.id);
-  const out = allocation.places.filter(isOut);
-  const others = allocation.places.filter((place) => !isOut(place));
+function changesCard(allocation) {
+  const isWithdrawn = (/** @type {{id: number}} */ place) => allocation.out_place_ids.includes(place.id);
+  const withdrawnPlaces = allocation.places.filter(isWithdrawn);
+  const activePlaces = allocation.places.filter((place) => !isWithdrawn(place));
   return html`<section class="card"><h2>${say('lending.changes')}</h2>
     <p>${say('lending.changes-how')}</p>
     ${
-      out.length
-        ? html`<h3>${say('lending.taken-out')}</h3><ul class="loans-of">${out.map(
+      withdrawnPlaces.length
+        ? html`<h3>${say('lending.taken-out')}</h3><ul class="loans-of">${withdrawnPlaces.map(
             (place) => html`<li>
       <span class="grow">${placeInArea(place)}</span>
       ${
@@ -205,18 +205,17 @@ function changes(allocation) {
         : nothing
     }
     <p class="row">
-      <button id="take-out" ?disabled=${!others.length} @click=${() => openPlaceChange(others, false)}>${say(
-        'lending.take-out',
-      )}</button>
-      <button id="cancel" class="danger" @click=${cancel}>${say('lending.cancel')}</button></p></section>`;
+      <button id="take-out" ?disabled=${!activePlaces.length} @click=${() =>
+        openPlaceChange(activePlaces, false)}>${say('lending.take-out')}</button>
+      <button id="cancel" class="danger" @click=${openCancelDialog}>${say('lending.cancel')}</button></p></section>`;
 }
 
 /**
  * @param {import('./loan-parts.js').Place[]} places the places to choose from
- * @param {boolean} putBack
+ * @param {boolean} isReinstating
  */
-function openPlaceChange(places, putBack) {
-  const text = say(putBack ? 'lending.put-back' : 'lending.take-out');
+function openPlaceChange(places, isReinstating) {
+  const text = say(isReinstating ? 'lending.put-back' : 'lending.take-out');
   const choices = groupPlaces(places)
     .flatMap((group) => group.places)
     .map((each) => ({ id: each.id, text: placeInArea(each) }));
@@ -225,15 +224,15 @@ function openPlaceChange(places, putBack) {
       text,
       html`
     ${select(say('lending.place'), 'place', choices)}
-    <p>${say(putBack ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
+    <p>${say(isReinstating ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
     ${publicReasonField()}`,
       {
         text,
-        said: say(putBack ? 'lending.said-put-back' : 'lending.said-taken-out'),
+        said: say(isReinstating ? 'lending.said-put-back' : 'lending.said-taken-out'),
         send: (values) =>
           change(`/v1/allocations/${state.id}:takeOut`, {
             place_id: Number(values.place),
-            put_back: putBack,
+            put_back: isReinstating,
             reason: values.reason,
           }),
       },
@@ -241,7 +240,7 @@ function openPlaceChange(places, putBack) {
   );
 }
 
-const cancel = () =>
+const openCancelDialog = () =>
   open(() =>
     form(
       say('lending.cancel'),

@@ -23,7 +23,7 @@ export const allocations = {
   },
   buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,
   view() {
-    const own = allAllocations.filter((each) => each.terms.branch === desk.branch);
+    const branchAllocations = allAllocations.filter((each) => each.terms.branch === desk.branch);
     return html`
       <p class="lead">${say('lending.allocations-how')}</p>
       ${loaded(
@@ -31,9 +31,9 @@ export const allocations = {
           table(
             say('lending.allocations'),
             ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'],
-            own.map(row),
+            branchAllocations.map(row),
           ),
-        own.length ? '' : say('lending.no-allocations'),
+        branchAllocations.length ? '' : say('lending.no-allocations'),
       )}`;
   },
 };

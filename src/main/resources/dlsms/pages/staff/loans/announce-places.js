@@ -56,13 +56,13 @@ export async function loadPlaces() {
 
 /** Whether a place is available for the whole period. The API refuses an allocation with an already committed place. */
 function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
-  const committed = [
+  const committedPeriods = [
     ...place.loan_ids.map((id) => state.loans.get(id)),
     ...place.allocation_ids.map((id) => state.allocations.get(id)),
   ];
   return (
     !place.out_of_order
-    && !committed.some(
+    && !committedPeriods.some(
       (each) => each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day),
     )
   );
@@ -96,26 +96,28 @@ const selectionHandler = (places) => (/** @type {Event} */ event) => {
 
 /** @param {Group} group @param {Term} term */
 function groupChoice(group, term) {
-  const free = group.places.filter((each) => isFree(each, term));
-  const ticked = free.filter((each) => state.ticked.has(each.id)).length;
-  const others = group.places.length - free.length;
-  const isUnfolded = state.unfolded.has(group.name);
+  const freePlaces = group.places.filter((each) => isFree(each, term));
+  const selectedCount = freePlaces.filter((each) => state.ticked.has(each.id)).length;
+  const unavailableCount = group.places.length - freePlaces.length;
+  const isExpanded = state.unfolded.has(group.name);
   return html`<div class="group-choice">
     <div class="row">
-      <label class="box grow"><input type="checkbox" data-group=${group.name} ?disabled=${!free.length}
-          .checked=${ticked > 0 && ticked === free.length} .indeterminate=${ticked > 0 && ticked < free.length}
+      <label class="box grow"><input type="checkbox" data-group=${group.name} ?disabled=${!freePlaces.length}
+          .checked=${
+            selectedCount > 0 && selectedCount === freePlaces.length
+          } .indeterminate=${selectedCount > 0 && selectedCount < freePlaces.length}
           @change=${selectionHandler(group.places)}>
-        <span>${group.name}<br><small>${say('lending.ticked', { count: ticked, all: free.length })}${
-          others ? ` · ${say('lending.not-free', { count: others })}` : ''
+        <span>${group.name}<br><small>${say('lending.ticked', { count: selectedCount, all: freePlaces.length })}${
+          unavailableCount ? ` · ${say('lending.not-free', { count: unavailableCount })}` : ''
         }</small></span></label>
-      <button type="button" class="quiet" aria-expanded=${isUnfolded} ?disabled=${!free.length}
+      <button type="button" class="quiet" aria-expanded=${isExpanded} ?disabled=${!freePlaces.length}
         @click=${() => {
-          state.unfolded[isUnfolded ? 'delete' : 'add'](group.name);
+          state.unfolded[isExpanded ? 'delete' : 'add'](group.name);
           show();
         }}>${say('lending.one-by-one')}<span class="unseen">: ${group.name}</span></button></div>
     ${
-      isUnfolded
-        ? html`<div class="singles" role="group" aria-label=${group.name}>${free.map((each) =>
+      isExpanded
+        ? html`<div class="singles" role="group" aria-label=${group.name}>${freePlaces.map((each) =>
             checkbox(each.label, `place-${each.id}`, state.ticked.has(each.id), selectionHandler([each])),
           )}</div>`
         : nothing

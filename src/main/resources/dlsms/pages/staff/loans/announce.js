@@ -70,7 +70,7 @@ export const announcement = {
   title: () => say('lending.announce'),
   view: () => html`
     <p class="lead">${say('lending.announce-how')}</p>
-    <form class="announcement" @input=${onInput} @submit=${review}>
+    <form class="announcement" @input=${onInput} @submit=${openSummary}>
       ${placesSection()}${applicantsSection()}${datesSection()}
       <p><button id="review" class="main">${say('lending.review')}</button></p>
     </form>`,
@@ -88,12 +88,12 @@ function onInput(event) {
  * Reads the form and renders it again if a value has changed, because hints and suggested times depend on the values.
  */
 function syncForm() {
-  const shown = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
-  const values = shown ? valuesOf(shown) : state.values;
+  const formElement = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
+  const values = formElement ? valuesOf(formElement) : state.values;
   if (JSON.stringify(values) !== JSON.stringify(state.values)) {
     state.values = values;
-    suggestedTime('number', values.deadline, 1);
-    suggestedTime('substitute', values['number-time'], defaults.substituteDays);
+    suggestTime('number', values.deadline, 1);
+    suggestTime('substitute', values['number-time'], defaults.substituteDays);
     show();
   }
 }
@@ -102,26 +102,26 @@ function syncForm() {
  * Suggests a time for a drand round. Lotteries get no suggestion, because a time later than the actual lottery draw
  * would let people learn the number too early.
  * @param {string} name
- * @param {string} earlier the value of the preceding time field
+ * @param {string} previousTime the value of the preceding time field
  * @param {number} days
  */
-function suggestedTime(name, earlier, days) {
-  const start = parseDateTime(earlier);
+function suggestTime(name, previousTime, days) {
+  const start = parseDateTime(previousTime);
   if (!state.touched.has(`${name}-time`)) {
-    const isRound = state.values[`${name}-from`] === 'drand';
-    state.proposed[name] = start && isRound ? new Date(start.getTime() + days * dayMillis) : undefined;
+    const isDrand = state.values[`${name}-from`] === 'drand';
+    state.proposed[name] = start && isDrand ? new Date(start.getTime() + days * dayMillis) : undefined;
   }
 }
 
 /** @param {Values} values */
-const termOf = (values) => ({ first_day: values.first_day ?? '', last_day: values.last_day ?? '' });
+const loanPeriodOf = (values) => ({ first_day: values.first_day ?? '', last_day: values.last_day ?? '' });
 
 const placesSection = () => html`
   <section class="card"><h2>${say('lending.what')}</h2>
     ${field(say('lending.title-field'), 'title', '', { isNeeded: true, max: 120, hint: say('lending.title-hint') })}
     ${termFields(daysAfter(state.today, defaults.beginDays))}
     <fieldset><legend>${say('lending.places')}</legend>
-      ${loaded(() => html`${placeChoice(termOf(state.values))}`)}</fieldset>
+      ${loaded(() => html`${placeChoice(loanPeriodOf(state.values))}`)}</fieldset>
     <div class="pair">
       ${numberField(say('lending.answer-hours'), 'answer_hours', defaults.answerHours, [1, answerHoursMax])}
       ${extensionField()}</div>
@@ -138,7 +138,7 @@ const applicantsSection = () => html`
     <div role="status">${
       state.values.accounts === 'all'
         ? html`<p class="small">${say('lending.all-accounts-risk')}</p>`
-        : nobodyCanApply()
+        : noApplicantsWarning()
     }</div>
     ${field(say('lending.groups-field'), 'groups', '', { max: 1_100, hint: say('lending.everybody') })}
     <p class="small">${say('lending.weights-how')}</p>
@@ -162,7 +162,7 @@ function addWeight() {
   /** @type {HTMLElement | null} */ (document.querySelector(`[name=group-${state.weightRows - 1}]`))?.focus();
 }
 
-function nobodyCanApply() {
+function noApplicantsWarning() {
   const methods = signInMethods(show);
   return methods?.university === false && !methods.directory
     ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>`
@@ -183,7 +183,7 @@ const datesSection = () => html`
 // The summary --------------------------------------------------------------------------------------------------------
 
 /** @param {SubmitEvent} event */
-function review(event) {
+function openSummary(event) {
   const values = submittedValues(event);
   const terms = termsOf(values);
   const groups = chosenGroups(terms);
@@ -201,7 +201,7 @@ function review(event) {
 function termsOf(values) {
   const at = (/** @type {string} */ name) => parseDateTime(values[name]) ?? new Date(0);
   return {
-    ...termOf(values),
+    ...loanPeriodOf(values),
     title: values.title,
     note: values.note,
     branch: desk.branch,
@@ -230,17 +230,17 @@ function termsError(terms) {
   const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time].map(
     (each) => time(each).getTime(),
   );
-  const answered = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
+  const lastAnswerDay = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
   /** @type {[boolean, import('../../words.js').Text][]} */
   const problems = [
     [new Set(terms.weights.map((each) => toSearchText(each.group))).size < terms.weights.length, 'lending.bad-weights'],
     [deadline <= libraryNow().getTime(), 'lending.bad-deadline'],
     [number < deadline + dayMillis, 'lending.bad-number'],
     [substitute < number + dayMillis, 'lending.bad-substitute'],
-    [answered >= terms.last_day, 'lending.bad-last-day'],
+    [lastAnswerDay >= terms.last_day, 'lending.bad-last-day'],
   ];
-  const found = problems.find(([isThere]) => isThere);
-  return found ? say(found[1]) : '';
+  const firstProblem = problems.find(([isViolated]) => isViolated);
+  return firstProblem ? say(firstProblem[1]) : '';
 }
 
 /** @param {Group} group */
@@ -255,7 +255,7 @@ const summary = (terms, groups) =>
     terms.title,
     html`
   <p class="warning">${say('lending.is-final')}</p>
-  ${terms.unconfirmed_accounts ? nothing : nobodyCanApply()}
+  ${terms.unconfirmed_accounts ? nothing : noApplicantsWarning()}
   ${
     date(time(terms.number.time)) >= terms.first_day
       ? html`

@@ -31,7 +31,7 @@ export function applicationState({ status, leaving, answer_by_time: answerBy }) 
 export function acceptAction(application) {
   const { place } = application;
   return place && application.status === 'OFFERED'
-    ? { name: 'accept', text: say('lending.accept-for'), act: () => accept(application, place) }
+    ? { name: 'accept', text: say('lending.accept-for'), act: () => openAcceptDialog(application, place) }
     : undefined;
 }
 
@@ -39,20 +39,20 @@ export function acceptAction(application) {
 export const removeAction = (application) =>
   application.leaving
     ? undefined
-    : { name: 'remove-ticket', text: say('lending.remove-ticket'), act: () => remove(application) };
+    : { name: 'remove-ticket', text: say('lending.remove-ticket'), act: () => openRemoveDialog(application) };
 
 /** @param {Application} application */
-const subject = (application) => html`
+const applicantSummary = (application) => html`
   <p><b>${holderName(application)}</b> <small>${application.student_id}</small>
     ${application.place ? html`<br>${placeInArea(application.place)}` : nothing}</p>`;
 
 /** @param {Application} application @param {import('./loan-parts.js').Place} place */
-const accept = (application, place) =>
+const openAcceptDialog = (application, place) =>
   open(() =>
     form(
       say('lending.accept-for'),
       html`
-  ${subject(application)}
+  ${applicantSummary(application)}
   <p>${say('lending.accept-what')}</p>`,
       {
         text: say('lending.accept'),
@@ -67,12 +67,12 @@ const accept = (application, place) =>
   );
 
 /** @param {Application} application */
-const remove = (application) =>
+const openRemoveDialog = (application) =>
   open(() =>
     form(
       say('lending.remove-ticket'),
       html`
-  ${subject(application)}
+  ${applicantSummary(application)}
   <p>${say('lending.remove-ticket-what')}</p>
   ${publicReasonField()}`,
       {

@@ -33,16 +33,17 @@ export const placeState = (place) =>
  */
 export const lendFreePlace = () =>
   attempt(async () => {
-    const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
-    if (free.length) {
-      lend(free);
+    const freePlaces = (await branchPlaces()).filter((place) => placeState(place) === 'free');
+    if (freePlaces.length) {
+      lend(freePlaces);
     } else {
       desk.problem = say('lending.none-free');
     }
   });
 
 /**
- * Renders the cancel checkbox or the reason field, never both: users with cancelled reservations would see the reason.
+ * Renders either the "cancel reservations" checkbox or the reason field. With both, the loan's reason would be shown to
+ * the users whose reservations are cancelled.
  */
 const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reasonField());
 

@@ -13,7 +13,7 @@ import { load } from '../view-state.js';
 
 /** @typedef {import('./part.js').Part} Part */
 
-const parts = /** @type {const} */ ([
+const tabLinks = /** @type {const} */ ([
   ['#loans', 'lending.loans'],
   ['#loans/places', 'lending.places'],
   ['#loans/allocations', 'lending.allocations'],
@@ -21,8 +21,8 @@ const parts = /** @type {const} */ ([
 
 /** @returns {{part: Part, tab: string, detail: string}} */
 function route() {
-  const [, asked = '', id = ''] = location.hash.split('/');
-  const name = asked === 'overdue' || may('manage') || !desk.user ? asked : '';
+  const [, requestedTab = '', id = ''] = location.hash.split('/');
+  const name = requestedTab === 'overdue' || may('manage') || !desk.user ? requestedTab : '';
   if (name === 'announce' || name === 'allocations') {
     const part = name === 'announce' ? announcement : /^\d+$/.test(id) ? allocationPage : allocations;
     return { part, tab: '#loans/allocations', detail: id };
@@ -32,26 +32,26 @@ function route() {
     : { part: loans, tab: '#loans', detail: name };
 }
 
-let shown = { ...route(), hash: '' };
+let currentRoute = { ...route(), hash: '' };
 
 /** Whether the URL still names this page. The page stays visible briefly after another menu entry is selected. */
 const isCurrentPage = () => location.hash.split('/')[0] === '#loans';
 
 function enter() {
-  if (isCurrentPage() && shown.hash !== location.hash) {
-    shown = { ...route(), hash: location.hash };
-    shown.part.arrive?.(shown.detail);
+  if (isCurrentPage() && currentRoute.hash !== location.hash) {
+    currentRoute = { ...route(), hash: location.hash };
+    currentRoute.part.arrive?.(currentRoute.detail);
   }
   if (desk.branch) {
-    load(shown.part.read);
+    load(currentRoute.part.read);
   }
 }
 
 // Handle navigation between tabs here, because the menu only reacts to a change of menu entry.
 addEventListener('hashchange', () => {
   if (!isCurrentPage()) {
-    shown.hash = '';
-  } else if (desk.page === lending && desk.user && shown.hash !== location.hash) {
+    currentRoute.hash = '';
+  } else if (desk.page === lending && desk.user && currentRoute.hash !== location.hash) {
     enter();
     close(); // also renders the tab, and restores the focus if the link is gone
     scrollTo(0, 0);
@@ -62,9 +62,9 @@ addEventListener('hashchange', () => {
 export const lending = {
   enter,
   view: () => html`
-    <div class="title"><h1>${shown.part.title?.() ?? say('lending.title')}</h1>
-      ${shown.part.buttons?.() ?? nothing}</div>
-    ${may('manage') ? tabs(say('lending.title'), parts, shown.tab) : nothing}
-    ${shown.part.view()}`,
-  drawn: () => shown.part.drawn?.(),
+    <div class="title"><h1>${currentRoute.part.title?.() ?? say('lending.title')}</h1>
+      ${currentRoute.part.buttons?.() ?? nothing}</div>
+    ${may('manage') ? tabs(say('lending.title'), tabLinks, currentRoute.tab) : nothing}
+    ${currentRoute.part.view()}`,
+  drawn: () => currentRoute.part.drawn?.(),
 };

@@ -37,10 +37,10 @@ export const deadlineName = (text) => formatDateTime(deadline(time(text)).toISOS
 
 /**
  * Returns the translated label of an API enum constant.
- * @param {string} list
+ * @param {string} keyPrefix
  * @param {string} constant
  */
-export const enumLabel = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));
+export const enumLabel = (keyPrefix, constant) => say(/** @type {Text} */ (`lending.${keyPrefix}-${constant}`));
 
 /** @param {Place} place */
 export const placeName = (place) => `${enumLabel('kind', place.kind)} ${place.label}`;
@@ -104,10 +104,10 @@ export const publicReasonField = () => html`
     <span class="warning">${say('lending.reason-public')}</span>
     <input name="reason" required maxlength="200" autocomplete="off"></label>`;
 
-/** @param {string} label @param {string} name @param {number} usual @param {[number, number]} range */
-export const numberField = (label, name, usual, [least, most]) => html`
+/** @param {string} label @param {string} name @param {number} defaultValue @param {[number, number]} range */
+export const numberField = (label, name, defaultValue, [min, max]) => html`
   <label class="field">${label}
-    <input name=${name} type="number" required value=${usual} min=${least} max=${most}></label>`;
+    <input name=${name} type="number" required value=${defaultValue} min=${min} max=${max}></label>`;
 
 export const extensionField = () =>
   numberField(say('lending.extension-days'), 'extension_days', 0, [0, extensionDaysMax]);
@@ -146,16 +146,16 @@ export const facts = (rows) => html`
 
 /**
  * Renders a group of filter buttons, one of which is active.
- * @param {string} list the prefix of the text keys
+ * @param {string} keyPrefix the prefix of the text keys
  * @param {string[]} choices
  * @param {string} chosen
  * @param {(choice: string) => void} choose
  */
-export const filters = (list, choices, chosen, choose) => html`
+export const filters = (keyPrefix, choices, chosen, choose) => html`
   <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map(
     (each) => html`
     <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${enumLabel(
-      list,
+      keyPrefix,
       each,
     )}</button>`,
   )}</div>`;
@@ -212,12 +212,12 @@ export class Listing {
   async read(token = '') {
     clearTimeout(this.next);
     const { address } = this;
-    const number = ++this.asked;
-    const isSame = address === this.loaded;
-    const size = isSame && !token ? Math.min(Math.max(this.items.length, pageSize), pageSizeMax) : pageSize;
-    const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSame ? token : '')}`);
-    if (number === this.asked) {
-      this.items = isSame && token ? [...this.items, ...answer[this.name]] : answer[this.name];
+    const requestNumber = ++this.asked;
+    const isSameQuery = address === this.loaded;
+    const size = isSameQuery && !token ? Math.min(Math.max(this.items.length, pageSize), pageSizeMax) : pageSize;
+    const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSameQuery ? token : '')}`);
+    if (requestNumber === this.asked) {
+      this.items = isSameQuery && token ? [...this.items, ...answer[this.name]] : answer[this.name];
       this.more = answer.next_page_token;
       this.loaded = address;
     }
@@ -235,37 +235,37 @@ export class Listing {
 
   /**
    * @param {string} label
-   * @param {(item: Item) => void} [openOnly] called on Enter if there is exactly one result
+   * @param {(item: Item) => void} [openSingleResult] called on Enter if there is exactly one result
    */
-  search(label, openOnly) {
-    const typed = (/** @type {Event} */ event) => {
+  search(label, openSingleResult) {
+    const onInput = (/** @type {Event} */ event) => {
       this.query = value(event);
       clearTimeout(this.next);
       this.next = setTimeout(() => this.refresh(), debounceMillis);
       show();
     };
     // A scanner types the card number and presses Enter. Select the text, so that the next scan replaces it.
-    const pressed = async (/** @type {KeyboardEvent} */ event) => {
+    const onKeyDown = async (/** @type {KeyboardEvent} */ event) => {
       if (event.key === 'Enter' && !event.isComposing) {
         /** @type {HTMLInputElement} */ (event.target).select();
         await this.refresh();
         if (this.loaded === this.address && this.items.length === 1) {
-          openOnly?.(this.items[0]);
+          openSingleResult?.(this.items[0]);
         }
       }
     };
     return html`<label class="field search">${label}
-      <input type="search" maxlength="100" .value=${this.query} @input=${typed} @keydown=${pressed}></label>`;
+      <input type="search" maxlength="100" .value=${this.query} @input=${onInput} @keydown=${onKeyDown}></label>`;
   }
 
   /**
    * Renders the number of items shown, and a button for the next page.
-   * @param {string} none the text for an empty list
+   * @param {string} emptyText the text for an empty list
    */
-  end(none) {
-    const found = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
+  end(emptyText) {
+    const countText = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
     return html`<div class="row list-end" aria-busy=${this.loaded !== this.address}>
-      <p class="small" role="status">${!this.isKnown ? '' : this.items.length ? found : none}</p>
+      <p class="small" role="status">${!this.isKnown ? '' : this.items.length ? countText : emptyText}</p>
       ${
         this.isKnown && this.more
           ? html`

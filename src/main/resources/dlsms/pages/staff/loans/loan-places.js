@@ -26,7 +26,7 @@ import { loaded } from '../view-state.js';
 /** @typedef {import('./loan.js').Loan} Loan */
 
 /** The number of places that a collapsed group shows. It is capped because each place is a tab stop. */
-const shownMax = 60;
+const collapsedPlacesMax = 60;
 
 const states = ['free', 'lent', 'aside', 'broken'];
 
@@ -54,17 +54,17 @@ export const loanPlaces = {
     }
   },
   buttons: () => html`<button id="add-places" class="main" ?disabled=${state.branch !== desk.branch}
-    @click=${add}>${say('lending.add-places')}</button>`,
+    @click=${openAddDialog}>${say('lending.add-places')}</button>`,
   view: () => loaded(list, state.groups.length ? '' : say('lending.no-places')),
 };
 
 function list() {
   const query = toSearchText(state.query);
-  const fits = (/** @type {Place} */ place) =>
+  const matchesSearch = (/** @type {Place} */ place) =>
     ['all', placeState(place)].includes(state.filter)
     && (toSearchText(place.label).includes(query) || toSearchText(areaName(place.area)).includes(query));
-  const found = state.groups
-    .map((group) => ({ group, places: group.places.filter(fits) }))
+  const matchingGroups = state.groups
+    .map((group) => ({ group, places: group.places.filter(matchesSearch) }))
     .filter(({ places }) => places.length);
   return html`
     <label class="field search">${say('lending.find-place')}
@@ -77,38 +77,38 @@ function list() {
       state.filter = each;
       show();
     })}
-    ${found.map(({ group, places }) => card(group, places))}
-    <p class="small" role="status">${found.length ? '' : say('lending.no-place-found')}</p>`;
+    ${matchingGroups.map(({ group, places }) => card(group, places))}
+    <p class="small" role="status">${matchingGroups.length ? '' : say('lending.no-place-found')}</p>`;
 }
 
-/** @param {Group} group @param {Place[]} found */
-function card(group, found) {
+/** @param {Group} group @param {Place[]} matchingPlaces */
+function card(group, matchingPlaces) {
   const isExpanded = state.whole.has(group.name);
-  const free = found.filter((place) => placeState(place) === 'free');
+  const freePlaces = matchingPlaces.filter((place) => placeState(place) === 'free');
   const counts = states.map(
     (each) => `${enumLabel('place', each)}: ${group.places.filter((place) => placeState(place) === each).length}`,
   );
   return html`<section class="card area-card">
     <div class="row"><h2 class="grow">${group.name}<small>${counts.join(' · ')}</small></h2>
       ${
-        free.length > 1
-          ? html`<button class="quiet" data-does="remove-free" @click=${() => remove(free)}>${say(
+        freePlaces.length > 1
+          ? html`<button class="quiet" data-does="remove-free" @click=${() => openRemoveDialog(freePlaces)}>${say(
               'lending.remove-free',
             )}<span class="unseen">: ${group.name}</span></button>`
           : nothing
       }</div>
-    <ul class="chips">${(isExpanded ? found : found.slice(0, shownMax)).map(
+    <ul class="chips">${(isExpanded ? matchingPlaces : matchingPlaces.slice(0, collapsedPlacesMax)).map(
       (place) => html`<li>
       <button class="seat-chip ${placeState(place)}" data-place=${place.label} @click=${() => openPlace(place)}>
         ${place.label} <small>${enumLabel('place', placeState(place))}</small></button></li>`,
     )}</ul>
     ${
-      found.length > shownMax
+      matchingPlaces.length > collapsedPlacesMax
         ? html`<button class="quiet" aria-expanded=${isExpanded}
       @click=${() => {
         state.whole[isExpanded ? 'delete' : 'add'](group.name);
         show();
-      }}>${isExpanded ? say('lending.show-fewer') : say('lending.show-all', { count: found.length })}</button>`
+      }}>${isExpanded ? say('lending.show-fewer') : say('lending.show-all', { count: matchingPlaces.length })}</button>`
         : nothing
     }
   </section>`;
@@ -120,11 +120,11 @@ function card(group, found) {
 const openPlace = (place) =>
   attempt(async () => {
     /** @type {Loan[]} */
-    const found = await loadAllPages(
+    const matchingLoans = await loadAllPages(
       `${branchPath(desk.branch)}/loans?query=${encodeURIComponent(place.label)}`,
       'loans',
     );
-    const loans = found.filter((each) => each.place.id === place.id);
+    const loans = matchingLoans.filter((each) => each.place.id === place.id);
     open(() =>
       form(
         placeInArea(place),
@@ -156,7 +156,7 @@ const openPlace = (place) =>
       loans.length || place.allocation_ids.length
         ? nothing
         : html`
-      <button type="button" class="danger" @click=${() => remove([place])}>${say('staff.remove')}</button>`
+      <button type="button" class="danger" @click=${() => openRemoveDialog([place])}>${say('staff.remove')}</button>`
     }`,
       ),
     );
@@ -196,7 +196,7 @@ const markBroken = (place, loans) =>
   );
 
 /** @param {Place[]} places */
-const remove = (places) =>
+const openRemoveDialog = (places) =>
   open(() =>
     form(
       say('staff.remove'),
@@ -208,7 +208,7 @@ const remove = (places) =>
       {
         text: say('staff.remove'),
         send: async () => {
-          let kept = 0;
+          let keptCount = 0;
           for (const place of places) {
             try {
               await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
@@ -217,16 +217,16 @@ const remove = (places) =>
               // A free place can't be removed if past loans refer to it.
               const reason = error instanceof Problem ? error.reason : '';
               if (reason === 'PLACE_IN_USE' && places.length > 1) {
-                kept += 1;
+                keptCount += 1;
               } else if (reason !== 'LOAN_PLACE_UNKNOWN') {
                 throw error;
               }
             }
           }
           afterChange();
-          desk.said = say(kept ? 'lending.said-some-removed' : 'lending.said-removed', {
-            count: places.length - kept,
-            kept,
+          desk.said = say(keptCount ? 'lending.said-some-removed' : 'lending.said-removed', {
+            count: places.length - keptCount,
+            kept: keptCount,
           });
         },
       },
@@ -235,13 +235,13 @@ const remove = (places) =>
 
 // New places ---------------------------------------------------------------------------------------------------------
 
-function add() {
-  const known = state.groups.flatMap((group) => group.places);
-  const areas = new Set([...known.map((place) => place.area), ...desk.areas.map((each) => each.id)]);
-  const taken = new Set(known.map((place) => place.seat_id));
-  const wish = { kind: 'LOCKER', area: desk.areas[0]?.id ?? '' };
-  const set = (/** @type {'kind' | 'area'} */ name) => (/** @type {Event} */ event) => {
-    wish[name] = value(event);
+function openAddDialog() {
+  const existingPlaces = state.groups.flatMap((group) => group.places);
+  const areas = new Set([...existingPlaces.map((place) => place.area), ...desk.areas.map((each) => each.id)]);
+  const usedSeatIds = new Set(existingPlaces.map((place) => place.seat_id));
+  const selection = { kind: 'LOCKER', area: desk.areas[0]?.id ?? '' };
+  const fieldSetter = (/** @type {'kind' | 'area'} */ name) => (/** @type {Event} */ event) => {
+    selection[name] = value(event);
     show();
   };
   const kinds = ['LOCKER', 'CARREL', 'SEAT'].map((id) => ({ id, text: enumLabel('kinds', id) }));
@@ -249,12 +249,12 @@ function add() {
     form(
       say('lending.add-places'),
       html`
-    ${select(say('lending.kind'), 'kind', kinds, wish.kind, set('kind'))}
+    ${select(say('lending.kind'), 'kind', kinds, selection.kind, fieldSetter('kind'))}
     ${
-      wish.kind === 'SEAT'
+      selection.kind === 'SEAT'
         ? html`
-      ${select(say('staff.area'), 'seats-area', areaChoices(), wish.area, set('area'))}
-      ${seatBoxes(seats(wish.area).filter((seat) => !taken.has(seat.id)))}`
+      ${select(say('staff.area'), 'seats-area', areaChoices(), selection.area, fieldSetter('area'))}
+      ${seatBoxes(seats(selection.area).filter((seat) => !usedSeatIds.has(seat.id)))}`
         : labelFields([...areas])
     }`,
       { text: say('staff.add'), send: sendPlaces },

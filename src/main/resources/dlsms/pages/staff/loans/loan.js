@@ -29,11 +29,11 @@ import { checkbox, field, form } from '../parts.js';
 
 const keyCharsMax = 20;
 
-/** @param {Loan} loan @param {string} what @param {object} [body] */
-const post = (loan, what, body) => change(`/v1/loans/${loan.id}:${what}`, body);
+/** @param {Loan} loan @param {string} method @param {object} [body] */
+const post = (loan, method, body) => change(`/v1/loans/${loan.id}:${method}`, body);
 
 /** @param {Loan} loan */
-const names = (loan) => ({ name: holderName(loan), place: placeName(loan.place) });
+const textValues = (loan) => ({ name: holderName(loan), place: placeName(loan.place) });
 
 /**
  * Describes the status of a loan's key or lock code.
@@ -58,19 +58,19 @@ export const loanState = (loan) =>
  */
 export function nextAction(loan) {
   if (loan.state !== 'OVER' && loan.key_state !== 'OUT') {
-    return { name: 'hand-over', text: say('lending.hand-over'), act: () => handOver(loan) };
+    return { name: 'hand-over', text: say('lending.hand-over'), act: () => openHandOverDialog(loan) };
   }
-  return loan.overdue ? takeBack(loan) : undefined;
+  return loan.overdue ? takeBackAction(loan) : undefined;
 }
 
 /** @param {Loan} loan @returns {Action} */
-const takeBack = (loan) => ({
+const takeBackAction = (loan) => ({
   name: 'take-back',
   text: say(loan.is_code ? 'lending.code-changed' : 'lending.key-back'),
   act: () =>
     attempt(
       () => post(loan, 'takeBack'),
-      say(loan.is_code ? 'lending.said-code-changed' : 'lending.said-key-back', names(loan)),
+      say(loan.is_code ? 'lending.said-code-changed' : 'lending.said-key-back', textValues(loan)),
     ),
 });
 
@@ -78,28 +78,28 @@ const takeBack = (loan) => ({
 function actions(loan) {
   const isOngoing = loan.state !== 'OVER';
   const mayExtend = (loan.state === 'ACTIVE' || loan.overdue) && Boolean(loan.extend_until_day);
-  const isOut = loan.key_state === 'OUT';
-  const hasKey = isOut && !loan.is_code;
-  const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', names(loan)));
+  const isKeyOut = loan.key_state === 'OUT';
+  const hasKey = isKeyOut && !loan.is_code;
+  const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', textValues(loan)));
   return [
-    isOut ? takeBack(loan) : nextAction(loan),
+    isKeyOut ? takeBackAction(loan) : nextAction(loan),
     hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => reportLostKey(loan) },
     hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
-    mayExtend && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
-    isOngoing && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
-    isOngoing && { name: 'end', text: say('lending.end'), act: () => end(loan) },
+    mayExtend && { name: 'extend', text: say('lending.extend'), act: () => openExtendDialog(loan) },
+    isOngoing && { name: 'give-back', text: say('lending.give-back'), act: () => openGiveBackDialog(loan) },
+    isOngoing && { name: 'end', text: say('lending.end'), act: () => openEndDialog(loan) },
   ].flatMap((each) => each || []);
 }
 
 /**
  * @param {Action | undefined} action
- * @param {string} [subject] distinguishes the buttons of a list for screen readers
+ * @param {string} [labelSuffix] distinguishes the buttons of a list for screen readers
  */
-export const actionButton = (action, subject) =>
+export const actionButton = (action, labelSuffix) =>
   action
     ? html`
   <button type="button" data-does=${action.name} class=${action.name === 'end' ? 'danger' : nothing}
-    aria-label=${subject ? `${action.text}: ${subject}` : nothing} @click=${action.act}>${action.text}</button>`
+    aria-label=${labelSuffix ? `${action.text}: ${labelSuffix}` : nothing} @click=${action.act}>${action.text}</button>`
     : nothing;
 
 /** @param {Loan} loan */
@@ -131,17 +131,17 @@ export const allocationLink = (id) =>
     : say('lending.allocation-number', { number: id });
 
 /** @param {Loan} loan */
-const subject = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>
+const loanSummary = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>
   ${placeInArea(loan.place)}<br>${termName(loan)}</p>`;
 
 /** @param {Loan} loan */
-function handOver(loan) {
+function openHandOverDialog(loan) {
   let isCode = loan.is_code;
   open(() =>
     form(
       say('lending.hand-over'),
       html`
-    ${subject(loan)}
+    ${loanSummary(loan)}
     ${
       isCode
         ? html`<p>${say('lending.code-how')}</p>`
@@ -155,12 +155,12 @@ function handOver(loan) {
       {
         text: say('lending.hand-over-now'),
         send: async (values) => {
-          const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
+          const updatedLoan = await post(loan, 'handOver', { key: values.key, is_code: isCode });
           // The holder may have moved up to another place since the list was loaded.
-          if (now.place.id === loan.place.id) {
-            desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
+          if (updatedLoan.place.id === loan.place.id) {
+            desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan));
           } else {
-            desk.problem = say('lending.has-moved', names(now));
+            desk.problem = say('lending.has-moved', textValues(updatedLoan));
           }
         },
       },
@@ -174,29 +174,29 @@ const reportLostKey = (loan) =>
     form(
       say('lending.key-lost'),
       html`
-  ${subject(loan)}<p>${say('lending.key-lost-what')}</p>`,
+  ${loanSummary(loan)}<p>${say('lending.key-lost-what')}</p>`,
       {
         text: say('lending.key-lost'),
-        said: say('lending.said-key-lost', names(loan)),
+        said: say('lending.said-key-lost', textValues(loan)),
         send: () => post(loan, 'takeBack', { lost: true }),
       },
     ),
   );
 
 /** @param {Loan} loan */
-const extend = (loan) =>
+const openExtendDialog = (loan) =>
   open(() =>
     form(
       say('lending.extend'),
       html`
-  ${subject(loan)}
+  ${loanSummary(loan)}
   <p>${say('lending.extend-what', { day: calendarDay(loan.extend_until_day) })}</p>
   <label class="field">${say('lending.last-day')}
     <input name="last_day" type="date" required value=${loan.extend_until_day} min=${daysAfter(loan.last_day, 1)}
       max=${loan.extend_until_day}></label>`,
       {
         text: say('lending.extend'),
-        said: say('lending.said-extended', names(loan)),
+        said: say('lending.said-extended', textValues(loan)),
         send: (values) => post(loan, 'extend', { last_day: values.last_day }),
       },
     ),
@@ -206,12 +206,12 @@ const extend = (loan) =>
 const endingNote = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-for-next' : 'lending.ends-now')}</p>`;
 
 /** @param {Loan} loan */
-const giveBack = (loan) =>
+const openGiveBackDialog = (loan) =>
   open(() =>
     form(
       say('lending.give-back'),
       html`
-  ${subject(loan)}${endingNote(loan)}
+  ${loanSummary(loan)}${endingNote(loan)}
   ${
     loan.key_state === 'OUT'
       ? html`
@@ -220,19 +220,19 @@ const giveBack = (loan) =>
   }`,
       {
         text: say('lending.give-back-now'),
-        said: say('lending.said-ended', names(loan)),
+        said: say('lending.said-ended', textValues(loan)),
         send: () => post(loan, 'end', { at_desk: true }),
       },
     ),
   );
 
 /** @param {Loan} loan */
-const end = (loan) =>
+const openEndDialog = (loan) =>
   open(() =>
     form(
       say('lending.end'),
       html`
-  ${subject(loan)}${endingNote(loan)}
+  ${loanSummary(loan)}${endingNote(loan)}
   ${loan.key_state === 'OUT' ? html`<p>${say('lending.key-stays-out')}</p>` : nothing}
   ${
     loan.allocation_id
@@ -241,7 +241,7 @@ const end = (loan) =>
   }`,
       {
         text: say('lending.end'),
-        said: say('lending.said-ended', names(loan)),
+        said: say('lending.said-ended', textValues(loan)),
         send: (values) => post(loan, 'end', { reason: values.reason }),
       },
     ),

@@ -59,7 +59,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
 const saveList = () =>
   attempt(async () => {
     /** @type {Loan[]} */
-    const found = await loadAllPages(`${list.address}&page_size=2000`, 'loans');
+    const matchingLoans = await loadAllPages(`${list.address}&page_size=2000`, 'loans');
     /** @type {import('../../words.js').Text[]} */
     const titles = [
       'staff.name',
@@ -74,7 +74,7 @@ const saveList = () =>
     ];
     save('loans.xlsx', [
       titles.map((each) => say(each)),
-      ...found.map((loan) => [
+      ...matchingLoans.map((loan) => [
         holderName(loan),
         loan.student_id,
         areaName(loan.place.area),

@@ -66,17 +66,17 @@ function entryStatus(entries) {
 /** @param {Allocation} allocation @param {SubmitEvent} event */
 function submitNumber(allocation, event) {
   const { number } = submittedValues(event);
-  const filled = /** @type {HTMLFormElement} */ (event.target);
+  const formElement = /** @type {HTMLFormElement} */ (event.target);
   return attempt(async () => {
     if (isOtherRound(decidingSource(allocation), number)) {
       desk.problem = say('lending.other-round');
       return;
     }
-    const { drawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`, {
+    const { drawn: isDrawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`, {
       number,
       substitute: allocation.substituted,
     });
-    filled.reset();
-    desk.said = say(drawn ? 'lending.said-drawn' : 'lending.said-entered');
+    formElement.reset();
+    desk.said = say(isDrawn ? 'lending.said-drawn' : 'lending.said-entered');
   });
 }

@@ -39,8 +39,8 @@ function drandRound(earliest) {
  * Whether the pasted text is a drand response for a round other than the announced round.
  * @param {Source} source
  */
-export function isOtherRound(source, /** @type {string} */ pasted) {
-  const round = pasted.match(/"round"\s*:\s*(\d+)/)?.[1];
+export function isOtherRound(source, /** @type {string} */ pastedText) {
+  const round = pastedText.match(/"round"\s*:\s*(\d+)/)?.[1];
   return Boolean(round) && source.url.startsWith(drand.rounds) && source.url !== drand.rounds + round;
 }
 
@@ -51,9 +51,9 @@ export function isOtherRound(source, /** @type {string} */ pasted) {
 export const parseDateTime = (text = '') =>
   /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined;
 
-/** @param {string} label @param {string} name @param {Date | undefined} proposed */
-export const dateTimeField = (label, name, proposed) =>
-  field(label, name, proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', {
+/** @param {string} label @param {string} name @param {Date | undefined} suggestedTime */
+export const dateTimeField = (label, name, suggestedTime) =>
+  field(label, name, suggestedTime ? `${date(suggestedTime)}T${timeOfDay(suggestedTime)}` : '', {
     type: 'datetime-local',
     isNeeded: true,
   });
@@ -78,9 +78,9 @@ export const sourceOf = (name, values, time) =>
 /**
  * @param {string} name
  * @param {Record<string, string>} values
- * @param {Date | undefined} proposed the default value of the time field
+ * @param {Date | undefined} suggestedTime the default value of the time field
  */
-export function sourceFields(name, values, proposed) {
+export function sourceFields(name, values, suggestedTime) {
   const time = parseDateTime(values[`${name}-time`]);
   const choices = [
     { id: 'drand', text: say('lending.from-drand') },
@@ -88,7 +88,7 @@ export function sourceFields(name, values, proposed) {
   ];
   return html`
     <div class="pair">${select(say('lending.source'), `${name}-from`, choices)}
-      ${dateTimeField(say('lending.number-time'), `${name}-time`, proposed)}</div>
+      ${dateTimeField(say('lending.number-time'), `${name}-time`, suggestedTime)}</div>
     ${
       values[`${name}-from`] === 'lottery'
         ? lotteryFields(name)

@@ -12,7 +12,7 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 /** @typedef {{loans: Loan[], applications: Application[]}} Lent */
 
 /** Finished loans beyond this position in the list are hidden. */
-const shownMax = 3;
+const loansShownMax = 3;
 
 /** @param {import('../desk.js').User} user @returns {Promise<Lent>} */
 export async function loadUserLoans(user) {
@@ -22,27 +22,27 @@ export async function loadUserLoans(user) {
     ask(`/v1/users/${user.id}/applications`),
     ask('/v1/allocations'),
   ]);
-  const drawn = allocations.filter((each) => each.stage === 'DRAWN');
+  const drawnAllocations = allocations.filter((each) => each.stage === 'DRAWN');
   return {
-    loans: loans.filter((each, at) => at < shownMax || each.state !== 'OVER' || each.overdue),
-    applications: drawn.flatMap(({ id, terms }) =>
+    loans: loans.filter((each, at) => at < loansShownMax || each.state !== 'OVER' || each.overdue),
+    applications: drawnAllocations.flatMap(({ id, terms }) =>
       applications.filter((each) => each.allocation_id === id).map((each) => ({ ...each, title: terms.title })),
     ),
   };
 }
 
-/** @param {Lent | undefined} lent */
-export const userLoanLists = (lent) => html`
+/** @param {Lent | undefined} userLoans */
+export const userLoanLists = (userLoans) => html`
   ${
-    lent?.loans.length
+    userLoans?.loans.length
       ? html`
-    <h3>${say('lending.title')}</h3><ul class="loans-of">${lent.loans.map(loanItem)}</ul>`
+    <h3>${say('lending.title')}</h3><ul class="loans-of">${userLoans.loans.map(loanItem)}</ul>`
       : nothing
   }
   ${
-    lent?.applications.length
+    userLoans?.applications.length
       ? html`
-    <h3>${say('lending.allocations')}</h3><ul class="loans-of">${lent.applications.map(applicationItem)}</ul>`
+    <h3>${say('lending.allocations')}</h3><ul class="loans-of">${userLoans.applications.map(applicationItem)}</ul>`
       : nothing
   }`;
 

@@ -25,18 +25,20 @@ const state = {
 };
 
 async function read() {
-  const [queue, known] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
-  Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks });
+  const [queue, webhookResponse] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
+  Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: webhookResponse.webhooks });
   state.isMailOff = queue.mail_off;
   Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
 }
 
 const refresh = () => refreshInBackground(read);
 
-/** A node waits up to 8 seconds for the mail server, so the check has its own request and a longer timeout. */
+/**
+ * Checks the mail server. A node waits up to 8 seconds for it, so the check has its own request and a longer timeout.
+ */
 async function checkMail() {
-  const checked = await ask('/v1/waitingMessages?check_mail_server=true', { millisMax: 12_000 }).catch(() => ({}));
-  state.mailProblem = checked.mail_problem ?? '';
+  const checkResult = await ask('/v1/waitingMessages?check_mail_server=true', { millisMax: 12_000 }).catch(() => ({}));
+  state.mailProblem = checkResult.mail_problem ?? '';
   show();
 }
 
@@ -74,10 +76,10 @@ const failedMessages = () => state.waiting.filter((each) => each.attempts);
 
 const retry = () =>
   attempt(async () => {
-    let sent;
+    let sentCount;
     do {
-      sent = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
-    } while (sent);
+      sentCount = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
+    } while (sentCount);
     await refresh();
     checkMail();
   }, say('staff.said-retry'));
@@ -96,7 +98,7 @@ const queue = () => html`
 
 const webhooks = () => html`
   <section class="webhooks"><div class="title"><h2 class="grow">${say('staff.webhooks')}</h2>
-    <button @click=${() => open(() => newWebhook())}>${say('staff.webhook-add')}</button></div>
+    <button @click=${() => open(() => webhookForm())}>${say('staff.webhook-add')}</button></div>
     <p class="small">${say('staff.webhooks-how')}</p>
     <ul class="states">${state.webhooks.map(
       (each) => html`
@@ -105,7 +107,7 @@ const webhooks = () => html`
         ${each.own_actions ? html`<p class="small">${say('staff.webhook-gets-own')}</p>` : nothing}
         ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
         <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
-          <button @click=${() => open(() => newWebhook(each))}>${say('staff.webhook-again')}</button>
+          <button @click=${() => open(() => webhookForm(each))}>${say('staff.webhook-again')}</button>
           ${
             each.problem
               ? nothing
@@ -127,28 +129,34 @@ const test = (webhook) =>
     }
   }, say('staff.said-test'));
 
-/** @param {Webhook} [old] the webhook to replace */
-const newWebhook = (old) =>
+/** @param {Webhook} [oldWebhook] the webhook to replace */
+const webhookForm = (oldWebhook) =>
   form(
     say('staff.webhook-add'),
     [
-      field(say('field.name'), 'name', old?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
-      field(say('staff.address'), 'url', old?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
+      field(say('field.name'), 'name', oldWebhook?.name, { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
+      field(say('staff.address'), 'url', oldWebhook?.url, { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
       field(say('staff.webhook-token'), 'token', '', { max: 4096 }),
-      checkbox(say('staff.webhook-own'), 'own', old?.own_actions),
+      checkbox(say('staff.webhook-own'), 'own', oldWebhook?.own_actions),
     ],
     {
       text: say('staff.webhook-add'),
-      send: async ({ name, url, token, own }) => {
+      send: async ({ name, url, token, own: includesOwnActions }) => {
         const kinds = state.webhooks.find((each) => each.name === name)?.extra_kinds; // kept if it is added again
-        const body = { name, url, extra_kinds: kinds, token: token || undefined, own_actions: Boolean(own) };
-        const added = await ask('/v1/webhooks', { verb: 'POST', body });
+        const body = {
+          name,
+          url,
+          extra_kinds: kinds,
+          token: token || undefined,
+          own_actions: Boolean(includesOwnActions),
+        };
+        const addedWebhook = await ask('/v1/webhooks', { verb: 'POST', body });
         await refresh();
         open(() =>
           form(
             say('staff.webhook-key'),
             html`
-      <p>${say('staff.webhook-key-how')}</p><p>${copyable(added.secret)}</p>`,
+      <p>${say('staff.webhook-key-how')}</p><p>${copyable(addedWebhook.secret)}</p>`,
           ),
         );
       },

@@ -10,10 +10,10 @@ import { desk, refreshInBackground, show } from '../desk.js';
 
 const path = '/v1/announcements';
 const pollMillis = 3_000;
-const shownMax = 3;
+const announcementsMax = 3;
 
 /** @type {Announcement[]} */
-let steps = [];
+let announcements = [];
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
@@ -23,7 +23,7 @@ export function watchNotificationCounts() {
   const { page } = desk;
   refreshInBackground(async () => {
     const answer = await ask(path).catch(() => undefined);
-    steps = answer?.announcements ?? [];
+    announcements = answer?.announcements ?? [];
     if (!answer || answer.sends_messages) {
       schedulePoll(page);
     }
@@ -39,8 +39,8 @@ function schedulePoll(page) {
   timer = setTimeout(async () => {
     if (page === desk.page && desk.user) {
       const answer = document.hidden ? undefined : await ask(path).catch(() => undefined);
-      if (answer && JSON.stringify(answer.announcements) !== JSON.stringify(steps)) {
-        steps = answer.announcements;
+      if (answer && JSON.stringify(answer.announcements) !== JSON.stringify(announcements)) {
+        announcements = answer.announcements;
         show();
       }
       schedulePoll(page);
@@ -49,22 +49,28 @@ function schedulePoll(page) {
 }
 
 export const notificationCounts = () =>
-  steps.length
+  announcements.length
     ? html`
   <section class="card announced" aria-live="polite"><h2>${say('staff.notified-title')}</h2>
     <p class="small">${say('staff.notified-how')}</p>
-    ${steps.slice(0, shownMax).map(step)}</section>`
+    ${announcements.slice(0, announcementsMax).map(announcementRow)}</section>`
     : nothing;
 
 /** @param {number} value */
 const formatNumber = (value) => value.toLocaleString(locale);
 
 /** @param {Announcement} announcement */
-function step({ time: at, reason, people = 0, told = 0, waiting = 0 }) {
-  const rest = people - told - waiting;
+function announcementRow({
+  time: at,
+  reason,
+  people: userCount = 0,
+  told: notifiedCount = 0,
+  waiting: waitingCount = 0,
+}) {
+  const unnotifiedCount = userCount - notifiedCount - waitingCount;
   return html`
     <p><small>${shortDay(time(at))} ${clock(time(at))}${reason ? html` · <bdi>${reason}</bdi>` : nothing}</small><br>
-      <b>${say('staff.notified', { told: formatNumber(told), count: people })}</b>
-      ${waiting ? say('staff.told-soon', { people: formatNumber(waiting) }) : nothing}
-      ${rest ? say('staff.told-not', { people: formatNumber(rest) }) : nothing}</p>`;
+      <b>${say('staff.notified', { told: formatNumber(notifiedCount), count: userCount })}</b>
+      ${waitingCount ? say('staff.told-soon', { people: formatNumber(waitingCount) }) : nothing}
+      ${unnotifiedCount ? say('staff.told-not', { people: formatNumber(unnotifiedCount) }) : nothing}</p>`;
 }

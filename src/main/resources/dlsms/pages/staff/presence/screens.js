@@ -40,7 +40,7 @@ export const screens = {
         <a class="button" href="/hall/codes.html?${branch}">${say('staff.desk-codes')}</a></div>
       <div class="devices">
         <section class="card"><h2>${say('screens.display')}</h2><p>${say('screens.display-how')}</p>
-          ${select(say('staff.area'), 'displayed', places(), displayedArea, (event) => {
+          ${select(say('staff.area'), 'displayed', placeChoices(), displayedArea, (event) => {
             displayedArea = value(event);
             show();
           })}
@@ -55,7 +55,7 @@ export const screens = {
   },
 };
 
-const places = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoices()];
+const placeChoices = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoices()];
 
 /** @param {Schemas['PresenceStatus']} known */
 const presenceCard = ({ areas, caller_address: address }) => html`
@@ -70,7 +70,7 @@ const presenceCard = ({ areas, caller_address: address }) => html`
     <div class="row">
       ${
         may('administer')
-          ? html`<button class="main" @click=${makeKey}>${say('staff.make-key')}</button>`
+          ? html`<button class="main" @click=${openKeyDialog}>${say('staff.make-key')}</button>`
           : html`<p class="small">${say('screens.ask-administrator')}</p>`
       }
       <button @click=${() => attempt(refresh)}>${say('staff.look-again')}</button></div></section>`;
@@ -94,7 +94,7 @@ function presenceStatus(area) {
   return [rule, network, screens].filter(Boolean).join(' ');
 }
 
-function makeKey() {
+function openKeyDialog() {
   let kind = 'SCREEN';
   const kinds = [
     { id: 'SCREEN', text: say('staff.device-screen') },
@@ -109,7 +109,7 @@ function makeKey() {
       kind = value(event);
       show();
     })}
-    ${kind === 'SCREEN' ? select(say('staff.device-area'), 'area', places()) : nothing}
+    ${kind === 'SCREEN' ? select(say('staff.device-area'), 'area', placeChoices()) : nothing}
     ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`,
       {
         text: say('staff.make-key-now'),
@@ -124,13 +124,13 @@ const roomDevicesCard = () => html`
     ${
       may('administer')
         ? html`<div class="row">
-      <button @click=${() => makeRoomKey('DOOR')}>${say('screens.door-key')}</button>
-      <button @click=${() => makeRoomKey('CALENDAR')}>${say('screens.calendar')}</button></div>`
+      <button @click=${() => openRoomKeyDialog('DOOR')}>${say('screens.door-key')}</button>
+      <button @click=${() => openRoomKeyDialog('CALENDAR')}>${say('screens.calendar')}</button></div>`
         : html`<p class="small">${say('screens.ask-administrator')}</p>`
     }</section>`;
 
 /** @param {'DOOR' | 'CALENDAR'} kind */
-function makeRoomKey(kind) {
+function openRoomKeyDialog(kind) {
   const isDoor = kind === 'DOOR';
   open(() =>
     form(
@@ -155,15 +155,15 @@ function makeRoomKey(kind) {
 
 /** @param {{name: string, kind: string, days: number, area?: string, seat_id?: number}} device */
 async function createKey(device) {
-  const created = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
-  const { how, text } = instructions(device.kind, created);
+  const deviceKey = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
+  const { how: instructionText, text } = instructions(device.kind, deviceKey);
   open(() =>
     form(
       say('staff.key-of', { name: device.name }),
       html`
-    <p>${how}</p>
+    <p>${instructionText}</p>
     ${copyable(text, 'device-key')}
-    <p>${say('staff.key-once', { day: lastDay(time(created.expire_time)) })}</p>
+    <p>${say('staff.key-once', { day: lastDay(time(deviceKey.expire_time)) })}</p>
     <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`,
     ),
   );

@@ -23,17 +23,17 @@ export const nameRetentionForm = (days, refresh) => html`
 
 /**
  * Saves the retention period. Asks for confirmation first if it is shorter, because that erases names.
- * @param {number} before
+ * @param {number} oldDays
  * @param {number} days
  * @param {() => Promise<unknown>} refresh
  */
-function saveRetention(before, days, refresh) {
+function saveRetention(oldDays, days, refresh) {
   const send = async () => {
     await ask('/v1/settings', { verb: 'PATCH', body: { keep_names_days: days } });
     close();
     await refresh();
   };
-  if (days && (!before || days < before)) {
+  if (days && (!oldDays || days < oldDays)) {
     open(() =>
       form(say('names.title'), html`<p>${count('names.sure', days)}</p>`, {
         text: say('names.delete'),

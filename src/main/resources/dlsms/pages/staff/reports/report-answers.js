@@ -33,11 +33,11 @@ import { weekdayName } from '../weekdays.js';
  * @returns {[string, string][]}
  */
 export function mainFigures(report) {
-  const all = totals(report);
+  const reportTotals = totals(report);
   return [
-    [say('report.of-open'), percent(occupancyOf(all))],
-    [say('report.hours-used'), hours(all.used_minutes)],
-    [say('report.check-ins'), number(all.used)],
+    [say('report.of-open'), percent(occupancyOf(reportTotals))],
+    [say('report.hours-used'), hours(reportTotals.used_minutes)],
+    [say('report.check-ins'), number(reportTotals.used)],
     report.nameless_reservations
       ? [say('report.most'), number(report.peak_seats)]
       : [say('report.people'), number(report.people)],
@@ -60,17 +60,27 @@ export function peak(report) {
 
 /**
  * @param {Report} report
- * @param {Report | undefined} before the report on the previous period, or undefined while loading
+ * @param {Report | undefined} previousReport the report on the previous period, or undefined while loading
  */
-export function occupancySection(report, before) {
-  const earlier = before && !before.incomplete && totals(before).used ? before : undefined;
-  const [now, then] = [report, earlier ?? report].map((each) => occupancyOf(totals(each)));
+export function occupancySection(report, previousReport) {
+  const baselineReport =
+    previousReport && !previousReport.incomplete && totals(previousReport).used ? previousReport : undefined;
+  const [currentOccupancy, previousOccupancy] = [report, baselineReport ?? report].map((each) =>
+    occupancyOf(totals(each)),
+  );
   // Compare only if at least half of the earlier open days had usage. Otherwise a new installation shows false growth.
-  const isComparable = earlier && earlier.days.filter(occupancyOf).length >= earlier.days.filter(wasOpen).length / 2;
-  const trend = !isComparable ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
+  const isComparable =
+    baselineReport && baselineReport.days.filter(occupancyOf).length >= baselineReport.days.filter(wasOpen).length / 2;
+  const trend = !isComparable
+    ? 'alone'
+    : percent(currentOccupancy) === percent(previousOccupancy)
+      ? 'same'
+      : currentOccupancy > previousOccupancy
+        ? 'more'
+        : 'less';
   return reportSection(
     'full',
-    say(`report.full-${trend}`, { share: percent(now), before: percent(then) }),
+    say(`report.full-${trend}`, { share: percent(currentOccupancy), before: percent(previousOccupancy) }),
     html`
     <dl class="figures">${mainFigures(report).map(
       ([name, figure]) => html`
@@ -80,20 +90,24 @@ export function occupancySection(report, before) {
     ${barTable(
       say('report.periods'),
       [say('report.period'), say('staff.used'), say('report.hours-used'), say('report.hours-open'), say('report.most')],
-      (earlier ? [report, earlier] : [report]).map((each) => {
-        const all = totals(each);
+      (baselineReport ? [report, baselineReport] : [report]).map((each) => {
+        const reportTotals = totals(each);
         return [
           period(each),
-          bar(occupancyOf(all)),
-          hours(all.used_minutes),
-          hours(all.past_open_minutes),
+          bar(occupancyOf(reportTotals)),
+          hours(reportTotals.used_minutes),
+          hours(reportTotals.past_open_minutes),
           number(each.peak_seats),
         ];
       }),
     )}
     <p class="small">${say('report.full-method')} ${missingDataWarning(report, 'report.gaps')}
       ${
-        earlier ? missingDataWarning(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing
+        baselineReport
+          ? missingDataWarning(baselineReport, 'report.gaps-before')
+          : previousReport
+            ? say('report.nothing-before')
+            : nothing
       }</p>`,
   );
 }
@@ -105,9 +119,11 @@ export function occupancySection(report, before) {
  * @param {'report.gaps' | 'report.gaps-before'} text
  */
 export function missingDataWarning(report, text) {
-  const open = report.days.filter(wasOpen);
-  const used = open.filter(occupancyOf).length;
-  return used < open.length ? say(text, { used, open: open.length, count: open.length }) : '';
+  const openDays = report.days.filter(wasOpen);
+  const usedDayCount = openDays.filter(occupancyOf).length;
+  return usedDayCount < openDays.length
+    ? say(text, { used: usedDayCount, open: openDays.length, count: openDays.length })
+    : '';
 }
 
 /** @param {Report} report */
@@ -188,8 +204,8 @@ export function areasSection(report, branches) {
 
 /** @param {Report} report */
 export function noShowsSection(report) {
-  const all = totals(report);
-  if (!all.no_shows) {
+  const reportTotals = totals(report);
+  if (!reportTotals.no_shows) {
     return reportSection('away', say('report.away-none'), nothing);
   }
   const byNoShowRate = (/** @type {Due} */ one, /** @type {Due} */ other) => noShowRate(other) - noShowRate(one);
@@ -207,11 +223,11 @@ export function noShowsSection(report) {
   return reportSection(
     'away',
     say('report.away-answer', {
-      count: number(all.no_shows),
-      all: number(all.used + all.no_shows),
-      share: percent(noShowRate(all)),
-      lost: seatHours(all.no_show_minutes),
-      quantity: all.no_shows,
+      count: number(reportTotals.no_shows),
+      all: number(reportTotals.used + reportTotals.no_shows),
+      share: percent(noShowRate(reportTotals)),
+      lost: seatHours(reportTotals.no_show_minutes),
+      quantity: reportTotals.no_shows,
     }),
     html`
     <dl class="figures">
@@ -221,9 +237,9 @@ export function noShowsSection(report) {
         <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>`
           : nothing
       }
-      <div><dt>${say('report.hours-lost')}</dt><dd>${hours(all.no_show_minutes)}</dd></div>
+      <div><dt>${say('report.hours-lost')}</dt><dd>${hours(reportTotals.no_show_minutes)}</dd></div>
       <div><dt>${say('report.hours-released')}</dt>
-        <dd>${hours(all.no_show_booked_minutes - all.no_show_minutes)}</dd></div></dl>
+        <dd>${hours(reportTotals.no_show_booked_minutes - reportTotals.no_show_minutes)}</dd></div></dl>
     ${barTable(
       say('report.away-areas'),
       [say('staff.area'), ...columns, say('report.hours-lost')],

@@ -23,17 +23,17 @@ export function forgetTrial() {
 
 /** @param {Report} report */
 export function whatIfSection(report) {
-  const all = totals(report).used;
+  const checkInCount = totals(report).used;
   const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
   // Report the most lenient check-in deadline that would have freed a seat.
-  const mostLenient = trials.filter((each) => Number(each.freed_minutes)).pop();
-  const answer = mostLenient
+  const mostLenientTrial = trials.filter((each) => Number(each.freed_minutes)).pop();
+  const answer = mostLenientTrial
     ? say('report.change-answer', {
-        minutes: mostLenient.minutes,
-        freed: seatHours(mostLenient.freed_minutes),
-        late: number(mostLenient.late_check_ins),
-        all: number(all),
-        count: all,
+        minutes: mostLenientTrial.minutes,
+        freed: seatHours(mostLenientTrial.freed_minutes),
+        late: number(mostLenientTrial.late_check_ins),
+        all: number(checkInCount),
+        count: checkInCount,
       })
     : say('report.change-none');
   return reportSection(
@@ -41,7 +41,7 @@ export function whatIfSection(report) {
     answer,
     html`
     ${
-      mostLenient
+      mostLenientTrial
         ? html`
       ${barTable(
         say('report.limit'),
@@ -50,7 +50,7 @@ export function whatIfSection(report) {
           say('report.minutes', { minutes: each.minutes, count: each.minutes }),
           bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
           number(each.late_check_ins),
-          percent(fraction(each.late_check_ins, all)),
+          percent(fraction(each.late_check_ins, checkInCount)),
         ]),
       )}
       <p class="small">${say('report.limit-method')}</p>`
@@ -67,8 +67,8 @@ function seatCountTrial(areas) {
     return nothing;
   }
   const area = areas.find((each) => each.area === trialInput.area) ?? areas[0];
-  const typed = trialInput.seats ?? String(Math.floor(area.seats * 0.8));
-  const isValid = !trialInput.isNoNumber && /^\d+$/.test(typed) && Number(typed) <= seatsMax;
+  const seatCountText = trialInput.seats ?? String(Math.floor(area.seats * 0.8));
+  const isValid = !trialInput.isNoNumber && /^\d+$/.test(seatCountText) && Number(seatCountText) <= seatsMax;
   const choices = areas.map((each) => ({ id: each.area, text: areaName(each.area) }));
   return html`
     <h3>${say('report.seats')}</h3>
@@ -78,10 +78,10 @@ function seatCountTrial(areas) {
         show();
       })}
       <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
-        <input name="seats" type="number" min="0" max=${seatsMax} .value=${typed} aria-invalid=${!isValid}
-          aria-describedby="seats-effect" @input=${trySeats}></label>
+        <input name="seats" type="number" min="0" max=${seatsMax} .value=${seatCountText} aria-invalid=${!isValid}
+          aria-describedby="seats-effect" @input=${onSeatCountInput}></label>
       <p id="seats-effect" role="status">${
-        isValid ? effect(area, Number(typed)) : say('report.seats-invalid', { max: number(seatsMax) })
+        isValid ? describeEffect(area, Number(seatCountText)) : say('report.seats-invalid', { max: number(seatsMax) })
       }</p></div>
     ${barTable(
       say('report.seats'),
@@ -104,14 +104,14 @@ function seatCountTrial(areas) {
  * the field.
  * @param {Event} event
  */
-function trySeats(event) {
+function onSeatCountInput(event) {
   trialInput.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
   trialInput.seats = trialInput.isNoNumber ? trialInput.seats : value(event);
   show();
 }
 
 /** @param {Area} area @param {number} seats */
-function effect(area, seats) {
+function describeEffect(area, seats) {
   if (seats === area.seats) {
     return say('report.seats-same');
   }
@@ -124,11 +124,11 @@ function effect(area, seats) {
         })
       : say('report.seats-enough');
   }
-  const full = minutesWith(area, area.seats);
-  return full
+  const fullMinutes = minutesWith(area, area.seats);
+  return fullMinutes
     ? count('report.seats-more', seats - area.seats, {
-        hours: hours(full),
-        gain: seatHours(full * (seats - area.seats)),
+        hours: hours(fullMinutes),
+        gain: seatHours(fullMinutes * (seats - area.seats)),
       })
     : say('report.seats-never-full');
 }

@@ -9,7 +9,7 @@ import { weekdayName } from '../weekdays.js';
 /** @typedef {ReturnType<typeof import('./report-figures.js').everyDay>} Days */
 /** @typedef {ReturnType<typeof import('./report-figures.js').hourlyTotals>} Week */
 
-const shades = 5;
+const shadeCount = 5;
 
 /**
  * Renders a report section: a question, a one-sentence answer and the supporting figures.
@@ -38,7 +38,7 @@ export const barTable = (title, columns, rows) => html`
     <thead><tr>${columns.map((text, at) => html`<th scope="col" class=${at > 1 ? 'number' : ''}>${text}</th>`)}</tr>
     </thead>
     <tbody>${rows.map(
-      ([name, drawn, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${drawn}</td>
+      ([name, barCell, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${barCell}</td>
       ${numbers.map((text) => html`<td class="number">${text}</td>`)}</tr>`,
     )}</tbody></table></div>`;
 
@@ -47,8 +47,11 @@ export const barTable = (title, columns, rows) => html`
  * @param {Week} week
  */
 export function weekGrid(week) {
-  const first = Math.min(...week.map((each) => each.hour));
-  const columns = Array.from({ length: Math.max(...week.map((each) => each.hour)) - first + 1 }, (_, at) => first + at);
+  const firstHour = Math.min(...week.map((each) => each.hour));
+  const columns = Array.from(
+    { length: Math.max(...week.map((each) => each.hour)) - firstHour + 1 },
+    (_, at) => firstHour + at,
+  );
   const occupancyMax = Math.max(...week.map(occupancyOf)) || 1;
   const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
     weekday,
@@ -77,7 +80,7 @@ export function heatMap(title, week) {
         ({ weekday, cells }) => html`<tr><th scope="row">${weekdayName(weekday - 1, 'short')}</th>
         ${cells.map((cell) =>
           cell
-            ? html`<td class="shade-${Math.ceil(cell.strength * shades)}">${Math.round(cell.share * 100)}<span
+            ? html`<td class="shade-${Math.ceil(cell.strength * shadeCount)}">${Math.round(cell.share * 100)}<span
             class="unseen">%</span></td>`
             : html`<td><span class="unseen">${say('report.not-open')}</span></td>`,
         )}</tr>`,
@@ -103,23 +106,23 @@ export function dayScale(days) {
  * @param {Days} days
  */
 export function dayChart(days) {
-  const { top, labelled } = dayScale(days);
+  const { top: axisMax, labelled: labelledIndexes } = dayScale(days);
   const [base, height, width] = [150, 140, 100 / days.length];
   const occupancyMax = Math.max(...days.map(occupancyOf));
   return html`
     <div class="chart by-day"><svg height="175" aria-hidden="true">
       ${[0, 0.5, 1].map(
         (part) => svg`
-        <text x="-8" y=${base - part * height + 4} text-anchor="end">${percent(part * top)}</text>
+        <text x="-8" y=${base - part * height + 4} text-anchor="end">${percent(part * axisMax)}</text>
         <line x2="100%" y1=${base - part * height} y2=${base - part * height}></line>`,
       )}
       ${days.map(
         (each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
-        y=${base - (height * occupancyOf(each)) / top} height=${(height * occupancyOf(each)) / top}
+        y=${base - (height * occupancyOf(each)) / axisMax} height=${(height * occupancyOf(each)) / axisMax}
         class=${occupancyOf(each) === occupancyMax ? 'fullest' : nothing}
         ><title>${dayName(each.day)}: ${percent(occupancyOf(each))}</title></rect>`,
       )}
-      ${labelled.map(
+      ${labelledIndexes.map(
         (at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
         >${shortDayName(days[at].day)}</text>`,
       )}</svg></div>

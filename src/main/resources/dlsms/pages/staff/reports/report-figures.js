@@ -47,9 +47,9 @@ export const totals = ({ areas }) => ({
 
 /**
  * Returns the fraction of due reservations that were no-shows.
- * @param {{used: number, no_shows: number}} of
+ * @param {{used: number, no_shows: number}} counts
  */
-export const noShowRate = (of) => fraction(of.no_shows, of.used + of.no_shows);
+export const noShowRate = (counts) => fraction(counts.no_shows, counts.used + counts.no_shows);
 
 /**
  * Sums the areas' minutes for each hour of the week in which at least one area was open.
@@ -57,14 +57,16 @@ export const noShowRate = (of) => fraction(of.no_shows, of.used + of.no_shows);
  */
 export function hourlyTotals(areas) {
   /** @type {Map<number, {weekday: number, hour: number, past_open_minutes: number, used_minutes: number}>} */
-  const found = new Map();
-  for (const { weekday, hour, past_open_minutes: open, used_minutes: used } of areas.flatMap((each) => each.hours)) {
-    const total = found.get(weekday * 24 + hour) ?? { weekday, hour, past_open_minutes: 0, used_minutes: 0 };
-    total.past_open_minutes += Number(open);
-    total.used_minutes += Number(used);
-    found.set(weekday * 24 + hour, total);
+  const totalsByHour = new Map();
+  for (const { weekday, hour, past_open_minutes: openMinutes, used_minutes: usedMinutes } of areas.flatMap(
+    (each) => each.hours,
+  )) {
+    const total = totalsByHour.get(weekday * 24 + hour) ?? { weekday, hour, past_open_minutes: 0, used_minutes: 0 };
+    total.past_open_minutes += Number(openMinutes);
+    total.used_minutes += Number(usedMinutes);
+    totalsByHour.set(weekday * 24 + hour, total);
   }
-  return [...found]
+  return [...totalsByHour]
     .sort(([one], [other]) => one - other)
     .map(([, total]) => total)
     .filter(wasOpen);

@@ -6,8 +6,8 @@ import { areaName } from '../desk.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import { hours, number, fraction, sum } from './report-figures.js';
 
-/** @param {import('./report-figures.js').Report} report @param {import('../desk.js').Drawn[]} files */
-export function loansSection({ loans, areas }, files) {
+/** @param {import('./report-figures.js').Report} report @param {import('../desk.js').Drawn[]} downloadLinks */
+export function loansSection({ loans, areas }, downloadLinks) {
   const lentAreas = areas.filter((each) => each.lent_seats);
   const answer = say('report.lent-answer', {
     lent: number(sum(loans, (each) => each.lent)),
@@ -21,7 +21,7 @@ export function loansSection({ loans, areas }, files) {
         html`
     ${loans.length ? kindTable(loans) : nothing}
     ${lentAreas.length ? lentSeatsTable(lentAreas) : nothing}
-    <div class="tools no-print">${files}</div>`,
+    <div class="tools no-print">${downloadLinks}</div>`,
       )
     : nothing;
 }
@@ -52,11 +52,11 @@ const lentSeatsTable = (areas) => html`
   ${barTable(
     say('report.lent-seats'),
     [say('staff.area'), say('report.lent-share'), say('report.lent-SEAT'), say('report.lent-hours')],
-    areas.map(({ area, lent_seats: count, past_lent_minutes: lent, past_open_minutes: open }) => [
+    areas.map(({ area, lent_seats: count, past_lent_minutes: lentMinutes, past_open_minutes: openMinutes }) => [
       areaName(area),
-      bar(fraction(lent, Number(lent) + Number(open))),
+      bar(fraction(lentMinutes, Number(lentMinutes) + Number(openMinutes))),
       number(count),
-      hours(lent),
+      hours(lentMinutes),
     ]),
   )}
   <p class="small">${say('report.lent-method')}</p>`;

@@ -18,83 +18,89 @@ const [pngWidth, pngHeight] = [3508, 2480];
 
 const areasMax = 8;
 const font = "Inter, 'Segoe UI', Helvetica, Arial, 'Noto Sans', sans-serif";
-const [ink, soft, faint, defaultColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
+const [textColour, mutedColour, gridColour, defaultColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
 
 const measuringContext = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
 
 /**
  * Escapes a string for XML, and drops the characters that XML forbids.
- * @param {string} words
+ * @param {string} content
  */
-const escaped = (words) =>
-  words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '').replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+const escapeXml = (content) =>
+  content.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '').replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 /**
- * Returns an SVG text element. Text wider than `room` is shrunk, and truncated if it still doesn't fit.
- * @param {string} words
+ * Returns an SVG text element. Text wider than the `room` option is shrunk, and truncated if it still doesn't fit.
+ * @param {string} content
  * @param {number} x
  * @param {number} y
  * @param {{size?: number, weight?: number, fill?: string, anchor?: string, room?: number}} [how]
  */
-function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'start', room = width } = {}) {
+function text(
+  content,
+  x,
+  y,
+  { size = 14, weight = 400, fill = mutedColour, anchor = 'start', room: widthMax = width } = {},
+) {
   measuringContext.font = `${weight} ${size}px ${font}`;
-  const scale = Math.max(Math.min(room / measuringContext.measureText(words).width, 1), 0.7);
-  let letters = [...words];
-  while (letters.length > 1 && measuringContext.measureText(letters.join('')).width * scale > room + 1) {
+  const scale = Math.max(Math.min(widthMax / measuringContext.measureText(content).width, 1), 0.7);
+  let letters = [...content];
+  while (letters.length > 1 && measuringContext.measureText(letters.join('')).width * scale > widthMax + 1) {
     letters = [...letters.slice(0, -2), '…'];
   }
   return (
     `<text x="${x}" y="${y}" font-size="${(size * scale).toFixed(1)}" font-weight="${weight}" fill="${fill}" `
-    + `text-anchor="${anchor}">${escaped(letters.join(''))}</text>`
+    + `text-anchor="${anchor}">${escapeXml(letters.join(''))}</text>`
   );
 }
 
-/** @param {number[]} place left, top, width and height @param {string} fill @param {number} [opacity] */
-function box(place, fill, opacity = 1) {
-  const [x, y, boxWidth, boxHeight] = place.map((each) => each.toFixed(1));
+/** @param {number[]} bounds left, top, width and height @param {string} fill @param {number} [opacity] */
+function box(bounds, fill, opacity = 1) {
+  const [x, y, boxWidth, boxHeight] = bounds.map((each) => each.toFixed(1));
   return (
     `<rect x="${x}" y="${y}" width="${boxWidth}" height="${boxHeight}" rx="2" fill="${fill}" `
     + `fill-opacity="${opacity.toFixed(2)}"/>`
   );
 }
 
-/** @param {string} words @param {number} x @param {number} y @param {number} room */
-const heading = (words, x, y, room) => text(words, x, y, { size: 17, weight: 700, fill: ink, room });
+/** @param {string} content @param {number} x @param {number} y @param {number} widthMax */
+const heading = (content, x, y, widthMax) =>
+  text(content, x, y, { size: 17, weight: 700, fill: textColour, room: widthMax });
 
 /** @param {Report} report @param {Library} library @param {string} colour */
 function header(report, library, colour) {
-  const room = width - 2 * margin - (library.logo ? 190 : 0);
+  const widthMax = width - 2 * margin - (library.logo ? 190 : 0);
   const column = (width - 2 * margin) / 4;
   return [
     `<rect width="${width}" height="10" fill="${colour}"/>`,
     library.logo
       ? `<image x="${width - margin - 170}" y="44" width="170" height="72" `
-        + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escaped(library.logo)}"/>`
+        + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escapeXml(library.logo)}"/>`
       : '',
-    text(names(library), margin, 78, { size: 34, weight: 700, fill: ink, room }),
-    text(`${say('report.picture-title')} · ${period(report)}`, margin, 112, { size: 19, room }),
+    text(titleText(library), margin, 78, { size: 34, weight: 700, fill: textColour, room: widthMax }),
+    text(`${say('report.picture-title')} · ${period(report)}`, margin, 112, { size: 19, room: widthMax }),
     ...mainFigures(report).flatMap(([name, figure], at) => [
       box([margin + at * column, 148, 4, 78], colour),
-      text(figure, margin + at * column + 18, 192, { size: 46, weight: 700, fill: ink, room: column - 36 }),
+      text(figure, margin + at * column + 18, 192, { size: 46, weight: 700, fill: textColour, room: column - 36 }),
       text(name, margin + at * column + 18, 220, { size: 15, room: column - 36 }),
     ]),
-    text(peak(report), margin, 266, { size: 17, fill: ink, room: width - 2 * margin }),
+    text(peak(report), margin, 266, { size: 17, fill: textColour, room: width - 2 * margin }),
   ];
 }
 
 /** @param {Report} report @param {string} colour */
 function dailyChart(report, colour) {
-  const all = everyDay(report);
-  const { top, labelled } = dayScale(all);
+  const days = everyDay(report);
+  const { top, labelled: labelledIndexes } = dayScale(days);
   const [left, base, chartHeight] = [margin + 48, 470, 130];
-  const columnWidth = (width - margin - left) / all.length;
+  const columnWidth = (width - margin - left) / days.length;
   return [
     heading(say('report.by-day'), margin, 318, width - 2 * margin),
     ...[0, 0.5, 1].flatMap((part) => [
-      box([left, base - part * chartHeight, width - margin - left, 1], faint),
+      box([left, base - part * chartHeight, width - margin - left, 1], gridColour),
       text(percent(part * top), left - 8, base - part * chartHeight + 5, { size: 13, anchor: 'end' }),
     ]),
-    ...all.map((each, at) =>
+    ...days.map((each, at) =>
       box(
         [
           left + (at + 0.12) * columnWidth,
@@ -105,8 +111,8 @@ function dailyChart(report, colour) {
         colour,
       ),
     ),
-    ...labelled.map((at) =>
-      text(shortDayName(all[at].day), left + (at + 0.5) * columnWidth, base + 20, { size: 13, anchor: 'middle' }),
+    ...labelledIndexes.map((at) =>
+      text(shortDayName(days[at].day), left + (at + 0.5) * columnWidth, base + 20, { size: 13, anchor: 'middle' }),
     ),
   ];
 }
@@ -139,7 +145,7 @@ function weekHeatMap(report, colour) {
                 top + row * rowHeight + 17,
                 {
                   size,
-                  fill: ink,
+                  fill: textColour,
                   anchor: 'middle',
                 },
               ),
@@ -152,34 +158,34 @@ function weekHeatMap(report, colour) {
 
 /** @param {Report} report @param {string} colour */
 function areaChart(report, colour) {
-  const all = rankedAreas(report);
+  const areas = rankedAreas(report);
   const [left, right] = [664, width - margin];
-  const rowHeight = Math.min(40, 216 / Math.min(all.length, areasMax));
+  const rowHeight = Math.min(40, 216 / Math.min(areas.length, areasMax));
   return [
     heading(
-      all.length > areasMax ? say('report.fullest-areas', { count: areasMax, all: all.length }) : say('report.areas'),
+      areas.length > areasMax
+        ? say('report.fullest-areas', { count: areasMax, all: areas.length })
+        : say('report.areas'),
       left,
       540,
       right - left,
     ),
-    ...all
-      .slice(0, areasMax)
-      .flatMap((each, at) => [
-        text(each.name, left, 578 + at * rowHeight, { size: 15, fill: ink, room: 210 }),
-        box([left + 220, 566 + at * rowHeight, 190, 14], faint),
-        box([left + 220, 566 + at * rowHeight, 190 * Math.min(occupancyOf(each), 1), 14], colour),
-        text(percent(occupancyOf(each)), right, 578 + at * rowHeight, {
-          size: 15,
-          weight: 700,
-          fill: ink,
-          anchor: 'end',
-        }),
-      ]),
+    ...areas.slice(0, areasMax).flatMap((each, at) => [
+      text(each.name, left, 578 + at * rowHeight, { size: 15, fill: textColour, room: 210 }),
+      box([left + 220, 566 + at * rowHeight, 190, 14], gridColour),
+      box([left + 220, 566 + at * rowHeight, 190 * Math.min(occupancyOf(each), 1), 14], colour),
+      text(percent(occupancyOf(each)), right, 578 + at * rowHeight, {
+        size: 15,
+        weight: 700,
+        fill: textColour,
+        anchor: 'end',
+      }),
+    ]),
   ];
 }
 
 /** @param {Library} library */
-const names = (library) => [...new Set([library.name, branchName()])].filter(Boolean).join(' · ');
+const titleText = (library) => [...new Set([library.name, branchName()])].filter(Boolean).join(' · ');
 
 /**
  * Returns the image's alt text.
@@ -188,20 +194,20 @@ const names = (library) => [...new Set([library.name, branchName()])].filter(Boo
  */
 const altText = (report, library) =>
   [
-    `${names(library)}, ${period(report)}`,
+    `${titleText(library)}, ${period(report)}`,
     ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`),
     peak(report),
   ].join('. ');
 
 /** @param {Report} report @param {Library} library */
-function drawing(report, library) {
-  const colour = escaped(library.colour || defaultColour);
+function buildSvg(report, library) {
+  const colour = escapeXml(library.colour || defaultColour);
   const note =
     `${missingDataWarning(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="297mm" height="210mm" '
-      + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
-    `<title>${escaped(altText(report, library))}</title>`,
+      + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escapeXml(locale)}">`,
+    `<title>${escapeXml(altText(report, library))}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
     ...header(report, library, colour),
     ...dailyChart(report, colour),
@@ -245,7 +251,7 @@ const save = (report, svg, format) =>
 
 /** @param {Report} report @param {Library} library */
 export function picture(report, library) {
-  const svg = drawing(report, library);
+  const svg = buildSvg(report, library);
   return reportSection(
     'picture',
     say('report.picture-answer'),

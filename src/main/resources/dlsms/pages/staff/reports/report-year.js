@@ -10,31 +10,31 @@ import { hours, number, period } from './report-figures.js';
 
 const monthName = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', month: 'long', year: 'numeric' }).format;
 
-const inPercent = new Intl.NumberFormat(locale, { style: 'percent', minimumFractionDigits: 1 }).format;
+const formatPercent = new Intl.NumberFormat(locale, { style: 'percent', minimumFractionDigits: 1 }).format;
 
-/** @param {Summary} days */
-const occupancy = (days) => (days.occupancy_percent ?? 0) / 100;
+/** @param {Summary} summary */
+const occupancy = (summary) => (summary.occupancy_percent ?? 0) / 100;
 
-/** @param {string} name @param {Summary} days @returns {[string, Drawn, ...string[]]} */
-const row = (name, days) => [
+/** @param {string} name @param {Summary} summary @returns {[string, Drawn, ...string[]]} */
+const row = (name, summary) => [
   name,
-  bar(occupancy(days), inPercent(occupancy(days))),
-  number(days.peak_seats),
-  number(days.open_days),
-  hours(days.used_minutes),
-  number(days.used),
-  number(days.no_shows),
+  bar(occupancy(summary), formatPercent(occupancy(summary))),
+  number(summary.peak_seats),
+  number(summary.open_days),
+  hours(summary.used_minutes),
+  number(summary.used),
+  number(summary.no_shows),
 ];
 
 /**
  * @param {import('./report-figures.js').Report} report
- * @param {Drawn[]} files the download links for the table
+ * @param {Drawn[]} downloadLinks the download links for the table
  */
-export const boardSection = (report, files) =>
+export const boardSection = (report, downloadLinks) =>
   report.summary
     ? reportSection(
         'board',
-        say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }),
+        say('report.board-answer', { period: period(report), share: formatPercent(occupancy(report.summary)) }),
         html`
     ${barTable(
       say('report.months'),
@@ -53,6 +53,6 @@ export const boardSection = (report, files) =>
       ],
     )}
     <p class="small">${say('report.board-method')}</p>
-    <div class="tools no-print">${files}</div>`,
+    <div class="tools no-print">${downloadLinks}</div>`,
       )
     : html``;

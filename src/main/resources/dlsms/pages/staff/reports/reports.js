@@ -54,49 +54,49 @@ const isValidPeriod = () =>
   state.first >= earliestDay && state.first <= state.last && dayCount(state.first, state.last) <= daysMax;
 
 /** @param {string} branch @param {string} days @returns {Promise<Report>} */
-const read = (branch, days) => ask(`${branchPath(branch)}/report?${days}`, { millisMax: timeoutMillis });
+const fetchReport = (branch, days) => ask(`${branchPath(branch)}/report?${days}`, { millisMax: timeoutMillis });
 
 /** @param {{first?: string, last?: string}} days */
 function selectPeriod(days) {
-  const received = {};
-  Object.assign(state, days, { received });
+  const responses = {};
+  Object.assign(state, days, { received: responses });
   forgetTrial();
   if (desk.branch && isValidPeriod()) {
-    load(() => readPeriod(received));
+    load(() => readPeriod(responses));
   }
   show();
 }
 
-/** @param {Received} received */
-async function readPeriod(received) {
-  const [report, library] = await Promise.all([read(desk.branch, query()), ask('/v1/library')]);
+/** @param {Received} responses */
+async function readPeriod(responses) {
+  const [report, library] = await Promise.all([fetchReport(desk.branch, query()), ask('/v1/library')]);
   report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
-  Object.assign(received, { report, library });
-  refreshInBackground(() => readComparisons(received, report));
+  Object.assign(responses, { report, library });
+  refreshInBackground(() => readComparisons(responses, report));
 }
 
 /**
  * Loads the other reports sequentially, because each scans the history. Stops if the period or the page has changed.
- * @param {Received} received
+ * @param {Received} responses
  * @param {Report} report
  */
-async function readComparisons(received, report) {
+async function readComparisons(responses, report) {
   const { branch } = desk;
   const { first, last } = state;
-  const isWanted = () => received === state.received && desk.page === reports;
-  if (!isWanted() || !hasHistory(report)) {
+  const isStillCurrent = () => responses === state.received && desk.page === reports;
+  if (!isStillCurrent() || !hasHistory(report)) {
     return;
   }
-  received.before = await read(branch, query(addDays(first, -dayCount(first, last)), addDays(first, -1)));
+  responses.before = await fetchReport(branch, query(addDays(first, -dayCount(first, last)), addDays(first, -1)));
   show();
   const branches = [];
   for (const { id, name } of desk.branches) {
-    if (!isWanted()) {
+    if (!isStillCurrent()) {
       return;
     }
-    branches.push({ name: name || id, ...totals(id === branch ? report : await read(id, query(first, last))) });
+    branches.push({ name: name || id, ...totals(id === branch ? report : await fetchReport(id, query(first, last))) });
   }
-  received.branches = branches;
+  responses.branches = branches;
 }
 
 /** @param {Report} report */
@@ -131,26 +131,26 @@ export const reports = {
           <button class="chip" aria-pressed=${first === state.first && last === state.last}
             @click=${() => selectPeriod({ first, last })}>${text}</button>`,
         )}</div>
-      ${tabs(say('staff.reports'), parts, shownPart())}
+      ${tabs(say('staff.reports'), tabLinks, currentTab())}
       ${
         !isValidPeriod()
           ? html`<p class="alert" role="alert">
       ${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
-          : loaded(() => (state.received.report ? answers(state.received.report, state.received) : nothing))
+          : loaded(() => (state.received.report ? reportView(state.received.report, state.received) : nothing))
       }</div>`,
 };
 
-const parts = /** @type {const} */ ([
+const tabLinks = /** @type {const} */ ([
   ['#reports', 'report.tab-use'],
   ['#reports/no-shows', 'report.tab-no-shows'],
   ['#reports/annual', 'report.tab-annual'],
   ['#reports/figures', 'report.all-figures'],
 ]);
 
-const shownPart = () => (parts.find(([address]) => address === location.hash) ?? parts[0])[0];
+const currentTab = () => (tabLinks.find(([address]) => address === location.hash) ?? tabLinks[0])[0];
 
-/** @param {Report} report @param {Received} received */
-const answers = (report, received) => html`
+/** @param {Report} report @param {Received} responses */
+const reportView = (report, responses) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
   ${
     report.nameless_reservations
@@ -159,26 +159,26 @@ const answers = (report, received) => html`
         })}</p>`
       : nothing
   }
-  ${part(report, received)}`;
+  ${tabContent(report, responses)}`;
 
 /** @param {Report} report @param {Received} received */
-function part(report, { before, branches = [], library = {} }) {
-  const shown = shownPart();
-  if (shown === '#reports/figures') {
+function tabContent(report, { before: previousReport, branches = [], library = {} }) {
+  const tab = currentTab();
+  if (tab === '#reports/figures') {
     return figures(report);
   }
   if (!hasHistory(report)) {
     return html`<section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
       <p>${say('report.nothing-yet')}</p></section>`;
   }
-  if (shown === '#reports/annual') {
+  if (tab === '#reports/annual') {
     return html`${boardSection(report, downloadLinks('MONTHS'))}${
       hourlyTotals(report.areas).length ? picture(report, library) : nothing
     }`;
   }
-  return shown === '#reports/no-shows'
+  return tab === '#reports/no-shows'
     ? html`${noShowsSection(report)}${whatIfSection(report)}`
-    : html`${occupancySection(report, before)}${peakTimesSection(report)}${areasSection(report, branches)}`;
+    : html`${occupancySection(report, previousReport)}${peakTimesSection(report)}${areasSection(report, branches)}`;
 }
 
 /** @param {Report} report */
@@ -248,17 +248,17 @@ const proofCounts = (areas) =>
  */
 function areaDetails(each) {
   const hours = hourlyTotals([each]);
-  const [busiest] = fullestFirst(hours);
-  const isUsed = busiest && occupancyOf(busiest) > 0;
-  const said = isUsed
+  const [busiestHour] = fullestFirst(hours);
+  const isUsed = busiestHour && occupancyOf(busiestHour) > 0;
+  const busiestText = isUsed
     ? say('staff.busiest', {
-        day: weekdayName(busiest.weekday - 1),
-        time: clockName(`${busiest.hour}:00`),
-        share: percent(occupancyOf(busiest)),
+        day: weekdayName(busiestHour.weekday - 1),
+        time: clockName(`${busiestHour.hour}:00`),
+        share: percent(occupancyOf(busiestHour)),
       })
     : say('staff.not-used');
   return html`
-    <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}
+    <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${busiestText}
       ${
         each.waiters_told
           ? count('staff.waited', each.waiters_told, { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) })

@@ -10,7 +10,7 @@ import { dayAndDeadline, decide, openReservation, partyDetails, roomAnswer, peri
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
 /** Returns a list item for each reservation or series. */
-export const approvals = () => groupBySeries(attention().approvals ?? []).map(request);
+export const approvals = () => groupBySeries(attention().approvals ?? []).map(approvalItem);
 
 /** @param {Reservation} each */
 const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
@@ -29,39 +29,48 @@ function groupBySeries(reservations) {
 }
 
 /** @param {Reservation[]} series */
-const request = ([each, ...more]) => html`
+const approvalItem = ([each, ...restOfSeries]) => html`
   <li class="approvals">
     <h3>${seatOf(each)}</h3>
     <p>${periodText(each)}</p>
-    ${more.map(
-      (next) => html`
-      <button class="name" @click=${() => openReservation(next)}>${dateOf(next, each)}</button>`,
+    ${restOfSeries.map(
+      (occurrence) => html`
+      <button class="name" @click=${() => openReservation(occurrence)}>${describeOccurrence(
+        occurrence,
+        each,
+      )}</button>`,
     )}
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     ${roomAnswer(each)}${partyDetails(each)}
     <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
-    <div class="row">${button(each, more, true)}${button(each, more, false)}</div></li>`;
+    <div class="row">${decisionButton(each, restOfSeries, true)}${decisionButton(
+      each,
+      restOfSeries,
+      false,
+    )}</div></li>`;
 
-/** @param {Reservation} next @param {Reservation} first */
-const dateOf = (next, first) =>
-  next.seat_id === first.seat_id ? periodText(next) : `${seatOf(next)}, ${periodText(next)}`;
+/** @param {Reservation} occurrence @param {Reservation} first */
+const describeOccurrence = (occurrence, first) =>
+  occurrence.seat_id === first.seat_id ? periodText(occurrence) : `${seatOf(occurrence)}, ${periodText(occurrence)}`;
 
-/** @param {Reservation} each @param {Reservation[]} more the rest of its series @param {boolean} approve */
-function button(each, more, approve) {
-  const text = more.length
-    ? say(approve ? 'staff.approve-all' : 'staff.refuse-all')
-    : say(approve ? 'staff.approve' : 'staff.refuse');
+/** @param {Reservation} each @param {Reservation[]} restOfSeries the rest of its series @param {boolean} isApproval */
+function decisionButton(each, restOfSeries, isApproval) {
+  const text = restOfSeries.length
+    ? say(isApproval ? 'staff.approve-all' : 'staff.refuse-all')
+    : say(isApproval ? 'staff.approve' : 'staff.refuse');
   const dialog = () =>
     form(
       `${text}: ${each.user_name}`,
       html`
-    <p>${seatOf(each)}<br>${periodText(each)}${more.map((next) => html`<br>${dateOf(next, each)}`)}</p>
+    <p>${seatOf(each)}<br>${periodText(each)}${restOfSeries.map(
+      (occurrence) => html`<br>${describeOccurrence(occurrence, each)}`,
+    )}</p>
     ${field(say('staff.message'), 'reason', '', { hint: say('staff.reason-hint') })}`,
       {
         text,
-        said: say(approve ? 'staff.said-approved' : 'staff.said-refused', { name: each.user_name ?? '' }),
+        said: say(isApproval ? 'staff.said-approved' : 'staff.said-refused', { name: each.user_name ?? '' }),
         send: async (values) => {
-          await decide(each, approve, values.reason, more.length > 0);
+          await decide(each, isApproval, values.reason, restOfSeries.length > 0);
           close();
         },
       },

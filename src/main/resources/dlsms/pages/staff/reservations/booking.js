@@ -42,40 +42,43 @@ const state = {
   isNow: true,
 };
 
-/** @param {Wish} wish */
-export function bookFor(wish) {
-  const from = wish.from && time(wish.from) > libraryNow() ? time(wish.from) : libraryNow();
-  const isToday = !wish.date || wish.date === date(libraryNow());
-  const until = wish.until ? time(wish.until) : new Date(from.getTime() + 2 * hour);
+/** @param {Wish} prefill */
+export function bookFor(prefill) {
+  const from = prefill.from && time(prefill.from) > libraryNow() ? time(prefill.from) : libraryNow();
+  const isToday = !prefill.date || prefill.date === date(libraryNow());
+  const until = prefill.until ? time(prefill.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
-    seat: wish.seat ?? 0,
-    date: isToday ? date(from) : wish.date,
+    seat: prefill.seat ?? 0,
+    date: isToday ? date(from) : prefill.date,
     from: timeOfDay(from),
     until: timeOfDay(until),
-    isNow: isToday && !wish.from,
+    isNow: isToday && !prefill.from,
   });
-  const usable = freeSeats().filter((seat) => !isReported(seat, start()));
-  state.seat ||= wantedOrSimilarSeat(usable, wish.like) ?? (usable.find((seat) => !isRoom(seat)) ?? usable[0])?.id ?? 0;
-  choosePerson(wish.user);
+  const usableSeats = freeSeats().filter((seat) => !isReported(seat, start()));
+  state.seat ||=
+    wantedOrSimilarSeat(usableSeats, prefill.like)
+    ?? (usableSeats.find((seat) => !isRoom(seat)) ?? usableSeats[0])?.id
+    ?? 0;
+  choosePerson(prefill.user);
   open(view);
 }
 
 /**
  * Returns the wanted seat if it is usable, or else one of its kind, preferably in its area.
- * @param {Seat[]} usable
+ * @param {Seat[]} usableSeats
  */
-function wantedOrSimilarSeat(usable, id = 0) {
-  const wanted = desk.live?.seats.get(id);
-  const similar = usable.filter(
-    (seat) => isRoom(seat) === isRoom(wanted) && (seat.people ?? 1) >= (wanted?.people ?? 1),
+function wantedOrSimilarSeat(usableSeats, id = 0) {
+  const wantedSeat = desk.live?.seats.get(id);
+  const similarSeats = usableSeats.filter(
+    (seat) => isRoom(seat) === isRoom(wantedSeat) && (seat.people ?? 1) >= (wantedSeat?.people ?? 1),
   );
   return (
-    wanted
+    wantedSeat
     && (
-      similar.find((seat) => seat === wanted)
-      ?? similar.find((seat) => seat.area === wanted.area)
-      ?? similar[0]
-      ?? wanted
+      similarSeats.find((seat) => seat === wantedSeat)
+      ?? similarSeats.find((seat) => seat.area === wantedSeat.area)
+      ?? similarSeats[0]
+      ?? wantedSeat
     ).id
   );
 }
@@ -84,8 +87,10 @@ const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from 
 
 /** Returns the end time. An end at or before the start time falls on the next day. */
 function end() {
-  const same = moment(state.date, state.until || '00:00');
-  return same > start() ? same : moment(date(new Date(same.getTime() + 24 * hour)), state.until || '00:00');
+  const sameDayEnd = moment(state.date, state.until || '00:00');
+  return sameDayEnd > start()
+    ? sameDayEnd
+    : moment(date(new Date(sameDayEnd.getTime() + 24 * hour)), state.until || '00:00');
 }
 
 /**
@@ -108,13 +113,13 @@ const fieldSetter = (name) => (/** @type {Event} */ event) => {
 
 function view() {
   const choices = freeSeats();
-  const chosen = desk.live?.seats.get(state.seat);
-  const isTaken = chosen && !choices.includes(chosen);
+  const chosenSeat = desk.live?.seats.get(state.seat);
+  const isTaken = chosenSeat && !choices.includes(chosenSeat);
   const [from, until] = [start(), end()];
   const mayBeUnavailable = (/** @type {Seat} */ seat) =>
     isReported(seat, from) || Boolean(unknownPeriodWarning(seat, until));
-  const sorted = [...choices].sort((one, other) => +mayBeUnavailable(one) - +mayBeUnavailable(other));
-  const shown = isTaken ? [chosen, ...sorted] : sorted;
+  const sortedSeats = [...choices].sort((one, other) => +mayBeUnavailable(one) - +mayBeUnavailable(other));
+  const listedSeats = isTaken ? [chosenSeat, ...sortedSeats] : sortedSeats;
   return form(
     say('staff.book-for'),
     html`
@@ -122,7 +127,7 @@ function view() {
     ${select(
       seatKind(state.seat),
       'seat',
-      shown.map((seat) => ({
+      listedSeats.map((seat) => ({
         id: seat.id ?? 0,
         text: [
           seatName(seat),

@@ -16,7 +16,7 @@ import { openReservation, userName } from './reservation.js';
 
 const minute = 60_000;
 const hour = 60 * minute;
-const step = 15 * minute;
+const stepMillis = 15 * minute;
 
 /** The default hour range for a 24-hour opening day. It is extended to cover all reservations. */
 const defaultHours = { from: 7, until: 23 };
@@ -51,20 +51,20 @@ let pendingMove;
 function chooseHours(day, reservations) {
   const start = time(day.start_time).getTime();
   const end = time(day.end_time).getTime();
-  const open = desk.areas.flatMap((area) => openPeriodsOn(day, area.id));
-  const limited = open.filter((each) => each.end - each.start < end - start);
+  const openPeriods = desk.areas.flatMap((area) => openPeriodsOn(day, area.id));
+  const partialDayPeriods = openPeriods.filter((each) => each.end - each.start < end - start);
   const now = libraryNow().getTime();
   const times = [
-    ...limited.flatMap((each) => [each.start, each.end]),
-    ...(limited.length && limited.length === open.length
+    ...partialDayPeriods.flatMap((each) => [each.start, each.end]),
+    ...(partialDayPeriods.length && partialDayPeriods.length === openPeriods.length
       ? []
       : [start + defaultHours.from * hour, start + defaultHours.until * hour]),
-    ...(open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : []),
+    ...(openPeriods.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : []),
   ];
-  const begins = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
-  const ends = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
-  shownPeriod.from = Math.floor((Math.min(...times, ...begins) - start) / hour) * hour + start;
-  shownPeriod.until = Math.ceil((Math.max(...times, ...ends) - start) / hour) * hour + start;
+  const startTimes = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
+  const endTimes = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
+  shownPeriod.from = Math.floor((Math.min(...times, ...startTimes) - start) / hour) * hour + start;
+  shownPeriod.until = Math.ceil((Math.max(...times, ...endTimes) - start) / hour) * hour + start;
   shownPeriod.date = day.date ?? '';
 }
 
@@ -123,13 +123,13 @@ export function dayGrid(day, reservations) {
       bySeat.set(seat ?? 0, [...(bySeat.get(seat ?? 0) ?? []), each]);
     }
   }
-  const letters = [...(desk.live?.seats.values() ?? [])].reduce(
+  const nameLengthMax = [...(desk.live?.seats.values() ?? [])].reduce(
     (most, each) => Math.max(most, seatName(each).length),
     0,
   );
   return html`
     <section class="grid" aria-label=${say('staff.seats-by-hours')}
-        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
+        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * nameLengthMax, 6.5), 14)}rem`}
         @click=${bookAt} @pointerdown=${onPointerDown} @keydown=${onKeyDown} @keyup=${revealFocused}
         @touchmove=${touchGuard} @contextmenu=${touchGuard}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
@@ -174,19 +174,19 @@ function nowMark() {
 
 /** @param {string | undefined} area @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 function heading(area, day, reservations) {
-  const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
-  const all = seats(area).length;
-  const fold = () => {
+  const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
+  const totalCount = seats(area).length;
+  const toggleCollapsed = () => {
     setInStoredList('folded', collapseKey(area), !isCollapsed(area));
     show();
   };
   return html`
-    <h2><button aria-expanded=${!isCollapsed(area)} @click=${fold}><span>${areaName(area)}</span>
+    <h2><button aria-expanded=${!isCollapsed(area)} @click=${toggleCollapsed}><span>${areaName(area)}</span>
       <small>${
         !openPeriodsOn(day, area).length
           ? say('staff.closed')
           : day.date === date(libraryNow())
-            ? say('staff.in-use', { used, all })
+            ? say('staff.in-use', { used: usedCount, all: totalCount })
             : seatCount(seats(area))
       }</small></button></h2>`;
 }
@@ -197,9 +197,9 @@ function heading(area, day, reservations) {
  * @param {Schemas['OpenDay']} day
  */
 function closedHours(area, day) {
-  const open = openPeriodsOn(day, area);
-  return [shownPeriod.from, ...open.map((each) => each.end)]
-    .map((from, at) => [percentOfPeriod(from), percentOfPeriod(open[at]?.start ?? shownPeriod.until)])
+  const openPeriods = openPeriodsOn(day, area);
+  return [shownPeriod.from, ...openPeriods.map((each) => each.end)]
+    .map((from, at) => [percentOfPeriod(from), percentOfPeriod(openPeriods[at]?.start ?? shownPeriod.until)])
     .filter(([from, until]) => from < until)
     .map(
       ([from, until]) => html`
@@ -250,7 +250,7 @@ const loanBlocks = (seat) =>
       <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`,
     );
 
-const kinds = /** @type {const} */ ({
+const blockStyles = /** @type {const} */ ({
   CONFIRMED: ['due', '', 'staff.is-due'],
   CHECKED_IN: ['in', '✓ ', 'staff.is-here'],
   COMPLETED: ['gone', '', 'staff.is-over'],
@@ -264,22 +264,26 @@ function block(each, others, seat) {
   const isMoveOrigin = pendingMove?.reservation.id === each.id && !isMoved;
   const end = isMoved && pendingMove ? pendingMove.until : time(each.end_time).getTime();
   // End a no-show's block where the seat's next reservation starts.
-  const next =
+  const laterStarts =
     each.status === 'NO_SHOW'
       ? others.map((other) => time(other.start_time).getTime()).filter((start) => start > from)
       : [];
-  const until = Math.min(end, ...next);
-  const [kind, mark, standing] = each.away
+  const until = Math.min(end, ...laterStarts);
+  const [kind, mark, statusKey] = each.away
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away'])
-    : kinds[/** @type {keyof kinds} */ (each.status)];
-  const by = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
-  const stateText = say(each.status === 'CONFIRMED' && !by ? 'staff.needs-no-check-in' : standing, { time: by });
+    : blockStyles[/** @type {keyof blockStyles} */ (each.status)];
+  const deadlineText = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
+  const stateText = say(each.status === 'CONFIRMED' && !deadlineText ? 'staff.needs-no-check-in' : statusKey, {
+    time: deadlineText,
+  });
   const times = `${clock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
-  const where = sayOfSeat('staff.seat-named', seat.id);
+  const seatText = sayOfSeat('staff.seat-named', seat.id);
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isMoveOrigin ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
-      title="${userName(each)}, ${times}, ${stateText}" aria-label="${userName(each)}, ${where}, ${times}, ${stateText}"
+      title="${userName(
+        each,
+      )}, ${times}, ${stateText}" aria-label="${userName(each)}, ${seatText}, ${times}, ${stateText}"
       .style=${blockPosition(from, until)} @click=${() => openReservation(each)}><span>${mark}${userName(each)}${
         each.away ? ` · ${stateText}` : ''
       }</span></button>`;
@@ -294,7 +298,8 @@ function bookAt(event) {
   if (track.classList.contains('track')) {
     const { left, right, width } = track.getBoundingClientRect();
     const part = (getComputedStyle(track).direction === 'rtl' ? right - event.clientX : event.clientX - left) / width;
-    const from = Math.floor((shownPeriod.from + part * (shownPeriod.until - shownPeriod.from)) / step) * step;
+    const from =
+      Math.floor((shownPeriod.from + part * (shownPeriod.until - shownPeriod.from)) / stepMillis) * stepMillis;
     const seat = Number(/** @type {HTMLElement} */ (track.closest('[data-seat]')).dataset.seat);
     bookFor({ seat, from: new Date(from).toISOString() });
   }
@@ -319,12 +324,12 @@ const beginMove = (reservation) =>
       };
 
 /** Finishes a move by opening the form that asks for a reason and sends the change. */
-function drop() {
-  const to = pendingMove;
+function finishMove() {
+  const targetMove = pendingMove;
   pendingMove = undefined;
   show();
-  if (to) {
-    openReservation(to.reservation, { seat: to.seat, until: new Date(to.until) });
+  if (targetMove) {
+    openReservation(targetMove.reservation, { seat: targetMove.seat, until: new Date(targetMove.until) });
   }
 }
 
@@ -348,11 +353,14 @@ let isTouchDragging = false;
 function awaitLongPress(event, pickUp) {
   const stop = () => {
     clearTimeout(timer);
-    ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => removeEventListener(each, leave));
+    ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => removeEventListener(each, cancelIfMoved));
   };
-  const leave = (/** @type {Event} */ now) => {
-    const { clientX, clientY } = /** @type {PointerEvent} */ (now);
-    if (now.type !== 'pointermove' || Math.hypot(clientX - event.clientX, clientY - event.clientY) > dragPixelsMin) {
+  const cancelIfMoved = (/** @type {Event} */ pointerEvent) => {
+    const { clientX, clientY } = /** @type {PointerEvent} */ (pointerEvent);
+    if (
+      pointerEvent.type !== 'pointermove'
+      || Math.hypot(clientX - event.clientX, clientY - event.clientY) > dragPixelsMin
+    ) {
       stop();
     }
   };
@@ -361,7 +369,7 @@ function awaitLongPress(event, pickUp) {
     isTouchDragging = true;
     pickUp();
   }, longPressMillis);
-  ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => addEventListener(each, leave));
+  ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => addEventListener(each, cancelIfMoved));
 }
 
 /** The event listener that prevents scrolling and the context menu while a block is dragged by touch. */
@@ -379,24 +387,27 @@ function dragBlock(event, block, reservation) {
   const rectangle = block.getBoundingClientRect();
   const width = /** @type {HTMLElement} */ (block.parentElement).getBoundingClientRect().width;
   const direction = getComputedStyle(block).direction === 'rtl' ? -1 : 1;
-  const toEnd = direction === 1 ? rectangle.right - event.clientX : event.clientX - rectangle.left;
+  const distanceToEnd = direction === 1 ? rectangle.right - event.clientX : event.clientX - rectangle.left;
   const start = beginMove(reservation);
-  const move = (/** @type {PointerEvent} */ now) => {
-    const [x, y] = [(now.clientX - event.clientX) * direction, now.clientY - event.clientY];
+  const move = (/** @type {PointerEvent} */ moveEvent) => {
+    const [x, y] = [(moveEvent.clientX - event.clientX) * direction, moveEvent.clientY - event.clientY];
     if (!pendingMove && Math.hypot(x, y) < dragPixelsMin) {
       return;
     }
-    const under = document
-      .elementsFromPoint(now.clientX, now.clientY)
+    const rowUnderPointer = document
+      .elementsFromPoint(moveEvent.clientX, moveEvent.clientY)
       .map((each) => each.closest('[data-seat]'))
       .find(Boolean);
     pendingMove =
-      toEnd <= Math.min(handlePixels, rectangle.width * handleFractionMax)
-        ? { ...start, until: snapped(start.until + (x / width) * (shownPeriod.until - shownPeriod.from), reservation) }
-        : { ...start, seat: Number(/** @type {HTMLElement} */ (under)?.dataset.seat ?? start.seat) };
+      distanceToEnd <= Math.min(handlePixels, rectangle.width * handleFractionMax)
+        ? {
+            ...start,
+            until: snapEndTime(start.until + (x / width) * (shownPeriod.until - shownPeriod.from), reservation),
+          }
+        : { ...start, seat: Number(/** @type {HTMLElement} */ (rowUnderPointer)?.dataset.seat ?? start.seat) };
     show();
   };
-  const end = (/** @type {PointerEvent} */ up) => {
+  const end = (/** @type {PointerEvent} */ endEvent) => {
     removeEventListener('pointermove', move);
     removeEventListener('pointerup', end);
     removeEventListener('pointercancel', end);
@@ -407,7 +418,7 @@ function dragBlock(event, block, reservation) {
       addEventListener('click', swallow, true);
       setTimeout(() => {
         removeEventListener('click', swallow, true);
-        (up.type === 'pointerup' ? drop : cancelMove)();
+        (endEvent.type === 'pointerup' ? finishMove : cancelMove)();
       });
     }
   };
@@ -422,8 +433,8 @@ function cancelMove() {
 }
 
 /** @param {number} at @param {Reservation} reservation */
-const snapped = (at, reservation) =>
-  Math.max(Math.round(at / step) * step, time(reservation.start_time).getTime() + step);
+const snapEndTime = (at, reservation) =>
+  Math.max(Math.round(at / stepMillis) * stepMillis, time(reservation.start_time).getTime() + stepMillis);
 
 /**
  * Handles keys on a block: arrows move or extend the reservation, Enter opens the form, and Escape cancels the move.
@@ -434,20 +445,23 @@ function onKeyDown(event) {
   if (!reservation || !isMovable(reservation)) {
     return;
   }
-  const to = beginMove(reservation);
-  const all = desk.areas.filter((area) => !isCollapsed(area.id)).flatMap((area) => seats(area.id));
-  const at = all.findIndex((seat) => seat.id === to.seat);
-  const isFromRight = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
-  const later = isFromRight ? 'ArrowLeft' : 'ArrowRight';
+  const targetMove = beginMove(reservation);
+  const visibleSeats = desk.areas.filter((area) => !isCollapsed(area.id)).flatMap((area) => seats(area.id));
+  const at = visibleSeats.findIndex((seat) => seat.id === targetMove.seat);
+  const isRightToLeft = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
+  const extendKey = isRightToLeft ? 'ArrowLeft' : 'ArrowRight';
   if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
-    pendingMove = { ...to, seat: all[at + (event.key === 'ArrowUp' ? -1 : 1)]?.id ?? to.seat };
+    pendingMove = { ...targetMove, seat: visibleSeats[at + (event.key === 'ArrowUp' ? -1 : 1)]?.id ?? targetMove.seat };
   } else if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {
-    pendingMove = { ...to, until: snapped(to.until + (event.key === later ? step : -step), reservation) };
+    pendingMove = {
+      ...targetMove,
+      until: snapEndTime(targetMove.until + (event.key === extendKey ? stepMillis : -stepMillis), reservation),
+    };
   } else if (event.key === 'Escape' && pendingMove) {
     pendingMove = undefined;
   } else if (event.key === 'Enter' && pendingMove) {
     event.preventDefault();
-    drop();
+    finishMove();
     return;
   } else {
     return;

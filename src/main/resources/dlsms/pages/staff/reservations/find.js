@@ -16,8 +16,11 @@ import { openPerson } from '../account/person.js';
 const debounceMillis = 120;
 const seatsMax = 6;
 
-/** How long an ended reservation stays searchable. An offline phone doesn't know that it was released or moved. */
-const shownMillisMax = 12 * 3_600_000;
+/**
+ * How long an ended reservation stays searchable. An offline phone may still show a reservation that has been released
+ * or moved.
+ */
+const searchableMillis = 12 * 3_600_000;
 
 const state = {
   text: '',
@@ -106,13 +109,13 @@ function resultsNote() {
 }
 
 /** Finds the user by the reservation number that an offline phone shows. @param {string} text */
-async function holderOf(text) {
+async function findReservationHolder(text) {
   const reservation =
     isNumber(text)
     && (await ask(`/v1/reservations/${text}`).catch((error) =>
       [400, 403, 404].includes(error.status) ? undefined : Promise.reject(error),
     ));
-  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - shownMillisMax
+  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - searchableMillis
     ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id)
     : undefined;
 }
@@ -123,34 +126,34 @@ const openBestMatch = () =>
     clearTimeout(state.next);
     const { text } = state;
     await search();
-    const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
-    const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
-    const all = searchResults();
-    const match = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat];
-    const holder = match ? undefined : await holderOf(text);
-    const one = match ?? (all.length === 1 ? all[0] : undefined);
+    const exactUserIndex = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
+    const exactSeatIndex = state.seats.findIndex((each) => isSame(seatName(each), text));
+    const results = searchResults();
+    const match = results[exactUserIndex] ?? results[exactSeatIndex < 0 ? -1 : state.people.length + exactSeatIndex];
+    const holder = match ? undefined : await findReservationHolder(text);
+    const bestMatch = match ?? (results.length === 1 ? results[0] : undefined);
     if (text !== state.text) {
       return; // the query has changed meanwhile
     } else if (holder) {
       clear();
       openPerson(holder, say('staff.reservation-number', { number: text }));
-    } else if (one) {
-      one.go();
-    } else if (text && !all.length) {
+    } else if (bestMatch) {
+      bestMatch.go();
+    } else if (text && !results.length) {
       desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });
     }
   });
 
 /** @param {KeyboardEvent} event */
 function onKeyDown(event) {
-  const all = searchResults();
+  const results = searchResults();
   if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
     const step = event.key === 'ArrowDown' ? 1 : -1;
-    state.at = all.length ? (state.at + step + all.length) % all.length : -1;
+    state.at = results.length ? (state.at + step + results.length) % results.length : -1;
   } else if (event.key === 'Enter') {
     event.preventDefault();
     if (state.at >= 0) {
-      all[state.at].go();
+      results[state.at].go();
     } else {
       openBestMatch();
     }
@@ -190,30 +193,30 @@ addEventListener('keydown', (event) => {
   }
 });
 
-/** @param {import('../desk.js').Reservation[]} current the current reservations */
-export function searchBox(current) {
+/** @param {import('../desk.js').Reservation[]} currentReservations the current reservations */
+export function searchBox(currentReservations) {
   if (!document.getElementById('find')) {
     resetSearch(); // a newly rendered search box is empty
   }
-  state.current = current;
-  const all = searchResults();
+  state.current = currentReservations;
+  const results = searchResults();
   const hint = say(may('manage') ? 'staff.find' : 'staff.find-desk');
   return html`
     <div class="finder">
       <input id="find" type="search" role="combobox" aria-label=${hint} placeholder=${hint}
-        aria-expanded=${all.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
-        aria-activedescendant=${state.at >= 0 ? `found-${all[state.at]?.key}` : nothing}
+        aria-expanded=${results.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
+        aria-activedescendant=${state.at >= 0 ? `found-${results[state.at]?.key}` : nothing}
         @input=${onInput} @keydown=${onKeyDown}>
-      <div class="results" ?hidden=${!all.length && !resultsNote()}>
-        <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
-          ${all.map(
+      <div class="results" ?hidden=${!results.length && !resultsNote()}>
+        <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!results.length}>
+          ${results.map(
             (each, at) => html`
             <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
               <b>${each.name}</b> <small>${each.more}</small></li>`,
           )}</ul>
         <p class="small" ?hidden=${!resultsNote()}>${resultsNote()}</p></div>
       <p class="unseen" role="status">${
-        all.length ? count('today.found', all.length) : state.text === state.searched ? resultsNote() : ''
+        results.length ? count('today.found', results.length) : state.text === state.searched ? resultsNote() : ''
       }</p>
     </div>`;
 }

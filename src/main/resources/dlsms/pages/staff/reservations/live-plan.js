@@ -30,7 +30,7 @@ const shownArea = () =>
 /** @param {Reservation[]} reservations */
 export function areaChoice(reservations) {
   const area = shownArea()?.id;
-  const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
+  const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   return html`
     <select name="plan-area" aria-label=${say('staff.area')}
         @change=${(/** @type {Event} */ event) => {
@@ -39,7 +39,7 @@ export function areaChoice(reservations) {
         }}>
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
-    <small>${say('staff.in-use', { used, all: seats(area).length })}</small>`;
+    <small>${say('staff.in-use', { used: usedCount, all: seats(area).length })}</small>`;
 }
 
 /** @param {Reservation[]} reservations */
@@ -62,12 +62,12 @@ export function livePlan(today, reservations) {
   const now = libraryNow();
   const isAreaOpen = openPeriodsOn(today, area?.id).some(({ start, end }) => start <= +now && +now < end);
   const holders = holdersBySeat(reservations);
-  const pressed = (/** @type {Event} */ event) => {
+  const onClick = (/** @type {Event} */ event) => {
     const seat = Number(itemAt(event)?.dataset.seat);
     return seat && openSeat(seat, reservations);
   };
   return html`
-    <div class="live-plan" @click=${pressed} @keydown=${moveFocus}>
+    <div class="live-plan" @click=${onClick} @keydown=${moveFocus}>
       ${room(
         seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)),
         [],
@@ -89,7 +89,7 @@ export function livePlan(today, reservations) {
 function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();
   const until = new Date(+from + minute);
-  const now = holder
+  const seatState = holder
     ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
     : availability(seat, { from, until, closing: isAreaOpen ? until : from }, []);
   const checkInBy = holder?.check_in_deadline;
@@ -100,12 +100,18 @@ function shownSeat(seat, holder, isAreaOpen) {
     holder && userName(holder),
     isExpected
       ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(checkInBy))) })
-      : seatStateText(now.kind === 'free' ? { kind: 'free', until: undefined } : now),
+      : seatStateText(seatState.kind === 'free' ? { kind: 'free', until: undefined } : seatState),
     hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
   ]
     .filter(Boolean)
     .join(', ');
-  return { seat, now, fits: true, label, marks: `${isExpected ? 'expected' : ''} ${hasReport ? 'reported' : ''}` };
+  return {
+    seat,
+    now: seatState,
+    fits: true,
+    label,
+    marks: `${isExpected ? 'expected' : ''} ${hasReport ? 'reported' : ''}`,
+  };
 }
 
 /** @param {Event} event @returns {HTMLElement | null} */
@@ -137,8 +143,8 @@ export function fitPlan() {
   if (!frame) {
     return;
   }
-  const all = seats(area?.id);
-  const order = all.map(({ id }) => id).join();
+  const areaSeats = seats(area?.id);
+  const order = areaSeats.map(({ id }) => id).join();
   const inputs = [frame, area, order, desk.live?.layout, frame.offsetWidth, frame.offsetHeight];
   if (inputs.every((each, at) => each === lastLayout[at])) {
     return;
@@ -146,10 +152,10 @@ export function fitPlan() {
   lastLayout = inputs;
   const floor = /** @type {HTMLElement} */ (frame.querySelector('.floor'));
   floor.removeAttribute('style');
-  const size = arrange(floor, all, area);
+  const size = arrange(floor, areaSeats, area);
   if (size) {
-    const fitting = Math.min(floor.clientWidth / size.width, floor.clientHeight / size.height);
-    const scale = Math.min(Math.max(fitting, scaleMin), scaleMax);
+    const scaleToFit = Math.min(floor.clientWidth / size.width, floor.clientHeight / size.height);
+    const scale = Math.min(Math.max(scaleToFit, scaleMin), scaleMax);
     const [width, height] = [size.width, size.height].map((length) => `${Math.floor(length * scale)}px`);
     Object.assign(floor.style, { flex: 'none', width, height, margin: '0 auto' });
     /** @type {HTMLElement} */ (floor.querySelector('.room')).style.transform = `scale(${scale})`;

@@ -14,7 +14,7 @@ import { withSeats } from '../view-state.js';
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
 
-/** @param {Reservation[]} reservations today's, to find out who has reported a seat */
+/** @param {Reservation[]} reservations today's reservations, used to find who reported a seat */
 export function attentionCard(reservations) {
   const items = allItems(reservations);
   return html`
@@ -29,31 +29,31 @@ export const attentionCount = () => allItems([]).length;
 /** @param {Reservation[]} reservations */
 function allItems(reservations) {
   const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
-  const reported = [...(desk.live?.seats.values() ?? [])]
+  const reportedSeats = [...(desk.live?.seats.values() ?? [])]
     .filter((seat) => seat.report && isReported(seat, libraryNow()))
     .sort((one, other) => at(other) - at(one));
-  const { awaited, overdue } = lendingAttention();
+  const { awaited: awaitingNumber, overdue: overdueCount } = lendingAttention();
   return [
     ...attention().screensOff.map(
       (each) => html`<li class="screens-off">
       <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`,
     ),
-    ...reported.map((seat) => report(seat, reservations)),
-    ...unresolvedReportItems(reported, reservations),
+    ...reportedSeats.map((seat) => reportItem(seat, reservations)),
+    ...unresolvedReportItems(reportedSeats, reservations),
     ...approvals(),
-    ...awaited.map((each) =>
+    ...awaitingNumber.map((each) =>
       linkItem(
         say('lending.number-waits', { title: each.terms.title }),
         `#loans/allocations/${each.id}`,
         say('lending.enter-number'),
       ),
     ),
-    ...(overdue
+    ...(overdueCount
       ? [
           linkItem(
-            overdue > overdueMax
+            overdueCount > overdueMax
               ? say('lending.overdue-more', { count: overdueMax })
-              : count('lending.overdue', overdue),
+              : count('lending.overdue', overdueCount),
             '#loans/overdue',
             say('lending.show-overdue'),
           ),
@@ -73,38 +73,38 @@ const heading = (seat, problem) => html`
   <p class="small">${say('today.reported-at', { time: clock(time(problem?.create_time)) })}</p>`;
 
 /** @param {Reservation} each */
-const reporter = (each) =>
+const reporterButton = (each) =>
   html`<button class="name" @click=${() => openReservation(each)}>${each.user_name}${
     each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''
   }</button>`;
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
-function report({ id, report: open }, reservations) {
+function reportItem({ id, report: openReport }, reservations) {
   const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
-  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ closes) => html`
-    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, closes)}>
+  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ shouldCloseSeat) => html`
+    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, shouldCloseSeat)}>
       ${say(action)}</button>`;
-  return html`<li class="report">${heading(id, open)}${reservation ? reporter(reservation) : nothing}
+  return html`<li class="report">${heading(id, openReport)}${reservation ? reporterButton(reservation) : nothing}
     <div class="row">${button('staff.end-report', false)}${button('staff.close-today', true)}</div></li>`;
 }
 
-/** @param {number} seat @param {boolean} closes whether to close the seat for the rest of the day */
-const endReport = (seat, closes) =>
+/** @param {number} seat @param {boolean} shouldCloseSeat whether to close the seat for the rest of the day */
+const endReport = (seat, shouldCloseSeat) =>
   attempt(
     async () => {
-      await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: closes } });
+      await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: shouldCloseSeat } });
     },
-    say(closes ? 'staff.said-closed-today' : 'staff.said-report-ended'),
+    say(shouldCloseSeat ? 'staff.said-closed-today' : 'staff.said-report-ended'),
   );
 
 /**
  * Returns list items for users who still hold a seat that they reported, but whose seat has no open report. Below level
  * 4, seats never have open reports.
- * @param {Seat[]} reported
+ * @param {Seat[]} reportedSeats
  * @param {Reservation[]} reservations
  */
-const unresolvedReportItems = (reported, reservations) =>
+const unresolvedReportItems = (reportedSeats, reservations) =>
   reservations
     .filter((each) => each.seat_problem && each.status === 'CHECKED_IN')
-    .filter((each) => !reported.some(({ id }) => id === each.seat_id))
-    .map((each) => html`<li>${heading(each.seat_id, each.seat_problem)}${reporter(each)}</li>`);
+    .filter((each) => !reportedSeats.some(({ id }) => id === each.seat_id))
+    .map((each) => html`<li>${heading(each.seat_id, each.seat_problem)}${reporterButton(each)}</li>`);

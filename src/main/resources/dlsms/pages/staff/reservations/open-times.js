@@ -36,33 +36,35 @@ export async function loadOpenTimes(day) {
     return cachedHours;
   }
   // Start a day earlier, because that day's opening period may last past midnight.
-  const before = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
+  const previousDay = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
   /** @param {string} area @returns {Promise<[string, Period[]]>} */
   const load = async (area) => [
     area,
     mergedPeriods(
       (
         await ask(
-          `${branchPath(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`,
+          `${branchPath(branch)}/openDays?from_date=${previousDay}&day_count=${daysAhead}&area=${encodeURIComponent(
+            area,
+          )}`,
         )
       ).days,
     ),
   ];
   /** @type {[{opening_hours: Schemas['OpeningHours'][]}, [string, Period[]]]} */
-  const [all, whole] = await Promise.all([ask('/v1/openingHours'), load('')]);
-  const own = desk.areas.filter(({ id }) =>
-    all.opening_hours.some((each) => each.branch === branch && each.area === id),
+  const [hoursResponse, branchPeriods] = await Promise.all([ask('/v1/openingHours'), load('')]);
+  const areasWithOwnHours = desk.areas.filter(({ id }) =>
+    hoursResponse.opening_hours.some((each) => each.branch === branch && each.area === id),
   );
   return {
     of: cacheKey,
     at: Date.now(),
-    periods: new Map([whole, ...(await Promise.all(own.map(({ id = '' }) => load(id))))]),
+    periods: new Map([branchPeriods, ...(await Promise.all(areasWithOwnHours.map(({ id = '' }) => load(id))))]),
   };
 }
 
-/** @param {typeof cachedHours} loaded */
-export function useOpenTimes(loaded) {
-  cachedHours = loaded;
+/** @param {typeof cachedHours} loadedHours */
+export function useOpenTimes(loadedHours) {
+  cachedHours = loadedHours;
 }
 
 /**
@@ -85,20 +87,22 @@ export function closedNotice(day) {
   if (day.open_periods?.length) {
     return nothing;
   }
-  const next = cachedHours.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
-  const open = desk.areas.filter(({ id = '' }) => cachedHours.periods.has(id) && openPeriodsOn(day, id).length);
+  const nextPeriod = cachedHours.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
+  const openAreas = desk.areas.filter(({ id = '' }) => cachedHours.periods.has(id) && openPeriodsOn(day, id).length);
   return html`
     <p class="closed-day"><b>${say('today.closed-on', { day: fullDay(time(day.start_time)) })}</b>
       ${day.reason ? html`<bdi>${day.reason}</bdi>` : nothing}
       ${
-        open.length
-          ? html`<span>${say('today.open-areas', { areas: open.map(({ id }) => areaName(id)).join(', ') })}
+        openAreas.length
+          ? html`<span>${say('today.open-areas', { areas: openAreas.map(({ id }) => areaName(id)).join(', ') })}
         </span>`
           : nothing
       }
       ${
-        next
-          ? html`<span>${say('today.opens-again', { time: dayAndTime(new Date(next.start).toISOString()) })}</span>`
+        nextPeriod
+          ? html`<span>${say('today.opens-again', {
+              time: dayAndTime(new Date(nextPeriod.start).toISOString()),
+            })}</span>`
           : nothing
       }
       <a href="#hours">${say('staff.hours')}</a></p>`;

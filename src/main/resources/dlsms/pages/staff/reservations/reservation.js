@@ -10,33 +10,35 @@ import { field, form, unavailableReason, reasonField, seatChoices, select, unkno
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
-/** @param {Reservation} each @param {string} what @param {object} [body] @returns {Promise<Reservation>} */
-const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`, { verb: 'POST', body });
+/** @param {Reservation} reservation @param {string} method @param {object} [body] @returns {Promise<Reservation>} */
+const postAction = (reservation, method, body = {}) =>
+  ask(`/v1/reservations/${reservation.id}:${method}`, { verb: 'POST', body });
 
-/** @param {Reservation} each */
-export const userName = (each) => (each.user_id ? (each.user_name ?? '') : say('staff.imported-nameless'));
+/** @param {Reservation} reservation */
+export const userName = (reservation) =>
+  reservation.user_id ? (reservation.user_name ?? '') : say('staff.imported-nameless');
 
 /**
  * Checks a user in, either on arrival or after a break.
- * @param {Reservation} each
+ * @param {Reservation} reservation
  */
-export const checkIn = (each) =>
+export const checkIn = (reservation) =>
   attempt(
     async () => {
-      await act(each, 'checkIn');
+      await postAction(reservation, 'checkIn');
       desk.page?.seatsChanged?.();
     },
-    sayOfSeat('staff.said-here', each.seat_id, { name: each.user_name ?? '' }),
+    sayOfSeat('staff.said-here', reservation.seat_id, { name: reservation.user_name ?? '' }),
   );
 
-/** @param {Reservation} each */
-export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
+/** @param {Reservation} reservation */
+export const isOpen = (reservation) => reservation.status === 'CONFIRMED' || reservation.status === 'CHECKED_IN';
 
 /** The earliest check-in before the start that any rule allows. */
 const checkInAheadMillis = 2 * 3_600_000;
 
-/** @param {Reservation} each */
-export const isFarAhead = (each) => +time(each.start_time) - +libraryNow() > checkInAheadMillis;
+/** @param {Reservation} reservation */
+export const isFarAhead = (reservation) => +time(reservation.start_time) - +libraryNow() > checkInAheadMillis;
 
 /** @param {string | undefined} text a time from the API */
 export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
@@ -44,17 +46,21 @@ export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text)
 /** @param {string | undefined} text a deadline from the API */
 export const dayAndDeadline = (text) => dayAndTime(deadline(time(text)).toISOString());
 
-/** @param {Reservation} each */
-const awaitsApproval = (each) => isOpen(each) && Boolean(each.party?.approval_deadline);
+/** @param {Reservation} reservation */
+const awaitsApproval = (reservation) => isOpen(reservation) && Boolean(reservation.party?.approval_deadline);
 
 /**
- * @param {Reservation} each
- * @param {boolean} approve
+ * @param {Reservation} reservation
+ * @param {boolean} isApproval
  * @param {string} message the message for the user
  */
-export async function decide(each, approve, message, wholeSeries = false) {
+export async function decide(reservation, isApproval, message, wholeSeries = false) {
   try {
-    await act(each, 'decide', { approve, reason: message, ...(wholeSeries && { whole_series: true }) });
+    await postAction(reservation, 'decide', {
+      approve: isApproval,
+      reason: message,
+      ...(wholeSeries && { whole_series: true }),
+    });
   } finally {
     await refreshAttention(); // a colleague may have decided first
   }
@@ -62,12 +68,17 @@ export async function decide(each, approve, message, wholeSeries = false) {
 
 /**
  * Renders the number of people, and the guests with their replies.
- * @param {Reservation} each
+ * @param {Reservation} reservation
  */
-export function partyDetails(each) {
-  const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
+export function partyDetails(reservation) {
+  const {
+    people: peopleCount = 0,
+    guests = [],
+    confirmations_needed: confirmationsNeeded = 0,
+    confirm_deadline: confirmDeadline,
+  } = reservation.party ?? {};
   return html`
-    ${all ? html`<p>${count('staff.party', all)}</p>` : nothing}
+    ${peopleCount ? html`<p>${count('staff.party', peopleCount)}</p>` : nothing}
     ${
       guests.length
         ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map(
@@ -84,9 +95,9 @@ export function partyDetails(each) {
         : nothing
     }
     ${
-      by && isOpen(each)
+      confirmDeadline && isOpen(reservation)
         ? html`<p class="small">
-      ${count('staff.confirm', needed, { time: dayAndDeadline(by) })}</p>`
+      ${count('staff.confirm', confirmationsNeeded, { time: dayAndDeadline(confirmDeadline) })}</p>`
         : nothing
     }`;
 }
@@ -98,30 +109,30 @@ export const roomAnswer = ({ room_answer: answer }) =>
 /** The API names of the proof-of-presence methods. */
 export const proofMethods = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
 
-/** @param {Reservation} each */
-function extraDetails(each) {
-  const proof = proofMethods.find((kind) => kind === each.proof);
-  return each.party || each.room_answer || proof
+/** @param {Reservation} reservation */
+function extraDetails(reservation) {
+  const proof = proofMethods.find((kind) => kind === reservation.proof);
+  return reservation.party || reservation.room_answer || proof
     ? html`<div class="particulars">
-    ${roomAnswer(each)}${partyDetails(each)}
-    ${each.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
+    ${roomAnswer(reservation)}${partyDetails(reservation)}
+    ${reservation.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
     ${proof ? html`<p>${say('staff.proven-by', { proof: say(`staff.proof-${proof}`) })}</p>` : nothing}</div>`
     : nothing;
 }
 
-/** @param {Reservation} each */
-export function statusText(each) {
-  if (awaitsApproval(each)) {
-    return say('staff.awaits-approval', { time: dayAndDeadline(each.party?.approval_deadline) });
+/** @param {Reservation} reservation */
+export function statusText(reservation) {
+  if (awaitsApproval(reservation)) {
+    return say('staff.awaits-approval', { time: dayAndDeadline(reservation.party?.approval_deadline) });
   }
-  if (each.status === 'CONFIRMED' && !each.check_in_deadline) {
+  if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('staff.needs-no-check-in');
   }
-  const checkInBy = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
+  const checkInBy = reservation.check_in_deadline ? clock(deadline(time(reservation.check_in_deadline))) : '';
   const text =
-    each.reported_empty && isOpen(each)
+    reservation.reported_empty && isOpen(reservation)
       ? 'staff.is-reported'
-      : each.away
+      : reservation.away
         ? 'staff.is-away'
         : /** @type {const} */ ({
             CONFIRMED: 'staff.is-due',
@@ -130,101 +141,127 @@ export function statusText(each) {
             CANCELLED: 'staff.is-cancelled',
             NO_SHOW: 'staff.did-not-come',
             STATUS_UNSPECIFIED: 'staff.is-over',
-          })[each.status ?? 'STATUS_UNSPECIFIED'];
+          })[reservation.status ?? 'STATUS_UNSPECIFIED'];
   return say(text, { time: checkInBy });
 }
 
-/** @param {Reservation} each */
-export const periodText = (each) => datedPeriod(each.start_time, each.end_time);
+/** @param {Reservation} reservation */
+export const periodText = (reservation) => datedPeriod(reservation.start_time, reservation.end_time);
 
 /**
  * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.
- * @param {Reservation} each
- * @param {{seat: number, until: Date}} to
+ * @param {Reservation} reservation
+ * @param {{seat: number, until: Date}} target
  */
-async function change(each, to, why = '') {
-  const moved = to.seat === each.seat_id ? each : await act(each, 'move', { seat_id: to.seat, reason: why });
-  if (to.until.getTime() !== time(each.end_time).getTime()) {
-    const body = { end_time: to.until.toISOString() };
-    await ask(`/v1/reservations/${moved.id}?reason=${encodeURIComponent(why)}`, { verb: 'PATCH', body });
+async function change(reservation, target, reason = '') {
+  const movedReservation =
+    target.seat === reservation.seat_id
+      ? reservation
+      : await postAction(reservation, 'move', { seat_id: target.seat, reason });
+  if (target.until.getTime() !== time(reservation.end_time).getTime()) {
+    const body = { end_time: target.until.toISOString() };
+    await ask(`/v1/reservations/${movedReservation.id}?reason=${encodeURIComponent(reason)}`, { verb: 'PATCH', body });
   }
 }
 
 /**
- * @param {Reservation} each
- * @param {{seat: number, until: Date}} [wanted] the values to prefill
+ * @param {Reservation} reservation
+ * @param {{seat: number, until: Date}} [prefill] the values to prefill
  */
-export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until: time(each.end_time) }) {
-  const isHere = each.status === 'CHECKED_IN' && !each.away;
-  const fits = (/** @type {import('../desk.js').Seat} */ seat) =>
-    seat.id === wanted.seat || (seat.people || 1) >= (each.party?.people ?? 1);
+export function openReservation(
+  reservation,
+  prefill = { seat: reservation.seat_id ?? 0, until: time(reservation.end_time) },
+) {
+  const isHere = reservation.status === 'CHECKED_IN' && !reservation.away;
+  const isSelectable = (/** @type {import('../desk.js').Seat} */ seat) =>
+    seat.id === prefill.seat || (seat.people || 1) >= (reservation.party?.people ?? 1);
   const note = (/** @type {import('../desk.js').Seat} */ seat) =>
-    seat.id === each.seat_id
+    seat.id === reservation.seat_id
       ? ''
-      : unavailableReason(seat, new Date(Math.max(+libraryNow(), +time(each.start_time))), time(each.end_time))
-        || unknownPeriodWarning(seat, time(each.end_time));
-  const done = async (/** @type {Promise<unknown>} */ work) => {
+      : unavailableReason(
+          seat,
+          new Date(Math.max(+libraryNow(), +time(reservation.start_time))),
+          time(reservation.end_time),
+        ) || unknownPeriodWarning(seat, time(reservation.end_time));
+  const closeAfter = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
     desk.page?.seatsChanged?.();
   };
-  const why = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
-  const press = (/** @type {() => Promise<unknown>} */ work, /** @type {import('../../words.js').Text} */ said) =>
-    attempt(() => done(work()), sayOfSeat(said, each.seat_id, { name: each.user_name ?? '' }));
-  const first = !isOpen(each)
+  const readReason = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
+  const runAction = (
+    /** @type {() => Promise<unknown>} */ work,
+    /** @type {import('../../words.js').Text} */ confirmationKey,
+  ) =>
+    attempt(
+      () => closeAfter(work()),
+      sayOfSeat(confirmationKey, reservation.seat_id, { name: reservation.user_name ?? '' }),
+    );
+  const primaryButtons = !isOpen(reservation)
     ? nothing
-    : awaitsApproval(each)
+    : awaitsApproval(reservation)
       ? html`
-    <button type="button" @click=${() => press(() => decide(each, true, why()), 'staff.said-approved')}>
+    <button type="button" @click=${() =>
+      runAction(() => decide(reservation, true, readReason()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
     <button type="button" class="danger"
-      @click=${() => press(() => decide(each, false, why()), 'staff.said-refused')}>
+      @click=${() => runAction(() => decide(reservation, false, readReason()), 'staff.said-refused')}>
       ${say('staff.refuse')}</button>`
       : isHere
         ? html`
     <button type="button" autofocus
-      @click=${() => press(() => act(each, 'end', { reason: why() }), 'staff.said-ended')}>
+      @click=${() => runAction(() => postAction(reservation, 'end', { reason: readReason() }), 'staff.said-ended')}>
       ${say('staff.end')}</button>`
-        : isFarAhead(each)
+        : isFarAhead(reservation)
           ? nothing
           : html`
-    <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
-      ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
+    <button type="button" autofocus @click=${() =>
+      runAction(() => postAction(reservation, 'checkIn'), 'staff.said-here')}>
+      ${say(reservation.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
   open(() =>
     form(
-      userName(each),
+      userName(reservation),
       html`
-    <p>${sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) })}<br>
-      ${periodText(each)}<br><span class="small">${[statusText(each), each.student_id]
+    <p>${sayOfSeat('staff.seat-in', reservation.seat_id, { area: areaName(reservation.area) })}<br>
+      ${periodText(reservation)}<br><span class="small">${[statusText(reservation), reservation.student_id]
         .filter(Boolean)
         .join(' · ')}</span></p>
-    ${extraDetails(each)}
+    ${extraDetails(reservation)}
     ${
-      isOpen(each)
+      isOpen(reservation)
         ? html`<div class="pair">
-      ${select(seatKind(wanted.seat), 'seat', seatChoices(fits, note), wanted.seat)}
-      ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
+      ${select(seatKind(prefill.seat), 'seat', seatChoices(isSelectable, note), prefill.seat)}
+      ${field(say('staff.until'), 'until', timeOfDay(prefill.until), { type: 'time', isNeeded: true })}</div>
       ${
-        awaitsApproval(each)
+        awaitsApproval(reservation)
           ? reasonField()
           : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })
       }`
         : nothing
     }`,
-      isOpen(each)
+      isOpen(reservation)
         ? {
             text: say('staff.change'),
-            said: say('staff.said-changed', { name: each.user_name ?? '' }),
+            said: say('staff.said-changed', { name: reservation.user_name ?? '' }),
             send: (values) =>
-              done(change(each, { seat: Number(values.seat), until: endOf(each, values.until) }, values.reason)),
+              closeAfter(
+                change(
+                  reservation,
+                  { seat: Number(values.seat), until: endOf(reservation, values.until) },
+                  values.reason,
+                ),
+              ),
           }
         : undefined,
-      awaitsApproval(each)
-        ? first
-        : isOpen(each)
-          ? html`${first}
+      awaitsApproval(reservation)
+        ? primaryButtons
+        : isOpen(reservation)
+          ? html`${primaryButtons}
     <button type="button" class="danger" @click=${() =>
-      press(() => act(each, 'cancel', { reason: why() }), 'staff.said-cancelled')}>${say('staff.cancel')}</button>`
+      runAction(
+        () => postAction(reservation, 'cancel', { reason: readReason() }),
+        'staff.said-cancelled',
+      )}>${say('staff.cancel')}</button>`
           : nothing,
     ),
   );
@@ -232,11 +269,11 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
 
 /**
  * Returns the first instant after the reservation's start that has the given local time.
- * @param {Reservation} each
+ * @param {Reservation} reservation
  * @param {string} clockTime
  */
-function endOf(each, clockTime) {
-  const start = time(each.start_time);
+function endOf(reservation, clockTime) {
+  const start = time(reservation.start_time);
   const sameDay = moment(date(start), clockTime);
   return sameDay > start ? sameDay : moment(date(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
 }

@@ -68,34 +68,40 @@ const isWaiting = (entry) => !entry.notify_time;
 async function read() {
   clearTimeout(state.next);
   state.next = undefined;
-  const asked = [desk.branch, state.date].join();
+  const requestKey = [desk.branch, state.date].join();
   if (!desk.branch) {
     return;
   }
-  const began = performance.now();
+  const startMillis = performance.now();
   const branch = branchPath(desk.branch);
   const now = libraryNow().getTime();
-  const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + dueAheadMillis).toISOString()}`;
+  const dueQuery = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + dueAheadMillis).toISOString()}`;
   const from = state.date && `&from_date=${state.date}`;
   const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
   const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
-  const [reservations, waitlist, current, openTimes] = await Promise.all([
+  const [reservations, waitlist, currentReservations, openTimes] = await Promise.all([
     loadAllPages(
       `${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`,
       'reservations',
     ),
     loadAllPages(`${branch}/waitlist?`, 'entries'),
-    isToday ? undefined : loadAllPages(`${branch}/reservations?${soonest}`, 'reservations'),
+    isToday ? undefined : loadAllPages(`${branch}/reservations?${dueQuery}`, 'reservations'),
     loadOpenTimes(day),
     attention().needsApproval ? loadAttention() : undefined,
   ]);
-  if (asked === [desk.branch, state.date].join()) {
-    const waiting = waitlist.filter(isWaiting);
-    Object.assign(state, { day, asked, reservations, waiting, current: current ?? reservations });
+  if (requestKey === [desk.branch, state.date].join()) {
+    const waitingEntries = waitlist.filter(isWaiting);
+    Object.assign(state, {
+      day,
+      asked: requestKey,
+      reservations,
+      waiting: waitingEntries,
+      current: currentReservations ?? reservations,
+    });
     useOpenTimes(openTimes);
-    desk.waiting = waiting.length;
+    desk.waiting = waitingEntries.length;
   }
-  state.tookMillis = performance.now() - began;
+  state.tookMillis = performance.now() - startMillis;
 }
 
 // Also retry a failed search, because a successful refresh clears its error message.
@@ -146,7 +152,7 @@ function dayView() {
       <div class="todo" @focusin=${keepFocus}>${attentionCard(state.current)}
         <section class="card right-now"><h2>${say(
           'today.right-now',
-        )}</h2>${dueList()}${breakList()}${waiting()}</section></div>
+        )}</h2>${dueList()}${breakList()}${waitlistSection()}</section></div>
       <section class="day-sheet" aria-label=${say('today.seats')}>
         <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
           <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
@@ -162,7 +168,7 @@ function dayView() {
 /** The storage key for the view and the expanded lists that staff have chosen. */
 const viewStorageKey = 'today';
 
-/** The plan shows the present, so other days have only the timeline. */
+/** Whether the plan is shown instead of the timeline. The plan is available only for today. */
 const isPlanShown = () =>
   !storedList(viewStorageKey).includes('timeline')
   && desk.areas.length > 0
@@ -191,20 +197,20 @@ function keepFocus() {
 
 function summary() {
   const now = libraryNow();
-  const usable = seats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
-  const lent = seats().filter((seat) => loanPeriodAt(seat, now)).length;
-  const used = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
-  const next = state.current.filter(
+  const usableCount = seats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
+  const lentCount = seats().filter((seat) => loanPeriodAt(seat, now)).length;
+  const usedCount = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
+  const dueCount = state.current.filter(
     (each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() < now.getTime() + hour,
   ).length;
-  const missed = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
-  return !usable || !state.day || !(used || next || state.day.open_periods?.length)
+  const noShowCount = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
+  return !usableCount || !state.day || !(usedCount || dueCount || state.day.open_periods?.length)
     ? ''
     : [
-        say('staff.in-use', { used, all: usable }),
-        lent ? say('staff.lent-count', { count: lent }) : '',
-        next ? count('staff.due-count', next) : '',
-        missed ? count('today.missed', missed) : '',
+        say('staff.in-use', { used: usedCount, all: usableCount }),
+        lentCount ? say('staff.lent-count', { count: lentCount }) : '',
+        dueCount ? count('staff.due-count', dueCount) : '',
+        noShowCount ? count('today.missed', noShowCount) : '',
       ]
         .filter(Boolean)
         .join(' · ');
@@ -226,12 +232,12 @@ function backToNow() {
 }
 
 function dayChoice() {
-  const shown = state.date || date(libraryNow());
+  const shownDate = state.date || date(libraryNow());
   return html`
     <div class="days row" role="group" aria-label=${say('staff.day')}>
       <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => shiftDay(-1)}><span
         class="turns">‹</span></button>
-      <span aria-live="polite">${shortDay(moment(shown, '12:00'))}</span>
+      <span aria-live="polite">${shortDay(moment(shownDate, '12:00'))}</span>
       <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => shiftDay(1)}><span
         class="turns">›</span></button>
       <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
@@ -264,7 +270,7 @@ function collapsibleList(name, rows) {
 }
 
 /** @param {Reservation} each @param {import('../../words.js').Text} action */
-function person(each, action) {
+function personRow(each, action) {
   const checkInBy = time(each.check_in_deadline ?? each.start_time);
   const isLate = checkInBy.getTime() < libraryNow().getTime() + 5 * minute;
   const label = each.away ? 'staff.back-by' : 'staff.here-by';
@@ -291,7 +297,7 @@ function dueList() {
     .sort(byDeadline);
   return collapsibleList(
     'due',
-    reservations.map((each) => person(each, 'staff.check-in')),
+    reservations.map((each) => personRow(each, 'staff.check-in')),
   );
 }
 
@@ -299,11 +305,11 @@ function breakList() {
   const reservations = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
   return collapsibleList(
     'away',
-    reservations.map((each) => person(each, 'staff.is-back')),
+    reservations.map((each) => personRow(each, 'staff.is-back')),
   );
 }
 
-function waiting() {
+function waitlistSection() {
   return collapsibleList(
     'waiting',
     state.waiting.map(

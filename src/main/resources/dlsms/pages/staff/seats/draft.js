@@ -40,10 +40,12 @@ export class Draft {
    * @param {Picture} [picture]
    */
   constructor(seats, shapes, picture) {
-    const placed = seats.filter((seat) => seat.position);
+    const placedSeats = seats.filter((seat) => seat.position);
     this.picture = picture?.hash ? picture : undefined;
     this.extent = extentOf(picture);
-    this.cell = this.picture ? seatSizeOnPicture(this.picture, placed, seats.length) : seatSize(placed, seats.length);
+    this.cell = this.picture
+      ? seatSizeOnPicture(this.picture, placedSeats, seats.length)
+      : seatSize(placedSeats, seats.length);
     this.count = 0;
     /** @type {Item[]} */
     this.items = [
@@ -53,7 +55,7 @@ export class Draft {
         kind: kindOf(each.kind),
         text: each.text ?? '',
       })),
-      ...placed.map((seat) => {
+      ...placedSeats.map((seat) => {
         const { x, y } = rescaled(seatPosition(seat), this.extent);
         return this.seat(seat, x - this.cell / 2, y - this.cell / 2);
       }),
@@ -68,18 +70,21 @@ export class Draft {
      * @type {Set<string>}
      */
     this.chosen = new Set();
-    const others = seats.filter((seat) => !seat.position);
-    this.addedCount = others.length;
+    const unplacedSeats = seats.filter((seat) => !seat.position);
+    this.addedCount = unplacedSeats.length;
     const { width, height } = this.extent;
     const columns = Math.max(
       1,
-      Math.min(Math.max(10, Math.ceil(Math.sqrt((others.length * width) / height))), Math.floor(width / this.cell) - 1),
+      Math.min(
+        Math.max(10, Math.ceil(Math.sqrt((unplacedSeats.length * width) / height))),
+        Math.floor(width / this.cell) - 1,
+      ),
     );
-    if (others.length) {
+    if (unplacedSeats.length) {
       this.items = [
         ...this.items,
         ...this.inRows(
-          others.map((seat) => this.seat(seat, 0, 0)),
+          unplacedSeats.map((seat) => this.seat(seat, 0, 0)),
           columns,
         ),
       ];
@@ -130,12 +135,12 @@ export class Draft {
         ),
       ]),
     );
-    const converted = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
+    const convertedVersionOf = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
     Object.assign(this, {
-      items: converted(this.items),
-      saved: converted(this.saved),
-      before: this.before.map(converted),
-      after: this.after.map(converted),
+      items: convertedVersionOf(this.items),
+      saved: convertedVersionOf(this.saved),
+      before: this.before.map(convertedVersionOf),
+      after: this.after.map(convertedVersionOf),
     });
   }
 
@@ -179,13 +184,13 @@ export class Draft {
    * @returns {Partial<Item>}
    */
   aroundAll() {
-    const all = this.items.filter((each) => each.kind !== 'WALL');
-    if (!all.length || all.length < this.items.length) {
+    const itemList = this.items.filter((each) => each.kind !== 'WALL');
+    if (!itemList.length || itemList.length < this.items.length) {
       return {};
     }
-    const [x, y] = [Math.min(...all.map((each) => each.x)), Math.min(...all.map((each) => each.y))];
-    const right = Math.max(...all.map((each) => each.x + each.width));
-    const bottom = Math.max(...all.map((each) => each.y + each.height));
+    const [x, y] = [Math.min(...itemList.map((each) => each.x)), Math.min(...itemList.map((each) => each.y))];
+    const right = Math.max(...itemList.map((each) => each.x + each.width));
+    const bottom = Math.max(...itemList.map((each) => each.y + each.height));
     const gap = this.cell / 2;
     const titleHeight = this.cell; // space for the room's name
     return { x: x - gap, y: y - titleHeight, width: right - x + 2 * gap, height: bottom - y + gap + titleHeight };
@@ -219,12 +224,12 @@ export class Draft {
    * @param {Map<string, number>} ids the ids of the new seats, by item key
    */
   isSaved(items, ids) {
-    const known = (/** @type {Item[]} */ all) =>
-      all.map((each) => (ids.has(each.key) ? { ...each, id: ids.get(each.key) } : each));
-    const isAll = items === this.items;
-    this.saved = known(items);
-    this.items = isAll ? this.saved : known(this.items);
-    this.before = isAll ? [] : this.before.map(known);
+    const withNewIds = (/** @type {Item[]} */ itemList) =>
+      itemList.map((each) => (ids.has(each.key) ? { ...each, id: ids.get(each.key) } : each));
+    const isCurrentVersion = items === this.items;
+    this.saved = withNewIds(items);
+    this.items = isCurrentVersion ? this.saved : withNewIds(this.items);
+    this.before = isCurrentVersion ? [] : this.before.map(withNewIds);
     this.after = [];
     this.addedCount = 0;
   }
@@ -267,9 +272,11 @@ export class Draft {
    * @param {(item: Item, at: number) => Partial<Item>} transform
    */
   changeThose(transform) {
-    const { those } = this;
-    const changed = new Map(those.map((each, at) => [each.key, this.inside({ ...each, ...transform(each, at) })]));
-    this.change(this.items.map((each) => changed.get(each.key) ?? each));
+    const { those: selectedItems } = this;
+    const changedItems = new Map(
+      selectedItems.map((each, at) => [each.key, this.inside({ ...each, ...transform(each, at) })]),
+    );
+    this.change(this.items.map((each) => changedItems.get(each.key) ?? each));
   }
 
   /** @param {Item} item @returns {Item} */
@@ -322,11 +329,11 @@ export class Draft {
 
   /** Spaces the selected items evenly between the outermost two. */
   spread() {
-    const { those } = this;
+    const { those: selectedItems } = this;
     const width = (/** @type {'x' | 'y'} */ axis) =>
-      Math.max(...those.map((each) => each[axis])) - Math.min(...those.map((each) => each[axis]));
+      Math.max(...selectedItems.map((each) => each[axis])) - Math.min(...selectedItems.map((each) => each[axis]));
     const axis = width('x') >= width('y') ? 'x' : 'y';
-    const order = [...those].sort((one, other) => one[axis] - other[axis]);
+    const order = [...selectedItems].sort((one, other) => one[axis] - other[axis]);
     const step = width(axis) / Math.max(order.length - 1, 1);
     const keys = order.map((each) => each.key);
     this.changeThose((each) => ({ [axis]: order[0][axis] + step * keys.indexOf(each.key) }));
@@ -335,10 +342,10 @@ export class Draft {
   /** Copies the selected items. The labels of new seats continue the numbering. */
   copy() {
     let last = this.lastLabel;
-    const right =
+    const selectionWidth =
       Math.max(...this.those.map((each) => each.x + each.width)) - Math.min(...this.those.map((each) => each.x));
     const bottom = Math.max(...this.those.map((each) => each.y + each.height));
-    const isRoomBelow = bottom + this.cell + right < this.extent.height;
+    const isRoomBelow = bottom + this.cell + selectionWidth < this.extent.height;
     const height = bottom - Math.min(...this.those.map((each) => each.y)) + this.cell;
     const copies = this.those.map((each) => {
       last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
@@ -347,7 +354,7 @@ export class Draft {
         key: this.key(),
         id: undefined,
         text: each.kind === 'SEAT' ? last : each.text,
-        x: isRoomBelow ? each.x : each.x + right + this.cell,
+        x: isRoomBelow ? each.x : each.x + selectionWidth + this.cell,
         y: isRoomBelow ? each.y + height : each.y,
       });
     });
@@ -387,13 +394,13 @@ export class Draft {
    * @param {string} first
    */
   number(first) {
-    const chosen = new Set(this.chosen);
-    if (!chosen.size) {
+    const previousSelection = new Set(this.chosen);
+    if (!previousSelection.size) {
       this.choose(this.items);
     }
     let at = 0;
     this.changeThose((each) => (each.kind === 'SEAT' ? { text: labelAfter(first, at++) } : {}));
-    this.chosen = chosen;
+    this.chosen = previousSelection;
   }
 
   /** @param {Item[]} items */
@@ -409,9 +416,9 @@ export class Draft {
 
   /** Removes the selected items, except existing seats, which must be retired on the seats page. */
   remove() {
-    const left = this.items.filter((each) => !this.chosen.has(each.key) || each.id);
-    if (left.length < this.items.length) {
-      this.change(left);
+    const remainingItems = this.items.filter((each) => !this.chosen.has(each.key) || each.id);
+    if (remainingItems.length < this.items.length) {
+      this.change(remainingItems);
     }
   }
 }
@@ -421,21 +428,22 @@ const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
 
 /**
  * Returns the seat size: the typical distance between seats, or else a size at which all seats fit.
- * @param {any[]} placed
+ * @param {any[]} placedSeats
  */
-function seatSize(placed, /** @type {number} */ count) {
-  const room = Math.floor(apiPlanSize / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
-  return Math.max(cellMin, Math.min(cellMax, typicalDistance(placed.map(seatPosition)) ?? room));
+function seatSize(placedSeats, /** @type {number} */ count) {
+  const fittingSize = Math.floor(apiPlanSize / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
+  return Math.max(cellMin, Math.min(cellMax, typicalDistance(placedSeats.map(seatPosition)) ?? fittingSize));
 }
 
 /**
  * Returns the seat size on a picture: the one that students see, but small enough for unplaced seats to fit.
  * @param {Picture} picture
- * @param {import('../desk.js').Seat[]} placed
+ * @param {import('../desk.js').Seat[]} placedSeats
  * @param {number} count
  */
-function seatSizeOnPicture(picture, placed, count) {
+function seatSizeOnPicture(picture, placedSeats, count) {
   const { width, height } = extentOf(picture);
-  const room = placed.length < count ? Math.min(cellMax, Math.sqrt((width * height) / (3 * count))) : Infinity;
-  return Math.max(cellMin, Math.floor(Math.min(room, onPicture(placed, { picture }).cell)));
+  const fittingSize =
+    placedSeats.length < count ? Math.min(cellMax, Math.sqrt((width * height) / (3 * count))) : Infinity;
+  return Math.max(cellMin, Math.floor(Math.min(fittingSize, onPicture(placedSeats, { picture }).cell)));
 }

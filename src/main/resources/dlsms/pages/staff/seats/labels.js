@@ -6,9 +6,9 @@
  * @param {number} steps
  */
 export function labelAfter(label, steps) {
-  const [, before, digits] = /** @type {RegExpMatchArray} */ (label.match(/^(.*?)(\d*)$/su));
+  const [, prefix, digits] = /** @type {RegExpMatchArray} */ (label.match(/^(.*?)(\d*)$/su));
   if (digits) {
-    return before + String(Number(digits) + steps).padStart(digits.length, '0');
+    return prefix + String(Number(digits) + steps).padStart(digits.length, '0');
   }
   return label && steps ? `${label}${steps + 1}` : label;
 }

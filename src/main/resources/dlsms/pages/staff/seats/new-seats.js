@@ -16,22 +16,22 @@ import { branchPath } from '../desk.js';
 export async function createSeats(place, labels, details) {
   const rows = [['branch', 'area', 'label'], ...labels.map((label) => [place.branch, place.area, label])];
   const table = importOf(rows);
-  const trial = await ask('/v1/seats:import', { verb: 'POST', body: { ...table, validate_only: true } });
-  if (trial.problem_count) {
-    throw new Problem(400, { detail: trial.problems[0].text });
+  const dryRunReport = await ask('/v1/seats:import', { verb: 'POST', body: { ...table, validate_only: true } });
+  if (dryRunReport.problem_count) {
+    throw new Problem(400, { detail: dryRunReport.problems[0].text });
   }
-  if (trial.added !== labels.length) {
+  if (dryRunReport.added !== labels.length) {
     throw new Problem(400, { detail: say('staff.label-taken') });
   }
   await ask('/v1/seats:import', { verb: 'POST', body: table });
   const { seats } = await ask(`${branchPath(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
-  const byLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
-  const created = labels.map((label) => byLabel.get(label));
+  const seatsByLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
+  const createdSeats = labels.map((label) => seatsByLabel.get(label));
   await Promise.all(
-    created.map((seat, at) => {
+    createdSeats.map((seat, at) => {
       const body = details(at);
       return Object.keys(body).length ? ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body }) : undefined;
     }),
   );
-  return created;
+  return createdSeats;
 }

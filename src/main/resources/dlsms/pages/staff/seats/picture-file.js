@@ -29,10 +29,10 @@ export const svgType = 'image/svg+xml';
 
 /** A file that can't be used. */
 export class Unusable extends Error {
-  /** @param {'unreadable' | 'too-large'} why */
-  constructor(why) {
-    super(why);
-    this.why = why;
+  /** @param {'unreadable' | 'too-large'} reason */
+  constructor(reason) {
+    super(reason);
+    this.why = reason;
   }
 }
 
@@ -47,17 +47,17 @@ export async function prepareUpload(file, budget) {
   if (file.size > fileMegabytesMax * 1e6) {
     throw new Unusable('too-large');
   }
-  const start = await file.slice(0, 10_000).text().catch(unreadable);
-  const typed = /^\s*</.test(start) ? new Blob([file], { type: svgType }) : file;
-  if (typed.type === svgType && typed.size <= uploadBytesMax) {
-    await decoded(typed).catch(unreadable);
-    return typed;
+  const start = await file.slice(0, 10_000).text().catch(throwUnreadable);
+  const typedFile = /^\s*</.test(start) ? new Blob([file], { type: svgType }) : file;
+  if (typedFile.type === svgType && typedFile.size <= uploadBytesMax) {
+    await decodeImage(typedFile).catch(throwUnreadable);
+    return typedFile;
   }
-  return rasterised(typed, budget);
+  return rasterised(typedFile, budget);
 }
 
 /** @returns {never} */
-function unreadable() {
+function throwUnreadable() {
   throw new Unusable('unreadable');
 }
 
@@ -69,16 +69,16 @@ function unreadable() {
  * @throws {Unusable}
  */
 export async function rasterised(file, budget) {
-  const image = await decoded(file).catch(unreadable);
+  const image = await decodeImage(file).catch(throwUnreadable);
   const { naturalWidth: width, naturalHeight: height } = image;
-  const fitting = Math.min(
+  const scaleToFit = Math.min(
     Math.sqrt(budget.pixels / (width * height)),
     sidePixelsMax / Math.max(width, height),
     file.type === svgType ? Infinity : 1,
   );
   let result = file;
   for (const [scale, quality] of encodingSteps) {
-    result = await encoded(image, fitting * scale, quality).catch(unreadable);
+    result = await encodeImage(image, scaleToFit * scale, quality).catch(throwUnreadable);
     if (result.size <= budget.bytes) {
       break;
     }
@@ -100,7 +100,7 @@ export const dataUrl = async (file) => `data:${file.type};base64,${await inBase6
  * @param {Blob} file
  * @returns {Promise<HTMLImageElement>}
  */
-async function decoded(file) {
+async function decodeImage(file) {
   const src = await dataUrl(file.type === svgType ? await withSize(file) : file);
   return new Promise((resolve, reject) => {
     const image = new Image();
@@ -124,17 +124,17 @@ async function withSize(file) {
       .split(/[\s,]+/)
       .map(Number) ?? [];
   if (!(width > 0 && height > 0)) {
-    unreadable();
+    throwUnreadable();
   }
   const scale = sidePixelsMax / Math.max(width, height);
-  const sized = root
+  const rootWithSize = root
     .replace(/\s(width|height)\s*=\s*["'][^"']*["']/g, '')
     .replace(/\s/, ` width="${width * scale}" height="${height * scale}" `);
-  return new Blob([text.replace(root, () => sized)], { type: svgType });
+  return new Blob([text.replace(root, () => rootWithSize)], { type: svgType });
 }
 
 /** @param {HTMLImageElement} image @param {number} scale @param {number} quality @returns {Promise<Blob>} */
-async function encoded(image, scale, quality) {
+async function encodeImage(image, scale, quality) {
   const [width, height] = [image.naturalWidth, image.naturalHeight].map((length) =>
     Math.max(1, Math.round(length * scale)),
   );

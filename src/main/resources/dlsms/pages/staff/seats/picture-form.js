@@ -117,12 +117,12 @@ class PictureForm {
   /** @param {Event} event */
   async choose(event) {
     const input = /** @type {HTMLInputElement} */ (event.target);
-    const chosen = input.files?.[0];
-    if (!chosen) {
+    const chosenFile = input.files?.[0];
+    if (!chosenFile) {
       return;
     }
     this.refusal = '';
-    this.preparing = prepareUpload(chosen, budgets[this.subject.kind])
+    this.preparing = prepareUpload(chosenFile, budgets[this.subject.kind])
       .then(async (file) => {
         Object.assign(this, { file, preview: await dataUrl(file) });
       })
@@ -154,12 +154,12 @@ class PictureForm {
         return;
       }
     }
-    const changed = Object.keys(languages)
+    const changedDescriptions = Object.keys(languages)
       .map((tag) => [tag, values[`description_${tag}`]])
       .filter(([tag, text]) => text !== (this.subject.picture?.descriptions?.[tag] ?? ''));
     try {
-      if (this.file || changed.length) {
-        await this.send(this.file, Object.fromEntries(changed));
+      if (this.file || changedDescriptions.length) {
+        await this.send(this.file, Object.fromEntries(changedDescriptions));
         await refreshAreas();
         desk.said = say('picture.saved');
       }

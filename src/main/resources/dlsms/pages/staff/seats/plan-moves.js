@@ -31,15 +31,15 @@ export function onPointerDown(event, draft) {
   }
   canvas.setPointerCapture(event.pointerId);
   const scale = canvas.viewBox.baseVal.width / canvas.getBoundingClientRect().width;
-  const [items, before] = [draft.items, draft.before];
-  const move = (/** @type {PointerEvent} */ now) => {
-    const x = (now.clientX - event.clientX) * scale;
-    const y = (now.clientY - event.clientY) * scale;
+  const [items, undoHistory] = [draft.items, draft.before];
+  const move = (/** @type {PointerEvent} */ moveEvent) => {
+    const x = (moveEvent.clientX - event.clientX) * scale;
+    const y = (moveEvent.clientY - event.clientY) * scale;
     if (!item) {
-      selectWithin(canvas, event, now, draft);
+      selectWithin(canvas, event, moveEvent, draft);
     } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
       // Reset to the state before the drag, so that the whole drag is a single undo step.
-      Object.assign(draft, { items, before });
+      Object.assign(draft, { items, before: undoHistory });
       draft[isHandle ? 'resize' : 'move'](draft.snapped(x), draft.snapped(y));
     }
     show();
@@ -65,11 +65,11 @@ function toggle(key, draft) {
 function selectWithin(canvas, from, to, draft) {
   const [left, right] = [from.clientX, to.clientX].sort((one, other) => one - other);
   const [top, bottom] = [from.clientY, to.clientY].sort((one, other) => one - other);
-  const within = /** @type {SVGElement[]} */ ([...canvas.querySelectorAll('[data-key]')]).filter((each) => {
-    const place = each.getBoundingClientRect();
-    return place.left < right && place.right > left && place.top < bottom && place.bottom > top;
+  const coveredItems = /** @type {SVGElement[]} */ ([...canvas.querySelectorAll('[data-key]')]).filter((each) => {
+    const bounds = each.getBoundingClientRect();
+    return bounds.left < right && bounds.right > left && bounds.top < bottom && bounds.bottom > top;
   });
-  draft.chosen = new Set(within.map((each) => each.dataset.key ?? ''));
+  draft.chosen = new Set(coveredItems.map((each) => each.dataset.key ?? ''));
 }
 
 const arrows = /** @type {Record<string, [number, number]>} */ ({
@@ -81,16 +81,16 @@ const arrows = /** @type {Record<string, [number, number]>} */ ({
 
 /** @param {KeyboardEvent} event @param {Draft} draft */
 export function onKeyDown(event, draft) {
-  const focused = itemAt(event)?.dataset.key ?? '';
+  const focusedKey = itemAt(event)?.dataset.key ?? '';
   const arrow = arrows[event.key];
   const command = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
   if (arrow) {
-    if (!draft.chosen.has(focused)) {
-      draft.chosen = new Set([focused]);
+    if (!draft.chosen.has(focusedKey)) {
+      draft.chosen = new Set([focusedKey]);
     }
     draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.step, arrow[1] * draft.step);
   } else if (event.key === ' ' || event.key === 'Enter') {
-    toggle(focused, draft);
+    toggle(focusedKey, draft);
   } else if (event.key === 'Delete' || event.key === 'Backspace') {
     draft.remove();
   } else if (event.key === 'Escape') {

@@ -32,23 +32,25 @@ let draft;
 
 /** @param {string} id */
 export function openPlan(id) {
-  const place = JSON.stringify([desk.branch, id]);
-  const existing = drafts.get(place);
+  const draftKey = JSON.stringify([desk.branch, id]);
+  const existingDraft = drafts.get(draftKey);
   area = id;
   // An unchanged draft is outdated if seats have been added since it was created.
   const isOutdated =
-    existing && !existing.isChanged && seats(id).some((seat) => !existing.items.some((each) => each.id === seat.id));
+    existingDraft
+    && !existingDraft.isChanged
+    && seats(id).some((seat) => !existingDraft.items.some((each) => each.id === seat.id));
   const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
-  const hasNewPicture = existing && (existing.picture?.hash ?? '') !== (picture?.hash ?? '');
-  if (existing && !isOutdated && (!hasNewPicture || existing.before.length)) {
-    draft = existing;
+  const hasNewPicture = existingDraft && (existingDraft.picture?.hash ?? '') !== (picture?.hash ?? '');
+  if (existingDraft && !isOutdated && (!hasNewPicture || existingDraft.before.length)) {
+    draft = existingDraft;
     if (hasNewPicture) {
       draft.usePicture(picture);
     }
     return;
   }
   draft = new Draft(seats(id), plan?.shapes ?? [], picture);
-  drafts.set(place, draft);
+  drafts.set(draftKey, draft);
 }
 
 addEventListener('beforeunload', (event) => {
@@ -155,28 +157,28 @@ const save = () =>
     const plan = draft;
     const place = { branch: desk.branch, area }; // staff may open another plan before the requests are answered
     const { items } = plan;
-    const before = new Map(plan.saved.map((each) => [each.key, each]));
+    const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
     const seats = items.filter((each) => each.kind === 'SEAT');
     await Promise.all(
       seats.map((each) => {
-        const old = before.get(each.key);
-        const isUnchanged = old?.x === each.x && old.y === each.y && old.text === each.text;
+        const savedItem = savedItemsByKey.get(each.key);
+        const isUnchanged = savedItem?.x === each.x && savedItem.y === each.y && savedItem.text === each.text;
         return each.id && !isUnchanged
           ? change(each, { label: each.text, position: positionOf(each, plan) })
           : undefined;
       }),
     );
-    const added = seats.filter((each) => !each.id);
-    const labels = added.map((each) => each.text);
-    const created = added.length
+    const newSeats = seats.filter((each) => !each.id);
+    const labels = newSeats.map((each) => each.text);
+    const createdSeats = newSeats.length
       ? await createSeats(place, labels, (at) => ({
-          ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
-          people: added[at].people,
-          position: positionOf(added[at], plan),
+          ...Object.fromEntries((newSeats[at].features ?? []).map((each) => [each, true])),
+          people: newSeats[at].people,
+          position: positionOf(newSeats[at], plan),
         }))
       : [];
     await saveShapes(items, plan, place);
-    plan.isSaved(items, new Map(added.map((each, at) => [each.key, created[at].id ?? 0])));
+    plan.isSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
     await refreshAreas();
   }, say('staff.said-plan'));
 
@@ -192,14 +194,14 @@ async function saveShapes(items, plan, place) {
 
 // Drawing -------------------------------------------------------------------------------------------------------------
 
-/** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isOff] */
-const toolButton = (text, work, isOff = false) => html`
-  <button ?disabled=${isOff} @click=${withRender(work)}>${say(text)}</button>`;
+/** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isDisabled] */
+const toolButton = (text, work, isDisabled = false) => html`
+  <button ?disabled=${isDisabled} @click=${withRender(work)}>${say(text)}</button>`;
 
 export function planEditor() {
-  const { those } = draft;
-  const one = those.length === 1 ? those[0] : undefined;
-  const tooFewSelected = those.length < 2;
+  const { those: selectedItems } = draft;
+  const singleItem = selectedItems.length === 1 ? selectedItems[0] : undefined;
+  const tooFewSelected = selectedItems.length < 2;
   const overlapping = [...draft.overlaps().keys()];
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
@@ -218,45 +220,47 @@ export function planEditor() {
       <button @click=${addSeats}>${say('staff.add-seats')}</button>
       ${toolButton('staff.add-room', () => add('WALL'))}${toolButton('staff.add-table', () => add('TABLE'))}
       ${toolButton('staff.add-text', () => add('LABEL'))}<i></i>
-      ${toolButton('staff.copy', () => draft.copy(), !those.length)}
+      ${toolButton('staff.copy', () => draft.copy(), !selectedItems.length)}
       ${toolButton('staff.one-row', () => draft.align('y'), tooFewSelected)}${toolButton(
         'staff.one-column',
         () => draft.align('x'),
         tooFewSelected,
       )}
-      ${toolButton('staff.spread', () => draft.spread(), those.length < 3)}
+      ${toolButton('staff.spread', () => draft.spread(), selectedItems.length < 3)}
       <button @click=${openNumbering}>${say('staff.number')}</button>
-      <button ?disabled=${!one} @click=${editText}>${say('staff.edit-text')}</button>
-      ${toolButton('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}
+      <button ?disabled=${!singleItem} @click=${editText}>${say('staff.edit-text')}</button>
+      ${toolButton('staff.remove', () => draft.remove(), !selectedItems.some((each) => !each.id))}
       ${
         draft.picture
           ? html`<i></i>${toolButton('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
         ${toolButton('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}`
           : nothing
       }</div>
-    <div class="canvas">${drawing(new Set(overlapping))}</div>
+    <div class="canvas">${planSvg(new Set(overlapping))}</div>
     <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
     <p class="small">${say('staff.plan-keys')}</p>`;
 }
 
-/** @param {Item[]} those */
-const overlapWarning = (those) => html`
+/** @param {Item[]} overlappingItems */
+const overlapWarning = (overlappingItems) => html`
   <div class="warning row"><span class="grow">
-    ${count('staff.overlap', those.length, { seat: those[0].text || String(those[0].id ?? '') })}</span>
+    ${count('staff.overlap', overlappingItems.length, {
+      seat: overlappingItems[0].text || String(overlappingItems[0].id ?? ''),
+    })}</span>
     ${toolButton('staff.move-apart', () => {
       draft.moveApart();
-      /** @type {SVGElement | null} */ (document.querySelector(`[data-key=${those[0].key}]`))?.focus();
+      /** @type {SVGElement | null} */ (document.querySelector(`[data-key=${overlappingItems[0].key}]`))?.focus();
     })}</div>`;
 
 /** @param {Set<Item>} overlapping */
-function drawing(overlapping) {
+function planSvg(overlapping) {
   const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
   const { width, height } = draft.picture
     ? draft.extent
     : { width: apiPlanSize, height: Math.min(apiPlanSize, Math.max(bottom, apiPlanSize * 0.45)) };
-  const placed = draft.items.filter((each) => each.kind === 'SEAT');
-  const names = shortNames(placed.map((each) => each.text || String(each.id ?? '')));
-  const captions = new Map(placed.map((each, at) => [each, names[at]]));
+  const seatItems = draft.items.filter((each) => each.kind === 'SEAT');
+  const names = shortNames(seatItems.map((each) => each.text || String(each.id ?? '')));
+  const captions = new Map(seatItems.map((each, at) => [each, names[at]]));
   // All seat labels use one font size, chosen so that the longest label fits.
   const labelSize = draft.cell * Math.min(0.34, ...names.map((name) => 1 / name.length));
   const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };

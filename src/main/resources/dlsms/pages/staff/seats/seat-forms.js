@@ -43,10 +43,12 @@ const seatsAtOnceMax = 500;
 const namesMax = 5;
 const hour = 3_600_000;
 
-/** @param {string[]} [has] @param {readonly typeof features[number][]} [offered] */
-export const featureBoxes = (has = [], offered = features) => html`
+/** @param {string[]} [checkedFeatures] @param {readonly typeof features[number][]} [offeredFeatures] */
+export const featureBoxes = (checkedFeatures = [], offeredFeatures = features) => html`
   <fieldset class="features"><legend>${say('staff.features')}</legend>
-    ${offered.map((each) => checkbox(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
+    ${offeredFeatures.map((each) =>
+      checkbox(say(`staff.has-${each}`), each, checkedFeatures.includes(each)),
+    )}</fieldset>`;
 
 /** @param {{id?: number}} seat @param {object} body */
 export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
@@ -150,11 +152,11 @@ export const addBranch = () =>
  * @param {boolean} areRooms
  */
 export function addSeats(areRooms) {
-  const last = seats()
+  const lastSeat = seats()
     .filter((seat) => isRoom(seat) === areRooms)
     .pop();
-  const area = last ? areaName(last.area) : areRooms ? say('staff.rooms-area') : '';
-  const label = last?.label ? labelAfter(last.label, 1) : areRooms ? 'G1' : 'A1';
+  const area = lastSeat ? areaName(lastSeat.area) : areRooms ? say('staff.rooms-area') : '';
+  const label = lastSeat?.label ? labelAfter(lastSeat.label, 1) : areRooms ? 'G1' : 'A1';
   open(() =>
     form(
       say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'),
@@ -173,10 +175,10 @@ export function addSeats(areRooms) {
   );
 }
 
-/** @param {Seat[]} seatList @param {() => void} done */
-export function editSeats(seatList, done) {
-  const one = seatList.length === 1 ? seatList[0] : undefined;
-  const had = features.filter((each) => seatList.every((seat) => seat.features?.includes(each)));
+/** @param {Seat[]} seatList @param {() => void} onDone */
+export function editSeats(seatList, onDone) {
+  const singleSeat = seatList.length === 1 ? seatList[0] : undefined;
+  const commonFeatures = features.filter((each) => seatList.every((seat) => seat.features?.includes(each)));
   const people = String(seatList[0].people ?? 1);
   const area = areaName(seatList[0].area);
   let previewedArea = area;
@@ -185,10 +187,10 @@ export function editSeats(seatList, done) {
     form(
       titleOf(seatList),
       html`
-    ${one ? field(say('staff.label'), 'label', one.label, { max: labelCharsMax, focus: true }) : nothing}
-    ${featureBoxes(had)}
+    ${singleSeat ? field(say('staff.label'), 'label', singleSeat.label, { max: labelCharsMax, focus: true }) : nothing}
+    ${featureBoxes(commonFeatures)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
-    ${one ? field(say('staff.note'), 'note', one.note) : nothing}
+    ${singleSeat ? field(say('staff.note'), 'note', singleSeat.note) : nothing}
     ${areaField(area)}
     ${reasonField()}
     ${preview.affected() ? preview.view() : nothing}`,
@@ -209,13 +211,13 @@ export function editSeats(seatList, done) {
            */
           const body = Object.fromEntries(
             features
-              .filter((each) => Boolean(values[each]) !== had.includes(each))
+              .filter((each) => Boolean(values[each]) !== commonFeatures.includes(each))
               .map((each) => [each, Boolean(values[each])]),
           );
           Object.assign(
             body,
-            one && { label: values.label },
-            one && values.note !== (one.note ?? '') && { note: values.note },
+            singleSeat && { label: values.label },
+            singleSeat && values.note !== (singleSeat.note ?? '') && { note: values.note },
             values.people !== people && { people: Number(values.people) },
             values.area !== area && { area: areaId(values.area) },
             { reason: values.reason },
@@ -226,7 +228,7 @@ export function editSeats(seatList, done) {
           }
           desk.said = say('staff.said-seats-changed');
           await refreshAreas();
-          done();
+          onDone();
           close();
         },
       },
@@ -246,70 +248,73 @@ const titleOf = (seatList) =>
 function changePreview(seatList, body) {
   /** @type {import('../change-preview.js').Preview[]} */
   let previews = [];
-  let moves = true;
+  let shouldMove = true;
   let requestCount = 0;
-  const affected = () => affectedCount(previews);
-  const reservationOptions = () => (affected() ? { move_reservations: moves, cancel_reservations: !moves } : {});
+  const countAffected = () => affectedCount(previews);
+  const reservationOptions = () =>
+    countAffected() ? { move_reservations: shouldMove, cancel_reservations: !shouldMove } : {};
   const refresh = async () => {
-    const request = { verb: 'POST', body: { ...body(), move_reservations: moves } };
-    const mine = ++requestCount;
-    const next = [];
+    const request = { verb: 'POST', body: { ...body(), move_reservations: shouldMove } };
+    const requestNumber = ++requestCount;
+    const newPreviews = [];
     for (const seat of seatList) {
-      next.push(await ask(`/v1/seats/${seat.id}:preview`, request));
+      newPreviews.push(await ask(`/v1/seats/${seat.id}:preview`, request));
     }
-    previews = mine === requestCount ? next : previews;
+    previews = requestNumber === requestCount ? newPreviews : previews;
   };
   const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
-    <label class="box"><input type="radio" name="fate" value=${value ? 'move' : 'cancel'} .checked=${moves === value}
+    <label class="box"><input type="radio" name="fate" value=${
+      value ? 'move' : 'cancel'
+    } .checked=${shouldMove === value}
       @change=${() => {
-        moves = value;
+        shouldMove = value;
         return refreshInBackground(refresh);
       }}> ${text}</label>`;
   const view = () =>
-    affected()
+    countAffected()
       ? html`
-    <fieldset><legend>${count('staff.hits', affected())}</legend>
+    <fieldset><legend>${count('staff.hits', countAffected())}</legend>
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
     </fieldset>`
       : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`;
-  return { affected, fate: reservationOptions, refresh, view };
+  return { affected: countAffected, fate: reservationOptions, refresh, view };
 }
 
 /**
  * Opens the dialog that closes seats for a period or indefinitely. It shows the effects on reservations and loans.
  * @param {Seat[]} seatList
- * @param {() => void} done
+ * @param {() => void} onDone
  */
-export const closeSeats = (seatList, done) =>
+export const closeSeats = (seatList, onDone) =>
   attempt(async () => {
     const now = libraryNow();
-    const later = new Date(now.getTime() + 24 * hour);
+    const defaultEnd = new Date(now.getTime() + 24 * hour);
     const times = {
       day: date(now),
       from: timeOfDay(now),
-      lastDay: date(later),
-      until: timeOfDay(later),
+      lastDay: date(defaultEnd),
+      until: timeOfDay(defaultEnd),
       isForGood: false,
     };
-    const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
+    const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
       times[name] = /** @type {HTMLInputElement} */ (event.target).value;
       show();
       return update();
     };
     const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
-    <label class="field">${label} <input name=${name} required value=${times[name]} @change=${set(name)}
+    <label class="field">${label} <input name=${name} required value=${times[name]} @change=${fieldSetter(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
-    const what = (why = '') =>
+    const closureRequest = (reason = '') =>
       times.isForGood
         ? { closed: true }
         : {
             closing: {
               start_time: moment(times.day, times.from).toISOString(),
               end_time: moment(times.lastDay, times.until).toISOString(),
-              reason: why,
+              reason,
             },
           };
-    const preview = changePreview(seatList, what);
+    const preview = changePreview(seatList, closureRequest);
     // A period is incomplete or reversed while it is being typed.
     const update = () =>
       times.isForGood
@@ -318,7 +323,7 @@ export const closeSeats = (seatList, done) =>
         && times.day > '2000')
         ? refreshInBackground(preview.refresh)
         : undefined;
-    const replaced = () =>
+    const replacedClosures = () =>
       times.isForGood || times.day < '2000' || !times.from
         ? []
         : closuresOf(seatList).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
@@ -344,18 +349,18 @@ export const closeSeats = (seatList, done) =>
     ${reasonField()}
     ${preview.view()}
     ${closureList(seatList)}
-    ${replaced().map(
-      ({ closure, closed }) => html`<p class="warning replaces" role="status">
-      ${say('staff.closure-replaces', { closure: `${namesOf(closed)} · ${periodOf(closure)}` })}</p>`,
+    ${replacedClosures().map(
+      ({ closure, closed: closedSeats }) => html`<p class="warning replaces" role="status">
+      ${say('staff.closure-replaces', { closure: `${namesOf(closedSeats)} · ${periodOf(closure)}` })}</p>`,
     )}`,
         {
-          text: say(replaced().length ? 'staff.replace-closure' : 'staff.close-seats'),
+          text: say(replacedClosures().length ? 'staff.replace-closure' : 'staff.close-seats'),
           said: say('staff.said-closed'),
           send: async (values) => {
             for (const seat of seatList) {
-              await change(seat, { ...what(values.reason), reason: values.reason, ...preview.fate() });
+              await change(seat, { ...closureRequest(values.reason), reason: values.reason, ...preview.fate() });
             }
-            done();
+            onDone();
             close();
           },
         },
@@ -369,14 +374,16 @@ export const closeSeats = (seatList, done) =>
  */
 function closuresOf(seatList) {
   /** @type {Map<string, {closure: Closure, closed: Seat[]}>} */
-  const found = new Map();
+  const closuresByKey = new Map();
   for (const seat of seatList) {
     for (const closure of (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow())) {
       const key = [closure.start_time, closure.end_time, closure.reason].join();
-      found.set(key, { closure, closed: [...(found.get(key)?.closed ?? []), seat] });
+      closuresByKey.set(key, { closure, closed: [...(closuresByKey.get(key)?.closed ?? []), seat] });
     }
   }
-  return [...found.values()].sort((one, other) => +time(one.closure.start_time) - +time(other.closure.start_time));
+  return [...closuresByKey.values()].sort(
+    (one, other) => +time(one.closure.start_time) - +time(other.closure.start_time),
+  );
 }
 
 /** @param {Closure} closure */
@@ -393,9 +400,9 @@ export const namesOf = (seatList) =>
  */
 function closureList(seatList) {
   const closures = closuresOf(seatList);
-  const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closed) =>
+  const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closedSeats) =>
     attempt(async () => {
-      for (const seat of closed) {
+      for (const seat of closedSeats) {
         await change(seat, { remove_closing_time: closure.start_time });
       }
       close();
@@ -403,11 +410,11 @@ function closureList(seatList) {
   return closures.length
     ? html`
     <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(
-      ({ closure, closed }) => html`
-      <div class="row"><span class="grow">${seatList.length > 1 ? html`<b>${namesOf(closed)}</b><br>` : nothing}
+      ({ closure, closed: closedSeats }) => html`
+      <div class="row"><span class="grow">${seatList.length > 1 ? html`<b>${namesOf(closedSeats)}</b><br>` : nothing}
         ${periodOf(closure)} <small>${closure.reason}</small></span>
-        <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closed)}, ${periodOf(closure)}"
-          @click=${() => remove(closure, closed)}>${say('staff.remove')}</button></div>`,
+        <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closedSeats)}, ${periodOf(closure)}"
+          @click=${() => remove(closure, closedSeats)}>${say('staff.remove')}</button></div>`,
     )}</fieldset>`
     : nothing;
 }
@@ -422,9 +429,9 @@ export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).lengt
 /**
  * Ends the closures that are in effect. Planned closures stay.
  * @param {Seat[]} seatList
- * @param {() => void} done
+ * @param {() => void} onDone
  */
-export const reopenSeats = (seatList, done) =>
+export const reopenSeats = (seatList, onDone) =>
   attempt(async () => {
     for (const seat of seatList.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
@@ -435,11 +442,11 @@ export const reopenSeats = (seatList, done) =>
       }
       await change(seat, { closed: false });
     }
-    done();
+    onDone();
   }, say('staff.said-opened'));
 
-/** @param {Seat[]} seatList @param {() => void} done */
-export const retireSeats = (seatList, done) =>
+/** @param {Seat[]} seatList @param {() => void} onDone */
+export const retireSeats = (seatList, onDone) =>
   attempt(async () => {
     const preview = changePreview(seatList, () => ({ retired: true }));
     await preview.refresh();
@@ -456,7 +463,7 @@ export const retireSeats = (seatList, done) =>
               await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
             }
             await refreshAreas();
-            done();
+            onDone();
             close();
           },
         },

@@ -111,20 +111,20 @@ function toggle(seat) {
 
 /** @param {import('../desk.js').Schemas['Area']} place */
 function section({ id: area = '', floor = '', seat_count: size = 0 }) {
-  const all = seats(area);
-  const isAll = all.length > 0 && all.every((seat) => selectedIds.has(seat.id ?? 0));
+  const areaSeats = seats(area);
+  const areAllSelected = areaSeats.length > 0 && areaSeats.every((seat) => selectedIds.has(seat.id ?? 0));
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
       <div class="row"><h2 class="grow">${areaName(area)}
-        <small>${all.length ? seatCount(all) : count('staff.seat-count', size)}
+        <small>${areaSeats.length ? seatCount(areaSeats) : count('staff.seat-count', size)}
           ${floor && `· ${floorName(floor)}`}</small></h2>
         <button class="quiet" @click=${() => {
-          all.forEach((seat) => selectedIds[isAll ? 'delete' : 'add'](seat.id ?? 0));
+          areaSeats.forEach((seat) => selectedIds[areAllSelected ? 'delete' : 'add'](seat.id ?? 0));
           show();
-        }}>${say(isAll ? 'staff.choose-none' : 'staff.choose-all')}</button>
+        }}>${say(areAllSelected ? 'staff.choose-none' : 'staff.choose-all')}</button>
         <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
         <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
-      <ul class="chips">${all.map(
+      <ul class="chips">${areaSeats.map(
         (seat) => html`<li><button class="seat-chip ${seatClass(seat)}"
         aria-pressed=${selectedIds.has(seat.id ?? 0)} aria-label=${seatDescription(seat)} title=${seatDescription(seat)}
         @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map(
@@ -157,34 +157,34 @@ const seatDescription = (seat) =>
 const seatClass = (seat) => (isClosed(seat) ? 'shut' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '');
 
 function actions() {
-  const selected = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
-  const isAnyClosed = selected.some(canReopen);
-  const done = () => {
+  const selectedSeats = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
+  const isAnyClosed = selectedSeats.some(canReopen);
+  const clearSelection = () => {
     selectedIds.clear();
     show();
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${seatCount(selected)}: ${namesOf(selected)}</b>
+      <b class="grow">${seatCount(selectedSeats)}: ${namesOf(selectedSeats)}</b>
       ${
-        selected.length === 1
-          ? html`<button @click=${() => whoSatHere(selected[0])}>${say('sat.ask')}</button>`
+        selectedSeats.length === 1
+          ? html`<button @click=${() => whoSatHere(selectedSeats[0])}>${say('sat.ask')}</button>`
           : nothing
       }
-      <button @click=${() => editSeats(selected, done)}>${say('staff.edit')}</button>
+      <button @click=${() => editSeats(selectedSeats, clearSelection)}>${say('staff.edit')}</button>
       ${
-        selected.length === 1 && (isRoom(selected[0]) || selected[0].picture)
+        selectedSeats.length === 1 && (isRoom(selectedSeats[0]) || selectedSeats[0].picture)
           ? html`
-        <button @click=${() => editRoomPhoto(selected[0])}>${say('picture.title-photo')}</button>`
+        <button @click=${() => editRoomPhoto(selectedSeats[0])}>${say('picture.title-photo')}</button>`
           : nothing
       }
-      <button @click=${() => closeSeats(selected, done)}>${say('staff.close-seats')}</button>
+      <button @click=${() => closeSeats(selectedSeats, clearSelection)}>${say('staff.close-seats')}</button>
       ${
         isAnyClosed
-          ? html`<button @click=${() => reopenSeats(selected, done)}>${say('staff.open-seats')}</button>`
+          ? html`<button @click=${() => reopenSeats(selectedSeats, clearSelection)}>${say('staff.open-seats')}</button>`
           : nothing
       }
-      <button class="danger" @click=${() => retireSeats(selected, done)}>${say('staff.retire')}</button>
-      <button class="quiet" aria-label=${say('staff.choose-none')} @click=${done}>✕</button>
+      <button class="danger" @click=${() => retireSeats(selectedSeats, clearSelection)}>${say('staff.retire')}</button>
+      <button class="quiet" aria-label=${say('staff.choose-none')} @click=${clearSelection}>✕</button>
     </section>`;
 }

@@ -73,11 +73,11 @@ const isStudent = (user) =>
 
 async function read() {
   const { branch } = desk;
-  const number = ++lastRequest;
+  const requestNumber = ++lastRequest;
   const daysFromNow = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
   const [recentStart, recentEnd] = [daysFromNow(-inUseWithinDays), daysFromNow(inUseWithinDays)];
   const recentQuery = `start_time=${recentStart}&end_time=${recentEnd}&over=true&page_size=1`;
-  const [hours, rules, people, screens, signIn, used, told] = await Promise.all([
+  const [hours, rules, people, screens, signIn, recentUsage, announcements] = await Promise.all([
     ask('/v1/openingHours'),
     allRules(),
     ask('/v1/users'),
@@ -86,22 +86,24 @@ async function read() {
     branch ? ask(`${branchPath(branch)}/reservations?${recentQuery}`) : { reservations: [] },
     ask('/v1/announcements'),
   ]);
-  if (number < lastResponse) {
+  if (requestNumber < lastResponse) {
     return;
   }
-  lastResponse = number;
-  const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
+  lastResponse = requestNumber;
+  const appliesToBranch = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
   methods = signIn;
-  isMailOff = told.mail_off;
+  isMailOff = announcements.mail_off;
   detectedBranch = branch;
   detectedSteps = {
-    hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
-    rules: rules.some(applies),
+    hours: hours.opening_hours
+      .filter(appliesToBranch)
+      .some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
+    rules: rules.some(appliesToBranch),
     people: people.users.some(isStudent),
     screen: screens.users.some(isScreen),
     'sign-in': signIn.university,
   };
-  const isInUse = detectedSteps.people && used.reservations.length > 0;
+  const isInUse = detectedSteps.people && recentUsage.reservations.length > 0;
   if (!branch || !detectedSteps.people) {
     // Record that setup began in this browser, so that a test reservation doesn't dismiss the checklist.
     setInStoredList(checkedStepsKey, 'begun', true);
@@ -157,12 +159,16 @@ function dismiss() {
  * @param {boolean} isShown
  */
 export function stepsLink(isShown) {
-  const next = nextStep();
-  const isOpen = next && !isDismissed() && isKnown() && (!desk.branch || desk.live?.isKnown);
+  const pendingStep = nextStep();
+  const isInProgress = pendingStep && !isDismissed() && isKnown() && (!desk.branch || desk.live?.isKnown);
   return html`
-    <a class="to-steps ${isOpen ? 'open' : ''}" href="#start" aria-current=${isShown ? 'page' : nothing}>
+    <a class="to-steps ${isInProgress ? 'open' : ''}" href="#start" aria-current=${isShown ? 'page' : nothing}>
       ${say('steps.title')}
-      ${isOpen ? html`${progress()}<small>${say('steps.next', { step: say(`steps.${next}`) })}</small>` : nothing}</a>`;
+      ${
+        isInProgress
+          ? html`${progress()}<small>${say('steps.next', { step: say(`steps.${pendingStep}`) })}</small>`
+          : nothing
+      }</a>`;
 }
 
 const progress = () => html`
@@ -180,19 +186,19 @@ export const stepList = () =>
 
 /** @param {Step} step @param {number} at */
 function item(step, at) {
-  const ticked = (/** @type {Event} */ event) => {
+  const onToggle = (/** @type {Event} */ event) => {
     setInStoredList(checkedStepsKey, stepKey(step), /** @type {HTMLInputElement} */ (event.target).checked);
     show();
   };
-  const waits = !desk.branch && !['seats', 'people', 'sign-in'].includes(step);
-  const mayTick = step !== 'seats' && step !== 'people' && !waits && !isDetected(step);
+  const needsBranch = !desk.branch && !['seats', 'people', 'sign-in'].includes(step);
+  const canCheckManually = step !== 'seats' && step !== 'people' && !needsBranch && !isDetected(step);
   return html`
     <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
       <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
         </h2><p>${stepStatus(step)} ${step === 'people' && methods.registration ? say('steps.people-register') : ''}</p>
-        ${mayTick ? checkbox(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
-      ${waits ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
+        ${canCheckManually ? checkbox(say(`steps.${step}-tick`), step, isDone(step), onToggle) : nothing}</div>
+      ${needsBranch ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
 
 /** @param {Step} step */

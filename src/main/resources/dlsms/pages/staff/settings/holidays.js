@@ -26,32 +26,34 @@ const kindExplanations = {
   UNCLEAR: 'staff.day-unclear',
 };
 
-/** @param {{branch: string, area: string}} place @param {() => Promise<void>} done */
-export function importHolidays(place, done) {
+/** @param {{branch: string, area: string}} place @param {() => Promise<void>} onImported */
+export function importHolidays(place, onImported) {
   let file = '';
   /** @type {Holiday[]} */
   let days = [];
-  let leftOut = 0;
+  let omittedCount = 0;
   /** @type {Set<string>} */
-  let ticked = new Set();
-  const chosen = (/** @type {Event} */ event) =>
+  let selectedDates = new Set();
+  const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
       const input = /** @type {HTMLInputElement} */ (event.target);
       days = [];
       if (input.files?.[0]) {
         file = await inBase64(input.files[0]);
-        const found = await ask('/v1/openingHours:findHolidays', { verb: 'POST', body: { ...place, file } });
-        days = found.holidays;
-        leftOut = found.left_out_count ?? 0;
-        ticked = new Set(days.filter((each) => each.closed).map((each) => each.date ?? ''));
+        const response = await ask('/v1/openingHours:findHolidays', { verb: 'POST', body: { ...place, file } });
+        days = response.holidays;
+        omittedCount = response.left_out_count ?? 0;
+        selectedDates = new Set(days.filter((each) => each.closed).map((each) => each.date ?? ''));
       }
     });
-  const tick = (/** @type {string} */ date) => {
-    ticked = ticked.has(date) ? new Set([...ticked].filter((each) => each !== date)) : new Set([...ticked, date]);
+  const toggleDate = (/** @type {string} */ date) => {
+    selectedDates = selectedDates.has(date)
+      ? new Set([...selectedDates].filter((each) => each !== date))
+      : new Set([...selectedDates, date]);
     show();
   };
   const row = (/** @type {Holiday} */ { date, reason, kind }) => html`
-    <li><label class="box"><input type="checkbox" .checked=${ticked.has(date)} @change=${() => tick(date)}>
+    <li><label class="box"><input type="checkbox" .checked=${selectedDates.has(date)} @change=${() => toggleDate(date)}>
       <span>${shortDay(moment(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
         ${kindExplanations[kind] ? html`<small>${say(kindExplanations[kind])}</small>` : nothing}</span></label></li>`;
   open(() =>
@@ -60,16 +62,16 @@ export function importHolidays(place, done) {
       html`
     <p>${say('staff.holidays-how')}</p>
     <label class="field">${say('staff.ics')}
-      <input type="file" id="ics" accept=".ics,text/calendar" required @change=${chosen}></label>
+      <input type="file" id="ics" accept=".ics,text/calendar" required @change=${onFileChosen}></label>
     ${
       days.length
         ? html`
       <ul class="holidays" tabindex="0" aria-label=${say('staff.holidays')}>${days.map(row)}</ul>`
         : nothing
     }
-    ${days.length && leftOut ? html`<p class="small">${count('staff.left-out', leftOut)}</p>` : nothing}
+    ${days.length && omittedCount ? html`<p class="small">${count('staff.left-out', omittedCount)}</p>` : nothing}
     ${cancelBox()}`,
-      ticked.size && days.length
+      selectedDates.size && days.length
         ? {
             text: say('staff.import'),
             said: say('staff.said-hours'),
@@ -77,11 +79,11 @@ export function importHolidays(place, done) {
               const body = {
                 ...place,
                 file,
-                dates: [...ticked],
+                dates: [...selectedDates],
                 cancel_reservations: Boolean(values.cancel_reservations),
               };
               await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
-              await done();
+              await onImported();
               close();
             },
           }

@@ -46,14 +46,14 @@ async function read() {
     return;
   }
   state.month ||= date(new Date()).slice(0, 7);
-  const window = `from_date=${firstShownDay()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
-  const [calendar, all] = await Promise.all([
-    ask(`${branchPath(desk.branch)}/openDays?${window}`),
+  const rangeQuery = `from_date=${firstShownDay()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
+  const [calendar, hoursResponse] = await Promise.all([
+    ask(`${branchPath(desk.branch)}/openDays?${rangeQuery}`),
     ask('/v1/openingHours'),
   ]);
   useZone(calendar.time_zone);
   state.days = calendar.days;
-  state.all = all.opening_hours;
+  state.all = hoursResponse.opening_hours;
   desk.lacksZone = !zoneOf(state.all, desk.branch);
 }
 
@@ -96,8 +96,8 @@ const place = () => ({ branch: desk.branch, area: state.area });
 const ownHours = () =>
   state.all.find((each) => (each.branch ?? '') === desk.branch && (each.area ?? '') === state.area);
 
-/** @param {Schemas['OpeningHours'] | undefined} set */
-const hasWeek = (set) => Boolean(set?.week?.length || set?.closed_all_week);
+/** @param {Schemas['OpeningHours'] | undefined} openingHours */
+const hasWeek = (openingHours) => Boolean(openingHours?.week?.length || openingHours?.closed_all_week);
 
 /** Returns the opening hours that are set for all branches. */
 const libraryHours = () => state.all.find((each) => !each.branch && !each.area);
@@ -110,16 +110,18 @@ const inheritedHoursText = () =>
 const prefilledZone = () => ownHours()?.time_zone || (state.area || libraryHours()?.time_zone ? '' : browserZone());
 
 function weekButton() {
-  const isFirst = !state.area && !hasWeek(ownHours()) && !hasWeek(libraryHours());
+  const hasNoHoursYet = !state.area && !hasWeek(ownHours()) && !hasWeek(libraryHours());
   const edit = () =>
     editWeek(
       { ...place(), time_zone: prefilledZone() },
-      isFirst ? proposedWeek : ownHours(),
+      hasNoHoursYet ? proposedWeek : ownHours(),
       inheritedHoursText(),
       refresh,
     );
   return html`
-    <button class=${isFirst ? 'main' : ''} @click=${edit}>${say(isFirst ? 'steps.hours-go' : 'staff.change')}</button>`;
+    <button class=${hasNoHoursYet ? 'main' : ''} @click=${edit}>${say(
+      hasNoHoursYet ? 'steps.hours-go' : 'staff.change',
+    )}</button>`;
 }
 
 function week() {
@@ -128,9 +130,9 @@ function week() {
       state.area || hasWeek(libraryHours()) ? inheritedHoursText() : say('staff.no-week')
     }</p>`;
   }
-  const set = ownHours()?.week ?? [];
+  const weeklyHours = ownHours()?.week ?? [];
   return html`<dl>${weekdays.map((weekday, at) => {
-    const times = set.filter((each) => each.days?.includes(weekday));
+    const times = weeklyHours.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
       <dd>${
         times.length
@@ -172,10 +174,10 @@ function calendar() {
 /** @param {Schemas['OpenDay']} each */
 function times(each) {
   const length = time(each.end_time).getTime() - time(each.start_time).getTime();
-  const open = each.open_periods ?? [];
-  return open.some((one) => time(one.end_time).getTime() - time(one.start_time).getTime() >= length)
+  const openPeriods = each.open_periods ?? [];
+  return openPeriods.some((one) => time(one.end_time).getTime() - time(one.start_time).getTime() >= length)
     ? say('staff.all-day')
-    : open.map((one) => `${clock(time(one.start_time))} – ${clock(time(one.end_time))}`).join(', ')
+    : openPeriods.map((one) => `${clock(time(one.start_time))} – ${clock(time(one.end_time))}`).join(', ')
         || say('staff.closed');
 }
 
@@ -217,11 +219,11 @@ function editDay(each, isSpecial) {
     }
   };
   const title = day(moment(first, '12:00'));
-  const where = state.area ? ` · ${areaName(state.area)}` : '';
+  const areaSuffix = state.area ? ` · ${areaName(state.area)}` : '';
   const change = previewedHours('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
   open(() =>
     form(
-      shortDay(moment(first, '12:00')) + where,
+      shortDay(moment(first, '12:00')) + areaSuffix,
       html`
     <fieldset><legend>${say('staff.on-this-day')}</legend>
       ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
@@ -240,8 +242,12 @@ function editDay(each, isSpecial) {
         said: say('staff.said-hours'),
         send: async (values) => {
           const dates = [];
-          for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = addDays(next, 1)) {
-            dates.push(next);
+          for (
+            let currentDate = first;
+            currentDate <= values.last && dates.length < daysAtOnceMax;
+            currentDate = addDays(currentDate, 1)
+          ) {
+            dates.push(currentDate);
           }
           if (kind === 'open' && !spans.length) {
             desk.problem = say('staff.no-times');

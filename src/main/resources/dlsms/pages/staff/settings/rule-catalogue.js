@@ -208,7 +208,7 @@ export function valueError(name, value) {
  * @param {string} query
  */
 export function findRules(query) {
-  const described = Object.entries(topics).flatMap(([topic, rules]) =>
+  const searchTexts = Object.entries(topics).flatMap(([topic, rules]) =>
     Object.entries(rules).map(([name, { unit }]) =>
       toSearchText([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' ')),
     ),
@@ -217,8 +217,8 @@ export function findRules(query) {
     .split(',')
     .flatMap((phrase) => {
       const words = phrase.split(/[^\p{L}\p{M}]+/u).filter((word) => !/^[a-z]?$/.test(word));
-      const scores = described.map((text) => words.filter((word) => text.includes(word)).length);
-      const best = Math.max(1, ...scores);
-      return ruleNames.filter((name, index) => scores[index] === best || name === phrase.trim());
+      const scores = searchTexts.map((text) => words.filter((word) => text.includes(word)).length);
+      const bestScore = Math.max(1, ...scores);
+      return ruleNames.filter((name, index) => scores[index] === bestScore || name === phrase.trim());
     });
 }

@@ -29,7 +29,7 @@ function editRequests({ scope, title, values }) {
   const rules = edited(scope);
   const invalidRule = ruleNames.find((name) => valueError(name, rules[name]));
   const isMoved = !isSameScope(rules, scope);
-  const takesSameDays = (/** @type {Edits} */ other) =>
+  const targetsSameScope = (/** @type {Edits} */ other) =>
     other.scope !== scope && isSameScope(edited(other.scope), rules);
   if (scope.first_day) {
     checkDays(rules);
@@ -42,7 +42,7 @@ function editRequests({ scope, title, values }) {
         error: valueError(invalidRule, rules[invalidRule]),
       }),
     );
-  } else if (isMoved && (saved(rules) || unsaved().some(takesSameDays))) {
+  } else if (isMoved && (saved(rules) || unsaved().some(targetsSameScope))) {
     throw invalid(say('staff.period-taken'));
   } else if (isEmpty(rules) && ((isMoved && !saved(scope)) || values.explanation)) {
     throw invalid(say('staff.rules-empty'));
@@ -81,18 +81,21 @@ export async function saveChanges(reason) {
   // The API replaces all rules of a scope, so apply the edits on top of colleagues' latest changes.
   await loadRules();
   for (const { edits, bodies } of unsaved().map((each) => ({ edits: each, bodies: editRequests(each) }))) {
-    const stored = [];
+    const savedRules = [];
     for (const body of bodies) {
-      stored.push(await post('set', { ...body, reason }));
+      savedRules.push(await post('set', { ...body, reason }));
     }
     const { scope } = edits;
-    draft.all = [...draft.all.filter((each) => !isSameScope(each, scope)), ...stored.filter((each) => !isEmpty(each))];
-    if (editsOf(scope) === edits || !isSameScope(stored[0], scope)) {
+    draft.all = [
+      ...draft.all.filter((each) => !isSameScope(each, scope)),
+      ...savedRules.filter((each) => !isEmpty(each)),
+    ];
+    if (editsOf(scope) === edits || !isSameScope(savedRules[0], scope)) {
       // keep what staff have typed meanwhile
       draft.edits.delete(keyOf(scope));
     }
     if (isSameScope(scope, draft.scope)) {
-      draft.scope = scopeOf(scope.branch && isEmpty(stored[0]) ? { branch: scope.branch } : stored[0]);
+      draft.scope = scopeOf(scope.branch && isEmpty(savedRules[0]) ? { branch: scope.branch } : savedRules[0]);
     }
   }
 }

@@ -71,20 +71,20 @@ export const editsOf = (scope = draft.scope) => draft.edits.get(keyOf(scope));
  */
 export const edited = (scope = draft.scope) => ({ ...saved(scope), ...scopeOf(scope), ...editsOf(scope)?.values });
 
-/** @param {string} name @param {Value} value @param {Typed} [typed] */
-export function edit(name, value, typed, scope = draft.scope) {
+/** @param {string} name @param {Value} value @param {Typed} [rawInput] */
+export function edit(name, value, rawInput, scope = draft.scope) {
   /** @type {Rules} */
-  const before = { explanation: '', ...saved(scope), ...scope };
-  const earlier = editsOf(scope);
-  const values = { ...earlier?.values, [name]: value };
-  if (value === before[name]) {
+  const savedRules = { explanation: '', ...saved(scope), ...scope };
+  const previousEdits = editsOf(scope);
+  const values = { ...previousEdits?.values, [name]: value };
+  if (value === savedRules[name]) {
     delete values[name];
   }
   draft.edits.set(keyOf(scope), {
     scope: scopeOf(scope),
     title: scopeName(scope),
     values,
-    typed: { ...earlier?.typed, [name]: typed },
+    typed: { ...previousEdits?.typed, [name]: rawInput },
   });
 }
 
@@ -97,11 +97,11 @@ export const isEmpty = (rules) => ruleNames.every((name) => rules[name] === unde
 
 /**
  * Returns the scopes that have rules or edits, and the given ones.
- * @param {Scope[]} more
+ * @param {Scope[]} extraScopes
  */
-export const knownScopes = (...more) => [
+export const knownScopes = (...extraScopes) => [
   ...new Map(
-    [...draft.all, ...unsaved().map((each) => each.scope), ...more].map((each) => [keyOf(each), scopeOf(each)]),
+    [...draft.all, ...unsaved().map((each) => each.scope), ...extraScopes].map((each) => [keyOf(each), scopeOf(each)]),
   ).values(),
 ];
 
@@ -140,12 +140,15 @@ export const layersOn = (day, days = [weekdayOf(day)]) =>
 
 /** Returns the edited rules of the selected scope, followed by those that it inherits from. */
 export function layers() {
-  const own = edited();
-  return [own, ...layersOn(own.first_day ?? '', daysOf(own)).filter((each) => byPrecedence(own, each) < 0)];
+  const ownRules = edited();
+  return [
+    ownRules,
+    ...layersOn(ownRules.first_day ?? '', daysOf(ownRules)).filter((each) => byPrecedence(ownRules, each) < 0),
+  ];
 }
 
-/** @param {string} name @param {Rules[]} from */
-export const sourceOf = (name, from) => from.find((each) => each[name] !== undefined);
+/** @param {string} name @param {Rules[]} ruleLayers */
+export const sourceOf = (name, ruleLayers) => ruleLayers.find((each) => each[name] !== undefined);
 
 /** @param {string} name @param {Scope} scope */
 export const setTime = (name, scope) =>

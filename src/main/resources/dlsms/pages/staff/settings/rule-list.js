@@ -18,14 +18,14 @@ export const clearFilter = () => Object.assign(filter, { query: '', showsAll: fa
 
 export const ruleSearch = () => html`
   <input type="search" id="rule-search" autocomplete="off" maxlength="200" aria-label=${say('rules.search')}
-    placeholder=${say('rules.search')} .value=${filter.query} @keydown=${toFirstResult}
+    placeholder=${say('rules.search')} .value=${filter.query} @keydown=${focusFirstResult}
     @input=${(/** @type {Event} */ event) => {
       filter.query = value(event);
       show();
     }}>`;
 
 /** @param {KeyboardEvent} event */
-function toFirstResult(event) {
+function focusFirstResult(event) {
   if (event.key === 'Enter' && !event.isComposing) {
     event.preventDefault(); // Enter would save the form
     focusRule(findRules(filter.query)[0]);
@@ -34,9 +34,11 @@ function toFirstResult(event) {
 
 /** Renders the rules by topic. Hidden rules leave a placeholder, so that inputs keep the focus when a rule appears. */
 export function ruleList() {
-  const from = layers();
+  const ruleLayers = layers();
   const isSearching = Boolean(filter.query.trim());
-  const shown = new Set(isSearching ? matchingRules(from) : filter.showsAll ? ruleNames : relevantRules(from));
+  const visibleRules = new Set(
+    isSearching ? matchingRules(ruleLayers) : filter.showsAll ? ruleNames : relevantRules(ruleLayers),
+  );
   const isFiltered = isSearching || filter.showsAll;
   const toggle = () => {
     Object.assign(filter, { query: '', showsAll: !isFiltered });
@@ -45,10 +47,10 @@ export function ruleList() {
   return html`
     <div class="rule-offers">
       <span class="small ${isSearching ? '' : 'unseen'}" role="status">${
-        isSearching ? count('rules.found', shown.size) : ''
+        isSearching ? count('rules.found', visibleRules.size) : ''
       }</span>
       ${suggestedRules.map((name) =>
-        isSearching || shown.has(name)
+        isSearching || visibleRules.has(name)
           ? nothing
           : html`
         <button type="button" class="chip" value=${name} @click=${() => add(name)}>+ ${ruleLabel(name)}</button>`,
@@ -57,10 +59,10 @@ export function ruleList() {
         isFiltered ? 'rules.show-applying' : 'rules.show-all',
       )}</button></div>
     ${Object.entries(topics).map(([topic, rules]) =>
-      Object.keys(rules).some((name) => shown.has(name))
+      Object.keys(rules).some((name) => visibleRules.has(name))
         ? html`
       <section class="card rule-topic"><h2>${topicTitle(topic)}</h2>
-        <ul>${Object.keys(rules).map((name) => (shown.has(name) ? ruleRow(name, from) : nothing))}</ul>
+        <ul>${Object.keys(rules).map((name) => (visibleRules.has(name) ? ruleRow(name, ruleLayers) : nothing))}</ul>
       </section>`
         : nothing,
     )}`;
@@ -68,22 +70,22 @@ export function ruleList() {
 
 /**
  * Returns the search results, and the rules that are relevant because of their values.
- * @param {import('./rule-draft.js').Rules[]} from
+ * @param {import('./rule-draft.js').Rules[]} ruleLayers
  */
-function matchingRules(from) {
+function matchingRules(ruleLayers) {
   const matches = findRules(filter.query);
   const isRelevant = (/** @type {string} */ name) =>
     matches.includes(catalogue[name].needs ?? '') || matches.some((each) => catalogue[each].brings?.[name]);
-  return [...matches, ...relevantRules(from).filter(isRelevant)];
+  return [...matches, ...relevantRules(ruleLayers).filter(isRelevant)];
 }
 
 /**
  * Returns the rules that have a value, that staff have touched, or whose default matters.
- * @param {import('./rule-draft.js').Rules[]} from
+ * @param {import('./rule-draft.js').Rules[]} ruleLayers
  */
-function relevantRules(from) {
-  const valueOf = (/** @type {string} */ name) => sourceOf(name, from)?.[name];
-  const today = isLimitedToDays(draft.scope) ? [] : layersOn(date(libraryNow()));
+function relevantRules(ruleLayers) {
+  const valueOf = (/** @type {string} */ name) => sourceOf(name, ruleLayers)?.[name];
+  const todayLayers = isLimitedToDays(draft.scope) ? [] : layersOn(date(libraryNow()));
   /** @type {Record<string, unknown>} */
   const isReplaced = {
     check_in_late_minutes: valueOf('no_check_in'),
@@ -93,7 +95,7 @@ function relevantRules(from) {
   return ruleNames.filter((name) => {
     const { needs, byDefault } = catalogue[name];
     return (
-      sourceOf(name, [...from, ...today])
+      sourceOf(name, [...ruleLayers, ...todayLayers])
       || name in (editsOf()?.typed ?? {})
       || (byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none'))
       || (name === 'networks' && valueOf('presence') === 'network')

@@ -25,22 +25,22 @@ const commonPresets = ['two-hours-at-a-time', 'today-and-tomorrow', 'before-the-
 /** @type {Preset[] | undefined} */
 let presets;
 
-/** @param {(scope: Scope) => unknown} turnTo */
-export const choosePreset = (turnTo) =>
+/** @param {(scope: Scope) => unknown} selectScope */
+export const choosePreset = (selectScope) =>
   attempt(async () => {
     presets ??= await Promise.all(
       Object.keys(texts)
         .filter((key) => key.startsWith(titlePrefix))
         .map(load),
     );
-    const all = presets;
+    const loadedPresets = presets;
     const list = (/** @type {boolean} */ areCommon) => html`
-    <ul class="people rule-presets">${all
+    <ul class="people rule-presets">${loadedPresets
       .filter(({ name }) => commonPresets.includes(name) === areCommon)
       .map(
         (each) => html`
       <li><button type="button" value=${each.name} ?autofocus=${each.name === commonPresets[0]}
-        @click=${() => showPreset(each, turnTo)}>${each.title} <small>${summary(each)}</small></button></li>`,
+        @click=${() => showPreset(each, selectScope)}>${each.title} <small>${summary(each)}</small></button></li>`,
       )}</ul>`;
     open(() =>
       form(
@@ -69,12 +69,14 @@ const lines = (part) =>
  * @param {Preset} preset
  */
 function summary({ parts }) {
-  const [largest] = parts.map(lines).sort((one, other) => other.length - one.length);
-  return largest.slice(0, summaryRulesMax).join(' · ') + (parts.length > 1 || largest[summaryRulesMax] ? ' …' : '');
+  const [largestPart] = parts.map(lines).sort((one, other) => other.length - one.length);
+  return (
+    largestPart.slice(0, summaryRulesMax).join(' · ') + (parts.length > 1 || largestPart[summaryRulesMax] ? ' …' : '')
+  );
 }
 
-/** @param {Preset} preset @param {(scope: Scope) => unknown} turnTo */
-const showPreset = ({ title, parts }, turnTo) =>
+/** @param {Preset} preset @param {(scope: Scope) => unknown} selectScope */
+const showPreset = ({ title, parts }, selectScope) =>
   open(() =>
     form(
       title,
@@ -93,24 +95,24 @@ const showPreset = ({ title, parts }, turnTo) =>
       {
         text: say('rules.use-preset'),
         send: async (values) => {
-          const chosen = parts.flatMap((part, index) => {
+          const chosenParts = parts.flatMap((part, index) => {
             const scope = chosenScope(part, (name) => values[`${index}-${name}`]);
             const weekdays = part.weekdays ? checkedWeekdays(values, `${index}-`) : draft.scope.weekdays;
             return scope && (!part.weekdays || weekdays?.length)
               ? [{ part, scope: scopeOf({ ...scope, weekdays }) }]
               : [];
           });
-          if (!chosen.length) {
+          if (!chosenParts.length) {
             throw invalid(say('rules.preset-incomplete'));
           }
-          chosen.forEach(({ part, scope }) =>
+          chosenParts.forEach(({ part, scope }) =>
             namesIn(part).forEach((name) => edit(name, part[name], undefined, scope)),
           );
           close();
-          await turnTo(chosen[0].scope);
+          await selectScope(chosenParts[0].scope);
         },
       },
-      html`<button type="button" @click=${() => choosePreset(turnTo)}>${say('rules.other-presets')}</button>`,
+      html`<button type="button" @click=${() => choosePreset(selectScope)}>${say('rules.other-presets')}</button>`,
     ),
   );
 
@@ -133,15 +135,15 @@ const targetFields = (part, prefix) => html`
 
 /**
  * Returns the scope that staff chose for a part, or undefined if they left its fields empty.
- * @param {Rules} part @param {(name: string) => string} entered
+ * @param {Rules} part @param {(name: string) => string} readField
  * @returns {Scope | undefined}
  */
-function chosenScope(part, entered) {
+function chosenScope(part, readField) {
   const names = placeholders(part);
-  if (names.length && !names.some(entered)) {
+  if (names.length && !names.some(readField)) {
     return undefined;
   }
-  const scope = { ...draft.scope, ...Object.fromEntries(names.map((name) => [name, entered(name)])) };
+  const scope = { ...draft.scope, ...Object.fromEntries(names.map((name) => [name, readField(name)])) };
   if (part.first_day) {
     checkDays(scope);
   }

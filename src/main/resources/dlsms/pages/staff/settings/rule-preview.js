@@ -67,18 +67,18 @@ export function refreshEffect() {
     return;
   }
   latestTrial = { edits: fingerprint() };
-  const mine = latestTrial;
+  const thisTrial = latestTrial;
   setTimeout(async () => {
-    if (mine !== latestTrial || !unsaved().length) {
+    if (thisTrial !== latestTrial || !unsaved().length) {
       return;
     }
     try {
-      mine.trial = await tryChanges();
+      thisTrial.trial = await tryChanges();
     } catch (error) {
       if (!(error instanceof Problem)) {
         throw error;
       }
-      mine.error = error.message;
+      thisTrial.error = error.message;
     }
     show();
   }, debounceMillis);
@@ -89,17 +89,17 @@ export function effect() {
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
   }
-  const { reservation_count: all, refused_count: refused } = trial;
-  if (!all) {
+  const { reservation_count: totalCount, refused_count: refusedCount } = trial;
+  if (!totalCount) {
     return nothing;
   }
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
   const hasFutureDays = unsaved().some((each) => (edited(each.scope).first_day ?? '') > date(libraryNow()));
   return html`
     ${hasFutureDays ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
-    <p>${refused ? count('rules.effect', all, { refused }) : say('rules.effect-none')}</p>
+    <p>${refusedCount ? count('rules.effect', totalCount, { refused: refusedCount }) : say('rules.effect-none')}</p>
     ${
-      refused
+      refusedCount
         ? html`<ul>${trial.reasons?.map(
             (each) => html`
       <li>${say(refusalTextKeys[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`,
@@ -117,20 +117,20 @@ export function effect() {
 
 /** Renders the selected scope's rules as the students' page will, leaving out values that are still being typed. */
 export function studentText() {
-  const from = layers();
+  const ruleLayers = layers();
   /** @type {import('./rule-draft.js').Rules} */
   const rules = { sources: [] };
   for (const name of ruleNames) {
-    const source = sourceOf(name, from);
+    const source = sourceOf(name, ruleLayers);
     if (source && !valueError(name, source[name])) {
-      const since = changedFields(source).includes(name) ? undefined : setTime(name, source);
+      const setAt = changedFields(source).includes(name) ? undefined : setTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? normaliseList(name, source[name]) : source[name];
       rules.sources?.push(
         /** @type {import('../desk.js').Schemas['RuleSource']} */ ({
           ...scopeOf(source),
           rule: name,
           explanation: source.explanation,
-          set_time: since,
+          set_time: setAt,
         }),
       );
     }

@@ -39,28 +39,30 @@ export const focusRule = (name) => document.getElementById(`rule-${name}`)?.focu
 
 /** @param {string} name @param {Rules[]} layers the rules of the selected scope, and those that it inherits */
 export function ruleRow(name, layers) {
-  const { choices, byDefault, example } = catalogue[name];
-  const own = layers[0][name];
+  const { choices, byDefault: defaultValue, example } = catalogue[name];
+  const ownValue = layers[0][name];
   const parent = sourceOf(name, layers.slice(1));
-  const inherited = parent?.[name] ?? byDefault;
+  const inheritedValue = parent?.[name] ?? defaultValue;
   const isChanged = changedFields().includes(name);
-  const error = valueError(name, own);
+  const error = valueError(name, ownValue);
   const warning = error || noEffectReason(name, layers);
   return html`
-    <li data-rule=${name} class=${isChanged ? 'is-changed' : own === undefined ? 'is-inherited' : ''}>
+    <li data-rule=${name} class=${isChanged ? 'is-changed' : ownValue === undefined ? 'is-inherited' : ''}>
       <div><label id="label-${name}" for="rule-${name}">${ruleLabel(name)}</label>
         <p class="small" id="hint-${name}">${ruleHint(name)} ${example && say('rules.example', { example })}</p></div>
       <div class="rule-value ${isText(name) ? 'is-list' : ''}">
-        ${choices ? choice(name, own, inherited, layers) : input(name, own, inherited)}</div>
-      <p class="small rule-origin"><span id="origin-${name}">${origin(name, own, parent)}</span>
+        ${choices ? choice(name, ownValue, inheritedValue, layers) : input(name, ownValue, inheritedValue)}</div>
+      <p class="small rule-origin"><span id="origin-${name}">${origin(name, ownValue, parent)}</span>
         ${
           isChanged
             ? action(name, say('staff.undo'), saved()?.[name])
-            : own !== undefined
+            : ownValue !== undefined
               ? action(name, say('staff.remove'), undefined)
               : nothing
         }
-        ${isText(name) && inherited && own === undefined ? action(name, say('rules.turn-off'), '') : nothing}</p>
+        ${
+          isText(name) && inheritedValue && ownValue === undefined ? action(name, say('rules.turn-off'), '') : nothing
+        }</p>
       <p class="small rule-warning ${error ? 'is-error' : ''}" id="warning-${name}" ?hidden=${!warning}>${warning}</p>
     </li>`;
 }
@@ -70,90 +72,90 @@ export function ruleRow(name, layers) {
  * @param {string} name @param {Rules[]} layers
  */
 function noEffectReason(name, layers) {
-  const { needs } = catalogue[name];
-  if (needs && layers[0][name] && !sourceOf(needs, layers)) {
-    return say('rules.needs', { rule: ruleLabel(needs) });
+  const { needs: requiredRule } = catalogue[name];
+  if (requiredRule && layers[0][name] && !sourceOf(requiredRule, layers)) {
+    return say('rules.needs', { rule: ruleLabel(requiredRule) });
   }
-  const today = isLimitedToDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
-  return today && isLimitedToDays(today)
-    ? say('rules.overridden', { value: valueText(name, today[name]), scope: scopeName(today) })
+  const todaySource = isLimitedToDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
+  return todaySource && isLimitedToDays(todaySource)
+    ? say('rules.overridden', { value: valueText(name, todaySource[name]), scope: scopeName(todaySource) })
     : '';
 }
 
-/** @param {string} name @param {Value} own @param {Rules} [parent] */
-function origin(name, own, parent) {
-  const { byDefault } = catalogue[name];
+/** @param {string} name @param {Value} ownValue @param {Rules} [parent] */
+function origin(name, ownValue, parent) {
+  const { byDefault: defaultValue } = catalogue[name];
   if (changedFields().includes(name)) {
-    const before = saved()?.[name] ?? parent?.[name] ?? byDefault;
-    return before === undefined ? say('rules.new') : say('rules.was', { value: valueText(name, before) });
+    const previousValue = saved()?.[name] ?? parent?.[name] ?? defaultValue;
+    return previousValue === undefined ? say('rules.new') : say('rules.was', { value: valueText(name, previousValue) });
   }
-  if (own !== undefined) {
-    const since = setTime(name, draft.scope);
-    return since ? say('rules.since', { day: fullDate(time(since)) }) : '';
+  if (ownValue !== undefined) {
+    const setAt = setTime(name, draft.scope);
+    return setAt ? say('rules.since', { day: fullDate(time(setAt)) }) : '';
   }
   if (parent) {
     return parent.branch || parent.group || isLimitedToDays(parent)
       ? say('rules.from', { scope: scopeName(parent) })
       : say('rules.from-all');
   }
-  return say(byDefault === undefined ? 'rules.not-set' : 'rules.default');
+  return say(defaultValue === undefined ? 'rules.not-set' : 'rules.default');
 }
 
-/** @param {string} name @param {string} text @param {Value} next */
-const action = (name, text, next) => html`
+/** @param {string} name @param {string} text @param {Value} newValue */
+const action = (name, text, newValue) => html`
   <button type="button" class="rule-link" aria-describedby="label-${name}"
     @click=${() => {
-      change(name, next);
+      change(name, newValue);
       focusRule(name);
     }}>${text}</button>`;
 
-/** @param {string} name @param {Value} next @param {Typed} [typed] */
-function change(name, next, typed) {
-  edit(name, next, typed);
+/** @param {string} name @param {Value} newValue @param {Typed} [rawInput] */
+function change(name, newValue, rawInput) {
+  edit(name, newValue, rawInput);
   show();
 }
 
 /** @param {string} name */
 const describedByIds = (name) => `unit-${name} hint-${name} origin-${name} warning-${name}`;
 
-/** @param {string} name @param {Value} own @param {Value} inherited @param {Rules[]} layers */
-function choice(name, own, inherited, layers) {
-  const { choices = [], needs, brings = {} } = catalogue[name];
+/** @param {string} name @param {Value} ownValue @param {Value} inheritedValue @param {Rules[]} layers */
+function choice(name, ownValue, inheritedValue, layers) {
+  const { choices = [], needs: requiredRule, brings: suggestedValues = {} } = catalogue[name];
   const choose = (/** @type {Event} */ event) => {
-    const next = choices.find((each) => String(each) === value(event));
-    if (next && needs && !sourceOf(needs, layers)) {
-      Object.keys(brings)
+    const newValue = choices.find((each) => String(each) === value(event));
+    if (newValue && requiredRule && !sourceOf(requiredRule, layers)) {
+      Object.keys(suggestedValues)
         .filter((other) => !sourceOf(other, layers))
-        .forEach((other) => edit(other, brings[other]));
+        .forEach((other) => edit(other, suggestedValues[other]));
     }
-    change(name, next);
+    change(name, newValue);
   };
   return html`
     <select id="rule-${name}" name=${name} aria-describedby=${describedByIds(name)} @input=${choose}>
-      <option value="" .selected=${own === undefined}>${
-        inherited === undefined ? '–' : `(${valueText(name, inherited)})`
+      <option value="" .selected=${ownValue === undefined}>${
+        inheritedValue === undefined ? '–' : `(${valueText(name, inheritedValue)})`
       }</option>
       ${choices.map(
         (each) => html`
-        <option value=${String(each)} .selected=${own === each}>${valueText(name, each)}</option>`,
+        <option value=${String(each)} .selected=${ownValue === each}>${valueText(name, each)}</option>`,
       )}</select>`;
 }
 
-/** @param {string} name @param {Value} own @param {Value} inherited */
-function input(name, own, inherited) {
+/** @param {string} name @param {Value} ownValue @param {Value} inheritedValue */
+function input(name, ownValue, inheritedValue) {
   const { kind, max, units = [] } = catalogue[name];
-  const typed = editsOf()?.typed[name];
-  const unit = typed?.unit ?? bestUnit(name, own ?? inherited);
+  const rawInput = editsOf()?.typed[name];
+  const unit = rawInput?.unit ?? bestUnit(name, ownValue ?? inheritedValue);
   const toFieldValue = (/** @type {Value} */ each) =>
     String(typeof each === 'number' ? Number((each / unitSize(name, unit)).toFixed(2)) : (each ?? ''));
-  const text = typed?.text ?? toFieldValue(own);
-  const amount = Number(text || toFieldValue(inherited)) || undefined;
-  const enter = (/** @type {Typed} */ next) => change(name, parse(name, next), next);
+  const text = rawInput?.text ?? toFieldValue(ownValue);
+  const amount = Number(text || toFieldValue(inheritedValue)) || undefined;
+  const enter = (/** @type {Typed} */ newInput) => change(name, parse(name, newInput), newInput);
   return html`
     <input id="rule-${name}" name=${name} inputmode=${kind === 'number' ? 'decimal' : nothing} autocomplete="off"
       dir=${isText(name) ? 'auto' : nothing} maxlength=${kind === 'text' ? max : nothing}
-      aria-describedby=${describedByIds(name)} aria-invalid=${Boolean(valueError(name, own))} .value=${text}
-      placeholder=${(own ?? inherited) === '' ? say('rules.off') : toFieldValue(inherited)}
+      aria-describedby=${describedByIds(name)} aria-invalid=${Boolean(valueError(name, ownValue))} .value=${text}
+      placeholder=${(ownValue ?? inheritedValue) === '' ? say('rules.off') : toFieldValue(inheritedValue)}
       @input=${(/** @type {Event} */ event) => enter({ text: value(event), unit })}>
     ${
       units.length > 1
@@ -172,17 +174,17 @@ function input(name, own, inherited) {
 
 /**
  * Converts an input to the API's value. Text that is not a number is returned as it is, and fails validation.
- * @param {string} name @param {Typed} typed
+ * @param {string} name @param {Typed} rawInput
  */
-function parse(name, typed) {
+function parse(name, rawInput) {
   const { kind } = catalogue[name];
   if (kind === 'text') {
-    return typed.text.trim() || undefined;
+    return rawInput.text.trim() || undefined;
   }
-  const text = (kind === 'list' ? typed.text.replace(/[，、；،]/g, ',') : typed.text.normalize('NFKC')).trim();
+  const text = (kind === 'list' ? rawInput.text.replace(/[，、；،]/g, ',') : rawInput.text.normalize('NFKC')).trim();
   // Three decimals are not accepted, because "1,000" and "1.000" are ambiguous.
   if (kind === 'number' && /^\d+([.,]\d{0,2})?$/.test(text)) {
-    return Number((Number(text.replace(',', '.')) * unitSize(name, typed.unit)).toFixed(2));
+    return Number((Number(text.replace(',', '.')) * unitSize(name, rawInput.unit)).toFixed(2));
   }
   return (kind === 'time' ? text.replace(/^\d:/, '0$&') : text) || undefined;
 }

@@ -10,8 +10,8 @@ import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
-/** @param {(scope: Scope) => unknown} turnTo */
-export function scopeChips(turnTo) {
+/** @param {(scope: Scope) => unknown} selectScope */
+export function scopeChips(selectScope) {
   const scopes = knownScopes({ branch: desk.branch }, draft.scope, ...(desk.branches.length > 1 ? [{}] : []))
     .filter((each) => (each.branch ? each.branch === desk.branch : worksEverywhere()))
     .sort((one, other) => byName(keyOf(one), keyOf(other)));
@@ -19,24 +19,27 @@ export function scopeChips(turnTo) {
     <div class="rule-scopes" role="group" aria-label=${say('rules.scopes')}>
       ${scopes.map(
         (each) => html`
-        <button class="chip" aria-pressed=${isSameScope(each, draft.scope)} @click=${() => turnTo(each)}>${scopeName(
+        <button class="chip" aria-pressed=${isSameScope(
+          each,
+          draft.scope,
+        )} @click=${() => selectScope(each)}>${scopeName(
           each,
         )}${changedFields(each).length ? unsavedMark() : nothing}</button>`,
       )}
-      <button class="chip add-scope" @click=${() => addScope(turnTo)}>+ ${say('rules.add-scope')}</button></div>`;
+      <button class="chip add-scope" @click=${() => addScope(selectScope)}>+ ${say('rules.add-scope')}</button></div>`;
 }
 
 const unsavedMark = () => html`<i role="img" aria-label=${say('rules.unsaved-mark')}></i>`;
 
-/** @param {(scope: Scope) => unknown} turnTo */
-function addScope(turnTo) {
+/** @param {(scope: Scope) => unknown} selectScope */
+function addScope(selectScope) {
   const { branch } = desk;
   const places = [
     ...(worksEverywhere() ? [{ id: 'all', text: say('staff.all-libraries'), branch: '', area: '' }] : []),
     { id: 'branch', text: branchName(), branch, area: '' },
     ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text, branch, area: each.id })),
   ];
-  const current = places.find((each) => each.branch === draft.scope.branch && each.area === draft.scope.area);
+  const currentPlace = places.find((each) => each.branch === draft.scope.branch && each.area === draft.scope.area);
   const groups = [
     ...new Set(
       knownScopes()
@@ -49,7 +52,7 @@ function addScope(turnTo) {
       say('rules.add-scope'),
       html`
     <p>${say('rules.exception-how')}</p>
-    ${select(say('staff.place'), 'place', places, current?.id)}
+    ${select(say('staff.place'), 'place', places, currentPlace?.id)}
     <label class="field">${say('staff.group')}
       <input name="group" list="groups" maxlength="50" autocomplete="off" placeholder=${say('staff.everybody')}></label>
     <datalist id="groups">${groups.map((each) => html`<option value=${each}></option>`)}</datalist>
@@ -63,7 +66,7 @@ function addScope(turnTo) {
             checkDays(rest);
           }
           close();
-          await turnTo({ ...places.find((each) => each.id === place), ...rest, weekdays: checkedWeekdays(rest) });
+          await selectScope({ ...places.find((each) => each.id === place), ...rest, weekdays: checkedWeekdays(rest) });
         },
       },
     ),
@@ -75,10 +78,12 @@ export const dayFields = (prefix = '') => html`
     ${field(say('staff.first-day'), `${prefix}first_day`, '', { type: 'date' })}
     ${field(say('staff.last-day'), `${prefix}last_day`, '', { type: 'date' })}</div>`;
 
-/** @param {string} prefix @param {readonly string[]} chosen */
-export const weekdayBoxes = (prefix = '', chosen = []) => html`
+/** @param {string} prefix @param {readonly string[]} checkedDays */
+export const weekdayBoxes = (prefix = '', checkedDays = []) => html`
   <fieldset class="rule-weekdays"><legend>${say('rules.weekdays')}</legend>
-    ${weekdays.map((day, at) => checkbox(weekday(at + 1, 'short'), prefix + day, chosen.includes(day)))}</fieldset>`;
+    ${weekdays.map((day, at) =>
+      checkbox(weekday(at + 1, 'short'), prefix + day, checkedDays.includes(day)),
+    )}</fieldset>`;
 
 /** Returns the days that staff have ticked in `weekdayBoxes`. @param {Record<string, string>} values */
 export const checkedWeekdays = (values, prefix = '') => weekdays.filter((day) => values[prefix + day]);

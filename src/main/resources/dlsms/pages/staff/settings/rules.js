@@ -71,15 +71,15 @@ async function refresh() {
   const { scope } = draft;
   const day = isLimitedToDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
   const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day });
-  const [inEffect] = await Promise.all([ask(`${branchPath(desk.branch)}/bookingRules?${query}`), loadRules()]);
+  const [effectiveRules] = await Promise.all([ask(`${branchPath(desk.branch)}/bookingRules?${query}`), loadRules()]);
   if (scope === draft.scope) {
-    draft.sources = inEffect.sources ?? [];
+    draft.sources = effectiveRules.sources ?? [];
   }
 }
 
 function editor() {
-  const changes = unsaved().flatMap((each) => changedFields(each.scope)).length;
-  const status = changes ? count('rules.unsaved', changes) : say('rules.saved');
+  const changeCount = unsaved().flatMap((each) => changedFields(each.scope)).length;
+  const status = changeCount ? count('rules.unsaved', changeCount) : say('rules.saved');
   return html`
     <form class="rule-editor" novalidate @submit=${save}>
       <div>
@@ -88,7 +88,7 @@ function editor() {
         ${ruleList()}
         ${draft.scope.first_day || !isEmpty(edited()) || edited().explanation ? scopeDetails() : nothing}
         ${
-          changes
+          changeCount
             ? html`
           <button type="button" class="main rule-jump" @click=${focusStatus}>${say('rules.review')}</button>`
             : nothing
@@ -97,10 +97,10 @@ function editor() {
       <div class="rule-side">
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changedScopes()}
-          <div aria-live="polite">${changes ? effect() : nothing}</div>
+          <div aria-live="polite">${changeCount ? effect() : nothing}</div>
           <p class="small">${say('rules.who-is-exempt')}</p>
           ${
-            changes
+            changeCount
               ? html`
             ${field(say('rules.reason'), 'reason')}
             <div class="rule-tools"><button class="main">${say('staff.save')}</button>
@@ -134,20 +134,20 @@ const scopeDetails = () => html`
 /** @param {import('../../words.js').Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
 function textField(label, name) {
   const isDate = name !== 'explanation';
-  const changed = (/** @type {Event} */ event) => {
+  const onInput = (/** @type {Event} */ event) => {
     edit(name, value(event));
     show();
   };
   // Assigning a date input's value would interrupt typing, so it is assigned only if it differs.
   const text = edited()[name] ?? '';
-  const current = /** @type {HTMLInputElement | null} */ (document.getElementById(`rule-${name}`));
-  if (current && current.value !== text) {
-    current.value = text;
+  const input = /** @type {HTMLInputElement | null} */ (document.getElementById(`rule-${name}`));
+  if (input && input.value !== text) {
+    input.value = text;
   }
   return html`
     <label class="field">${say(label)}
       <input id="rule-${name}" name=${name} type=${isDate ? 'date' : 'text'} max=${isDate ? '9999-12-31' : nothing}
-        maxlength="200" autocomplete="off" value=${text} @input=${changed}></label>`;
+        maxlength="200" autocomplete="off" value=${text} @input=${onInput}></label>`;
 }
 
 function removeAll() {

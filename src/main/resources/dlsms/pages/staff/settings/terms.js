@@ -24,9 +24,9 @@ const state = {
 
 /** @param {import('../../terms.js').Terms} terms */
 function useTerms({ version, text, url, translations }) {
-  const empty = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
+  const emptyTranslations = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
   state.version = version;
-  mergeDraft(state, { ...empty, ...translations, text, url });
+  mergeDraft(state, { ...emptyTranslations, ...translations, text, url });
 }
 
 const read = async () => useTerms(await ask('/v1/terms'));
@@ -69,7 +69,7 @@ function editor(saved) {
         ${
           version
             ? html`
-          <button ?disabled=${isEmpty || !isEdited} @click=${correct}>${say('staff.terms-correct')}</button>
+          <button ?disabled=${isEmpty || !isEdited} @click=${saveCorrection}>${say('staff.terms-correct')}</button>
           <button class="quiet" @click=${remove}>${say('staff.terms-remove')}</button>`
             : nothing
         }
@@ -96,16 +96,16 @@ const save = (body) =>
     },
   );
 
-/** @param {boolean} correction */
-async function saveDraft(correction) {
-  const { text, url, ...all } = state.draft;
-  const translated = Object.entries(all).filter(([, each]) => each.trim());
-  if (translated.length && !text.trim()) {
+/** @param {boolean} isCorrection */
+async function saveDraft(isCorrection) {
+  const { text, url, ...allTranslations } = state.draft;
+  const filledTranslations = Object.entries(allTranslations).filter(([, each]) => each.trim());
+  if (filledTranslations.length && !text.trim()) {
     throw new Problem(400, { detail: say('staff.terms-text-missing') });
   }
   // Without this field, the saved translations would stay.
-  const hasAny = translated.length || Object.keys(all).some((tag) => state.saved?.[tag]);
-  return save({ text, url, translations: hasAny ? all : undefined, correction });
+  const hasTranslations = filledTranslations.length || Object.keys(allTranslations).some((tag) => state.saved?.[tag]);
+  return save({ text, url, translations: hasTranslations ? allTranslations : undefined, correction: isCorrection });
 }
 
 /** Publishes the draft. Asks first if the terms have changed but a translation hasn't, because it may be outdated. */
@@ -114,12 +114,12 @@ function publish() {
     saved = {},
     draft: { text, url, ...translations },
   } = state;
-  const unchanged = Object.keys(translations).filter((tag) => saved[tag] && saved[tag] === translations[tag]);
-  if (!unchanged.length || (text === saved.text && url === saved.url)) {
+  const unchangedTags = Object.keys(translations).filter((tag) => saved[tag] && saved[tag] === translations[tag]);
+  if (!unchangedTags.length || (text === saved.text && url === saved.url)) {
     return attempt(() => saveDraft(false), say('staff.terms-published'));
   }
   document.querySelector('.terms-editor details')?.setAttribute('open', '');
-  const question = say('staff.terms-unchanged', { languages: unchanged.map(languageName).join(', ') });
+  const question = say('staff.terms-unchanged', { languages: unchangedTags.map(languageName).join(', ') });
   return open(() =>
     form(
       say('staff.terms-publish-new'),
@@ -134,7 +134,7 @@ function publish() {
   );
 }
 
-const correct = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
+const saveCorrection = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
 const remove = () =>
   open(() =>

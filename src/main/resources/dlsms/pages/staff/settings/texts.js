@@ -12,7 +12,7 @@ import { load, loaded } from '../view-state.js';
 /** @typedef {Omit<Required<import('../desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
 
 const paragraphKey = 'email:paragraph';
-const shownMax = 30;
+const resultsShownMax = 30;
 const textCharsMax = 2_000;
 const fileBytesMax = 750_000;
 
@@ -50,13 +50,13 @@ export const textsPage = {
 };
 
 /** @param {Entry} entry */
-const isOwn = (entry) => Boolean(entry.problem) || entry.forms.some((each) => each.own_text);
+const isOverridden = (entry) => Boolean(entry.problem) || entry.forms.some((each) => each.own_text);
 
 /** @param {Form} each */
 const effectiveText = (each) => each.own_text || each.default_text;
 
 function languageCard() {
-  const missing = state.texts.filter((each) => each.untranslated).length;
+  const untranslatedCount = state.texts.filter((each) => each.untranslated).length;
   const total = state.texts.filter((each) => each.english).length;
   return html`
     <section class="card">
@@ -67,13 +67,19 @@ function languageCard() {
             ([tag, name]) => html`
             <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`,
           )}</select></label>
-      ${missing ? html`<p class="coverage">${count('texts.missing', missing, { total })}</p>` : nothing}
+      ${
+        untranslatedCount
+          ? html`<p class="coverage">${count('texts.missing', untranslatedCount, { total })}</p>`
+          : nothing
+      }
       <div class="row">
         <button @click=${download}>${say('texts.download')}</button>
         <button @click=${() => upload(state.language)}>${say('texts.upload')}</button>
         <button @click=${() => upload('')}>${say('texts.add')}</button>
         ${
-          state.texts.some(isOwn) ? html`<button class="danger" @click=${remove}>${removalLabel()}</button>` : nothing
+          state.texts.some(isOverridden)
+            ? html`<button class="danger" @click=${remove}>${removalLabel()}</button>`
+            : nothing
         }</div>
     </section>`;
 }
@@ -90,20 +96,20 @@ function paragraphCard() {
 function matchingTexts() {
   const words = toSearchText(state.query).split(/\s+/).filter(Boolean);
   const matches = (/** @type {Entry} */ entry) => {
-    const all = toSearchText(
+    const searchText = toSearchText(
       [entry.key, entry.english, ...entry.forms.flatMap((each) => [each.default_text, each.own_text])].join(' '),
     );
-    return words.every((word) => all.includes(word));
+    return words.every((word) => searchText.includes(word));
   };
   const length = (/** @type {Entry} */ entry) => (words.length ? effectiveText(entry.forms[0]).length : 0);
   return state.texts
-    .filter((each) => (state.showsUntranslated ? each.untranslated : words.length || isOwn(each)))
+    .filter((each) => (state.showsUntranslated ? each.untranslated : words.length || isOverridden(each)))
     .filter((each) => each.key !== paragraphKey && matches(each))
     .sort((one, other) => Number(!one.problem) - Number(!other.problem) || length(one) - length(other));
 }
 
 function searchCard() {
-  const all = matchingTexts();
+  const results = matchingTexts();
   const isSearch = state.query.trim() || state.showsUntranslated;
   return html`
     <section class="card">
@@ -124,9 +130,13 @@ function searchCard() {
           ${say('texts.only-untranslated')}</label>`
           : nothing
       }
-      <p class="small" role="status">${count(isSearch ? 'texts.found' : 'texts.own', all.length)}</p>
-      ${all.length ? html`<ul>${all.slice(0, shownMax).map(row)}</ul>` : nothing}
-      ${all.length > shownMax ? html`<p class="small">${say('texts.more', { shown: shownMax })}</p>` : nothing}
+      <p class="small" role="status">${count(isSearch ? 'texts.found' : 'texts.own', results.length)}</p>
+      ${results.length ? html`<ul>${results.slice(0, resultsShownMax).map(row)}</ul>` : nothing}
+      ${
+        results.length > resultsShownMax
+          ? html`<p class="small">${say('texts.more', { shown: resultsShownMax })}</p>`
+          : nothing
+      }
     </section>`;
 }
 
@@ -135,7 +145,9 @@ const row = (entry) => html`
   <li><button data-key=${entry.key} @click=${() => edit(entry)}>
     <bdi lang=${entry.untranslated ? 'en' : state.language}>${effectiveText(entry.forms[entry.forms.length - 1])}</bdi>
     <small><bdi translate="no">${entry.key}</bdi>
-      ${isOwn(entry) ? html` · <b>${say(entry.problem ? 'texts.unused' : 'texts.changed')}</b>` : nothing}</small>
+      ${
+        isOverridden(entry) ? html` · <b>${say(entry.problem ? 'texts.unused' : 'texts.changed')}</b>` : nothing
+      }</small>
   </button></li>`;
 
 /** Labels a plural form with some of the numbers that use it. @param {Entry} entry @param {Form} each */
@@ -168,7 +180,7 @@ function edit(entry) {
     ${defaultText ? html`<p class="small original">${say('texts.default', { text: defaultText })}</p>` : nothing}
     ${defaultText.includes('{{') ? html`<p class="small">${say('texts.placeholders')}</p>` : nothing}`,
       { text: say('staff.save'), send: save, said: say('texts.saved') },
-      isOwn(entry)
+      isOverridden(entry)
         ? html`
     <button type="button" @click=${() => attempt(() => save({ [entry.key]: '' }), say('texts.saved'))}>
       ${say('texts.reset')}</button>`
@@ -198,8 +210,8 @@ function upload(tag) {
         text: say('staff.save'),
         said: say('texts.saved'),
         send: async (values) => {
-          const typed = values.tag?.replace(/_/g, '-').toLowerCase();
-          if (Object.keys(state.languages).some((each) => each.toLowerCase() === typed)) {
+          const enteredTag = values.tag?.replace(/_/g, '-').toLowerCase();
+          if (Object.keys(state.languages).some((each) => each.toLowerCase() === enteredTag)) {
             throw new Problem(400, { detail: say('texts.exists') });
           }
           const input = /** @type {HTMLInputElement} */ (document.querySelector('dialog [type=file]'));
@@ -234,14 +246,14 @@ function remove() {
 
 /**
  * Sends a change. A refusal shows the server's message, which names the keys.
- * @param {string} to @param {string} verb @param {object} body
+ * @param {string} requestPath @param {string} verb @param {object} body
  */
-async function change(to, verb, body) {
-  const changed = await ask(to, { verb, body }).catch((error) => {
+async function change(requestPath, verb, body) {
+  const response = await ask(requestPath, { verb, body }).catch((error) => {
     throw error.reason === 'BAD_VALUE'
       ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
       : error;
   });
-  await read(changed.language);
+  await read(response.language);
   close();
 }

@@ -21,10 +21,10 @@ const suggestions = 'supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZo
  */
 function validate(event) {
   const input = /** @type {HTMLInputElement} */ (event.target);
-  const typed = input.value.trim();
+  const enteredZone = input.value.trim();
   try {
-    const { timeZone } = Intl.DateTimeFormat(undefined, { timeZone: typed || undefined }).resolvedOptions();
-    if (timeZone.toLowerCase() === typed.toLowerCase()) {
+    const { timeZone } = Intl.DateTimeFormat(undefined, { timeZone: enteredZone || undefined }).resolvedOptions();
+    if (timeZone.toLowerCase() === enteredZone.toLowerCase()) {
       input.value = timeZone;
     }
     input.setCustomValidity('');
@@ -37,10 +37,10 @@ function validate(event) {
  * @param {string} zone
  * @param {{label?: string, inherited?: string}} [how] with an inherited zone, the field may stay empty
  */
-export const zoneField = (zone, { label = say('staff.time-zone'), inherited } = {}) => html`
+export const zoneField = (zone, { label = say('staff.time-zone'), inherited: inheritedZone } = {}) => html`
   <label class="field">${label}
-    <input name="time_zone" list="zones" autocomplete="off" dir="ltr" ?required=${!inherited}
-      placeholder=${inherited ?? nothing} .value=${zone} @input=${validate}></label>
+    <input name="time_zone" list="zones" autocomplete="off" dir="ltr" ?required=${!inheritedZone}
+      placeholder=${inheritedZone ?? nothing} .value=${zone} @input=${validate}></label>
   <datalist id="zones">${suggestions.map((each) => html`<option value=${each}></option>`)}</datalist>`;
 
 /**
@@ -50,8 +50,8 @@ export const zoneField = (zone, { label = say('staff.time-zone'), inherited } = 
  * @param {string} zone
  */
 function withZone(hours, branch, zone) {
-  const own = hours.find((each) => each.branch === branch && !each.area);
-  return { branch, time_zone: zone, week: own?.week, closed_all_week: own?.closed_all_week };
+  const branchHours = hours.find((each) => each.branch === branch && !each.area);
+  return { branch, time_zone: zone, week: branchHours?.week, closed_all_week: branchHours?.closed_all_week };
 }
 
 /**
@@ -60,18 +60,18 @@ function withZone(hours, branch, zone) {
  * @param {string} [zone]
  */
 export async function setUpNewBranches(zone) {
-  const before = desk.branches.map((each) => each.id);
+  const oldBranchIds = desk.branches.map((each) => each.id);
   await refreshBranches();
-  const added = desk.branches.map((each) => each.id).filter((id) => !before.includes(id));
+  const newBranchIds = desk.branches.map((each) => each.id).filter((id) => !oldBranchIds.includes(id));
   try {
-    const hours = added.length ? await allHours() : [];
-    for (const branch of added) {
+    const hours = newBranchIds.length ? await allHours() : [];
+    for (const branch of newBranchIds) {
       if (zone && zoneOf(hours, branch) !== zone) {
         await ask('/v1/openingHours:set', { verb: 'POST', body: withZone(hours, branch, zone) });
       }
     }
   } finally {
-    await (added.length ? selectBranch(added[0]) : refreshAreas());
+    await (newBranchIds.length ? selectBranch(newBranchIds[0]) : refreshAreas());
     close();
   }
 }

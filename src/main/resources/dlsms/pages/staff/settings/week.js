@@ -20,26 +20,26 @@ export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...defaultHou
 
 /**
  * @param {{branch: string, area: string, time_zone: string}} place
- * @param {Partial<OpeningHours> | undefined} set the hours to start from
+ * @param {Partial<OpeningHours> | undefined} initialHours the hours to start from
  * @param {string} inheritedText a description of the inherited hours
- * @param {() => Promise<void>} done reloads the page, so that the form never reopens with the old hours
+ * @param {() => Promise<void>} onSaved reloads the page, so that the form never reopens with the old hours
  */
-export function editWeek(place, set, inheritedText, done) {
+export function editWeek(place, initialHours, inheritedText, onSaved) {
   /**
    * The opening periods of each weekday.
    * @type {Span[][]}
    */
   const week = weekdays.map((day) =>
-    (set?.week ?? []).filter((each) => each.days?.some((one) => one === day)).map(span),
+    (initialHours?.week ?? []).filter((each) => each.days?.some((one) => one === day)).map(span),
   );
   /**
    * Whether an empty week means "closed" or "inherited". Staff must choose explicitly, to prevent accidental closing or
    * opening.
    */
-  let emptyWeekMeaning = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
+  let emptyWeekMeaning = initialHours?.closed_all_week ? 'closed' : initialHours?.week?.length ? '' : 'wider';
   const isEmpty = () => week.every((spans) => !spans.length);
   /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
-  const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
+  const createSpan = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
     spans.length ? { opens: '', closes: '' } : { ...(week[Math.max(day - 1, 0)][0] ?? defaultHours) };
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`
     <tr><th scope="row">${weekdayName(day)}</th><td>${spanFields(spans, weekdayName(day))}
@@ -49,7 +49,7 @@ export function editWeek(place, set, inheritedText, done) {
           : html`
         <span class="small">${isEmpty() && emptyWeekMeaning !== 'closed' ? '–' : say('staff.closed')}</span>`
       }</td>
-      <td>${addButton(weekdayName(day), () => spans.push(next(spans, day)))}</td></tr>`;
+      <td>${addButton(weekdayName(day), () => spans.push(createSpan(spans, day)))}</td></tr>`;
   const choice = (/** @type {string} */ id, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="without" value=${id} required .checked=${emptyWeekMeaning === id}
       @change=${() => {
@@ -73,7 +73,7 @@ export function editWeek(place, set, inheritedText, done) {
       show();
     }}>${say('staff.like-monday')}</button></div>
     ${zoneField(place.time_zone, { inherited: currentZone() })}
-    ${set === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelBox()}`,
+    ${initialHours === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelBox()}`,
       {
         text: say('staff.save'),
         said: say('staff.said-hours'),
@@ -87,7 +87,7 @@ export function editWeek(place, set, inheritedText, done) {
             week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
           };
           await change.send(body);
-          await done();
+          await onSaved();
           close();
         },
       },

@@ -8,11 +8,11 @@ import { splitList } from '../reservations/slots.js';
 
 /**
  * Returns one sentence if the user is blocked, and one for each current suspension.
- * @param {(place: {branch?: string, area?: string}) => boolean} isOfInterest selects the local suspensions
+ * @param {(place: {branch?: string, area?: string}) => boolean} isRelevant selects the local suspensions
  */
-export function suspensionTexts(isOfInterest = () => true) {
+export function suspensionTexts(isRelevant = () => true) {
   const sentences = currentSuspensions(page.user ?? {})
-    .filter((each) => !each.branch || isOfInterest(each))
+    .filter((each) => !each.branch || isRelevant(each))
     .map(({ branch, area, end_time: end }) =>
       branch
         ? say('me.paused-here', { place: area || branch, day: day(time(end)) })
@@ -25,17 +25,17 @@ export function suspensionTexts(isOfInterest = () => true) {
  * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
  * @param {import('../page.js').BookingRules} rules
  */
-export function exclusionReason({ groups_only: only, groups_excluded: excluded }) {
+export function exclusionReason({ groups_only: allowedGroups, groups_excluded: excludedGroups }) {
   const { role, blocked, group = '' } = page.user ?? {};
-  const lists = (/** @type {string | undefined} */ groups) =>
+  const includesOwnGroup = (/** @type {string | undefined} */ groups) =>
     splitList(groups).map(toSearchText).includes(toSearchText(group));
   return role !== 'STUDENT'
     ? undefined
     : blocked
       ? say('me.blocked')
-      : only && !lists(only)
-        ? say('rule.groups-only', { groups: only })
-        : lists(excluded)
+      : allowedGroups && !includesOwnGroup(allowedGroups)
+        ? say('rule.groups-only', { groups: allowedGroups })
+        : includesOwnGroup(excludedGroups)
           ? say('rule.group-excluded', { group })
           : undefined;
 }
@@ -48,12 +48,12 @@ export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
     branch === page.branch && (!area || area === page.area);
   const reservationsMax = rules.open_reservations_max;
-  const isFull =
+  const isAtLimit =
     reservationsMax
     && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= reservationsMax;
   return page.user?.role !== 'STUDENT'
     ? undefined
     : (exclusionReason(rules)
         ?? suspensionTexts(isHere)[0]
-        ?? (isFull ? say('TOO_MANY_OPEN', { open_reservations_max: reservationsMax }) : undefined));
+        ?? (isAtLimit ? say('TOO_MANY_OPEN', { open_reservations_max: reservationsMax }) : undefined));
 }

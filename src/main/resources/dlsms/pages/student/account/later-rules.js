@@ -18,17 +18,17 @@ const periodsMax = 10;
 const readPeriods = reader(async () => {
   const { branch, area } = page;
   const group = page.user?.group ?? '';
-  const later = (await allRules())
+  const futurePeriods = (await allRules())
     .filter(
       (each) => (each.branch || branch) === branch && (each.area || area) === area && (each.group || group) === group,
     )
     .map((each) => ({ day: each.first_day ?? '', weekdays: each.weekdays ?? [] }))
     .filter(({ day }) => day > date(libraryNow()))
     .sort((one, other) => one.day.localeCompare(other.day));
-  const distinct = new Map(later.map((each) => [`${each.day} ${each.weekdays}`, each]));
+  const distinctPeriods = new Map(futurePeriods.map((each) => [`${each.day} ${each.weekdays}`, each]));
   const path = `/v1/branches/${encodeURIComponent(branch)}/bookingRules?area=${encodeURIComponent(area)}`;
   return Promise.all(
-    [...distinct.values()]
+    [...distinctPeriods.values()]
       .slice(0, periodsMax)
       .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })),
   );
@@ -57,12 +57,12 @@ export function currentRules(group) {
     return ruleLists(rulesForUser(page.rules), group);
   }
   /** @type {Map<string, string[]>} */
-  const alike = new Map();
+  const daysByRules = new Map();
   for (const day of week) {
     const key = JSON.stringify(rulesOn(day));
-    alike.set(key, [...(alike.get(key) ?? []), day]);
+    daysByRules.set(key, [...(daysByRules.get(key) ?? []), day]);
   }
-  return [...alike.values()].map(
+  return [...daysByRules.values()].map(
     (days) => html`
     <h3>${weekdayList(days.map(weekdayOf))}</h3>${ruleLists(rulesForUser(rulesOn(days[0])), group)}`,
   );

@@ -86,9 +86,9 @@ const removeSecondFactor = () =>
  * @param {Event} event
  */
 async function chooseLanguage(event) {
-  const next = /** @type {HTMLSelectElement} */ (event.target).value;
-  await setEmailLanguage(next).catch(() => {});
-  speak(next);
+  const newLanguage = /** @type {HTMLSelectElement} */ (event.target).value;
+  await setEmailLanguage(newLanguage).catch(() => {});
+  speak(newLanguage);
 }
 
 /** How often each section that loads its own data has been closed. Reopening a section reloads it. */
@@ -140,7 +140,7 @@ export function meTab() {
   const methods = page.asOf ? undefined : signInMethods(show);
   const password = newPasswordOptions(methods);
   const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
-  const misses = user.no_show_times?.length ?? 0;
+  const noShowCount = user.no_show_times?.length ?? 0;
   const branch = page.branches.find((each) => each.id === page.branch);
   const area = areaOf();
   return html`
@@ -155,7 +155,7 @@ export function meTab() {
           ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
         </dl>
         ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
-        ${misses ? html`<p>${count('me.missed', misses)}</p>` : nothing}
+        ${noShowCount ? html`<p>${count('me.missed', noShowCount)}</p>` : nothing}
       </section>
       <section class="card">
         <h2>${say('me.rules')}</h2>

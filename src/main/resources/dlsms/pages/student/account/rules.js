@@ -13,7 +13,7 @@ import { isWalkInOnly, splitList } from '../reservations/slots.js';
  */
 
 /** The least restrictive value of each rule. A rule with this value is not shown. */
-const leastRestrictive = {
+const unrestrictedValues = {
   minutes_max: 1_440,
   start_step_minutes: 1,
   ahead_days_max: 366,
@@ -35,9 +35,9 @@ const leastRestrictive = {
 };
 
 /** With this value of `check_in_late_minutes`, no seat is ever released. */
-const neverLate = 1_440;
+const noDeadlineMinutes = 1_440;
 
-const proofs = /** @type {const} */ ({
+const proofTextKeys = /** @type {const} */ ({
   network: 'rule.presence-network',
   code: 'rule.presence-code',
   desk: 'rule.presence-desk',
@@ -108,7 +108,7 @@ const startSentences = ({ ahead_days_max: days, ...rules }) =>
 
 /** @param {BookingRules} rules @returns {Sentences} */
 function limitSentences(rules) {
-  const ofPeriods = {
+  const quotaSentences = {
     day_minutes_max: durationSentence('rule.day-minutes', rules.day_minutes_max),
     day_reservations_max: countSentence('rule.day', rules.day_reservations_max),
     week_minutes_max: durationSentence('rule.week-minutes', rules.week_minutes_max),
@@ -118,14 +118,14 @@ function limitSentences(rules) {
     term_minutes_max: durationSentence('rule.term-minutes', rules.term_minutes_max),
     term_reservations_max: countSentence('rule.term', rules.term_reservations_max),
   };
-  const hasQuota = Object.values(ofPeriods).some(Boolean);
-  // a leap year, to allow 02-29
+  const hasQuota = Object.values(quotaSentences).some(Boolean);
+  // Use 2000, a leap year, so that 02-29 is a valid date.
   const terms = splitList(rules.term_starts || '01-01').map((each) => formatDate(`2000-${each}`));
   return {
     seats_at_a_time_max: countSentence('rule.at-a-time', rules.seats_at_a_time_max),
     open_reservations_max: countSentence('rule.open', rules.open_reservations_max),
     gap_minutes: durationSentence('rule.gap', rules.gap_minutes),
-    ...ofPeriods,
+    ...quotaSentences,
     week_start:
       (rules.week_minutes_max || rules.week_reservations_max)
       && rules.week_start
@@ -142,18 +142,18 @@ function limitSentences(rules) {
 /** @param {BookingRules} rules @returns {Sentences} */
 function presenceSentences(rules) {
   const proof = /** @type {import('../../words.js').Text | undefined} */ (
-    proofs[/** @type {'code'} */ (rules.presence)]
+    proofTextKeys[/** @type {'code'} */ (rules.presence)]
   );
   const mealMinutes = rules.meal_away_minutes;
   const hasBreaks = rules.away_minutes || mealMinutes;
-  const checksIn = !rules.no_check_in && !isWalkInOnly(rules); // sitting down includes the check-in
+  const needsCheckIn = !rules.no_check_in && !isWalkInOnly(rules); // sitting down includes the check-in
   return {
     no_check_in: rules.no_check_in && say('rule.no-check-in'),
     check_in_early_minutes:
-      checksIn && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
+      needsCheckIn && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
     check_in_late_minutes:
-      checksIn
-      && rules.check_in_late_minutes !== neverLate
+      needsCheckIn
+      && rules.check_in_late_minutes !== noDeadlineMinutes
       && inMinutes('rule.late', rules.check_in_late_minutes || 15),
     presence: proof && say(proof),
     away_minutes: durationSentence('rule.away', rules.away_minutes),
@@ -200,12 +200,12 @@ const waitlistSentences = (rules) => ({
  * Describes when a rule applies and why.
  * @param {import('dlsms/api').components['schemas']['RuleSource']} [source]
  */
-function origin(source) {
-  const { first_day: first, last_day: last, weekdays, set_time: set, explanation } = source ?? {};
+function describeSource(source) {
+  const { first_day: first, last_day: last, weekdays, set_time: setTime, explanation } = source ?? {};
   return [
     first && last
       ? say('rule.days', { first: formatDate(first, 'numeric'), last: formatDate(last, 'numeric') })
-      : set && say('rule.since', { day: formatDate(date(time(set)), 'numeric') }),
+      : setTime && say('rule.since', { day: formatDate(date(time(setTime)), 'numeric') }),
     weekdays?.length && say('rule.weekdays', { days: weekdayList(weekdays) }),
     explanation && say('news.reason', { reason: explanation }),
   ]
@@ -215,16 +215,16 @@ function origin(source) {
 
 /**
  * Returns the rules' sentences, each with the name of its rule.
- * @param {BookingRules} all
+ * @param {BookingRules} allRules
  * @param {string} group the user's group
  * @param {boolean} [includesUnrestricted] whether to include values that restrict nothing
  */
-function sentencesOf(all, group, includesUnrestricted) {
+function sentencesOf(allRules, group, includesUnrestricted) {
   /** @type {BookingRules} */
   const rules = Object.fromEntries(
-    Object.entries(all).filter(
+    Object.entries(allRules).filter(
       ([name, value]) =>
-        includesUnrestricted || value !== leastRestrictive[/** @type {keyof typeof leastRestrictive} */ (name)],
+        includesUnrestricted || value !== unrestrictedValues[/** @type {keyof typeof unrestrictedValues} */ (name)],
     ),
   );
   return [
@@ -262,15 +262,17 @@ export function ruleLists(rules, group, from, weekdays = []) {
     rules.sources?.filter((each) => from && each.first_day === from && String(each.weekdays ?? '') === String(weekdays))
     ?? [];
   // A sentence can mention several rules. To find a period's sentences, remove its rules and see which ones change.
-  const others = Object.fromEntries(
+  const otherRules = Object.fromEntries(
     Object.entries(rules).filter(([name]) => !startingRules.some((each) => each.rule === name)),
   );
-  const unchanged = from ? sentencesOf(others, group, true).map(([, each]) => each) : [];
-  const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchanged.includes(each));
+  const unchangedSentences = from ? sentencesOf(otherRules, group, true).map(([, each]) => each) : [];
+  const sentences = sentencesOf(rules, group, Boolean(from)).filter(([, each]) => !unchangedSentences.includes(each));
   /** @type {Map<string, unknown[]>} */
   const lists = new Map();
   for (const [name, sentence] of sentences) {
-    const note = origin(from ? (startingRules.find((each) => each.rule === name) ?? startingRules[0]) : sourceOf(name));
+    const note = describeSource(
+      from ? (startingRules.find((each) => each.rule === name) ?? startingRules[0]) : sourceOf(name),
+    );
     lists.set(note, [...(lists.get(note) ?? []), sentence]);
   }
   return [...lists].map(

@@ -30,7 +30,7 @@ let isPasswordFormOpen = false;
 let wantsToStaySignedIn = false;
 
 /** @type {(() => unknown) | undefined} renders the forms for a forgotten password while they are open */
-let reset;
+let renderPasswordReset;
 
 const methodForms = /** @type {const} */ ({
   password: { path: '/v1/sessions', button: 'enter.sign-in' },
@@ -60,10 +60,10 @@ function enterAfterSignIn() {
   return enterWithRetries();
 }
 
-/** @param {Way} other @param {string} text */
-const methodButton = (other, text) => html`
+/** @param {Way} method @param {string} text */
+const methodButton = (method, text) => html`
   <button class="quiet" type="button" @click=${() => {
-    selectedMethod = other;
+    selectedMethod = method;
     page.notice = '';
     show();
   }}>${text}</button>`;
@@ -71,28 +71,28 @@ const methodButton = (other, text) => html`
 /** @param {import('../../session.js').SignInWays} methods */
 const startPasswordReset = (methods) =>
   attempt(async () => {
-    reset = await passwordReset({
+    renderPasswordReset = await passwordReset({
       ways: methods,
       idLabel: say('me.student-id'),
       attempt,
       enter: enterAfterSignIn,
       leave: () => {
-        reset = undefined;
+        renderPasswordReset = undefined;
       },
     });
   });
 
 /** @param {Event} event */
-function chooseToStay(event) {
+function onStaySignedInChange(event) {
   wantsToStaySignedIn = /** @type {HTMLInputElement} */ (event.target).checked;
   show();
 }
 
 /** @param {import('../../session.js').SignInWays} methods */
-const stayBox = (methods) =>
+const staySignedInBox = (methods) =>
   methods.stay_signed_in_days
     ? html`
-  <label class="tick stay"><input type="checkbox" .checked=${wantsToStaySignedIn} @change=${chooseToStay}>
+  <label class="tick stay"><input type="checkbox" .checked=${wantsToStaySignedIn} @change=${onStaySignedInChange}>
     <span>${say('enter.stay')} <small>${say('enter.stay-where')}</small></span></label>`
     : nothing;
 
@@ -109,7 +109,7 @@ export function signIn(notice) {
     ${
       methods?.university
         ? html`
-      ${stayBox(methods)}
+      ${staySignedInBox(methods)}
       <p class="university" @click=${() =>
         saveReturnFragment(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
         ${universityLinks(methods, location.pathname, wantsToStaySignedIn)}</p>
@@ -125,7 +125,9 @@ export function signIn(notice) {
         : nothing
     }
     ${
-      methods?.passwords && (isPasswordFormOpen || !methods.university) ? (reset?.() ?? passwordForm(methods)) : nothing
+      methods?.passwords && (isPasswordFormOpen || !methods.university)
+        ? (renderPasswordReset?.() ?? passwordForm(methods))
+        : nothing
     }
     ${freeByArea()}
     ${methods?.needs_first_account ? html`<a href="/staff">${say('enter.set-up')}</a>` : nothing}
@@ -156,7 +158,7 @@ const passwordForm = (methods) => html`
           selectedMethod === 'password' ? 1 : newPasswordOptions(methods).min
         }
           autocomplete=${selectedMethod === 'password' ? 'current-password' : 'new-password'}></label>
-      ${methods.university ? nothing : stayBox(methods)}
+      ${methods.university ? nothing : staySignedInBox(methods)}
       <button class="main wide">${say(methodForms[selectedMethod].button)}</button>
     </form>
     ${

@@ -9,7 +9,7 @@ import { page, show } from '../page.js';
 
 const cacheMillis = 15_000;
 
-const cached = {
+const cache = {
   at: -Infinity,
   /** @type {Place[]} */
   branches: [],
@@ -20,12 +20,12 @@ const cached = {
 
 /** Refreshes the free-seat counts. If that fails, the old counts are removed because they would mislead. */
 function refreshFreeCounts() {
-  if (performance.now() - cached.at > cacheMillis) {
-    cached.at = performance.now();
+  if (performance.now() - cache.at > cacheMillis) {
+    cache.at = performance.now();
     ask('/v1/free', { token: '' })
       .catch(() => ({ branches: [] }))
       .then(({ branches }) => {
-        cached.branches = branches;
+        cache.branches = branches;
         show();
       });
   }
@@ -33,29 +33,29 @@ function refreshFreeCounts() {
 
 export function title() {
   const { desk } = page;
-  if (desk !== cached.desk) {
-    Object.assign(cached, { desk, label: '' });
+  if (desk !== cache.desk) {
+    Object.assign(cache, { desk, label: '' });
     if (desk) {
       // an unknown seat is reported after sign-in
       ask(`/v1/seats/${desk}/label`, { token: '' }).then(
         ({ label }) => {
-          cached.label = label;
+          cache.label = label;
           show();
         },
         () => {},
       );
     }
   }
-  return cached.label ? say('welcome.sit', { seat: cached.label }) : say('seats.title');
+  return cache.label ? say('welcome.sit', { seat: cache.label }) : say('seats.title');
 }
 
 /** Returns a sentence with the number of free seats in the whole library. */
 export function totalFreeText() {
   refreshFreeCounts();
-  const free = cached.branches.reduce((sum, each) => sum + each.free, 0);
-  return !cached.branches.length
+  const free = cache.branches.reduce((sum, each) => sum + each.free, 0);
+  return !cache.branches.length
     ? ''
-    : cached.branches.some((each) => each.open)
+    : cache.branches.some((each) => each.open)
       ? count('welcome.free', free)
       : say('welcome.closed');
 }
@@ -70,9 +70,9 @@ const row = ({ name, free, seats, open }) => html`
     <progress max=${seats || 1} value=${free} aria-hidden="true"></progress></li>`;
 
 export const freeByArea = () =>
-  cached.branches.length
+  cache.branches.length
     ? html`
-  <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(cached.branches).map(
+  <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(cache.branches).map(
     (branch) => html`
     <div class="card"><h2>${branch.name}</h2><ul>${sortedByName(branch.areas).map(row)}</ul></div>`,
   )}

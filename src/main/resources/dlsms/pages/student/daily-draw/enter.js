@@ -47,9 +47,9 @@ export const isDrawClosed = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).val
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
   const today = date(libraryNow());
-  const by = deadline(drawTime);
-  const values = { day: day(from), drawDay: day(by), time: clock(by) };
-  return date(by) !== today
+  const entryDeadline = deadline(drawTime);
+  const values = { day: day(from), drawDay: day(entryDeadline), time: clock(entryDeadline) };
+  return date(entryDeadline) !== today
     ? say('daily.title-later', values)
     : date(from) === daysAfter(today, 1)
       ? say('daily.title-tomorrow', values)
@@ -63,7 +63,7 @@ function change(changes) {
 }
 
 /** @param {object} body */
-const enter = (body) =>
+const submitEntry = (body) =>
   act(async () => {
     await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
     page.isAsking = false;
@@ -90,12 +90,14 @@ export function drawPage(wish, area, drawTime) {
       : suggested(area.filter((each) => each.fits).map((each) => each.seat)));
   const weekdays = draft.weekdays ?? entry?.weekdays ?? [];
   const rules = rulesAtRequestedStart();
-  const first = seatsOf(preferences[0]);
-  const isShared = (entry?.people ?? 1) > 1 || (first.length > 0 && first.every((seat) => asksForPeople(seat, rules)));
-  const known = entry ?? (page.people ? { people: page.people, guests: [] } : undefined);
+  const firstChoiceSeats = seatsOf(preferences[0]);
+  const isShared =
+    (entry?.people ?? 1) > 1
+    || (firstChoiceSeats.length > 0 && firstChoiceSeats.every((seat) => asksForPeople(seat, rules)));
+  const initialParty = entry ?? (page.people ? { people: page.people, guests: [] } : undefined);
   const button = entry ? say('daily.update') : say('daily.enter');
   const send = (people = {}) =>
-    enter({ start_time: wish.from, end_time: wish.until, preferences, weekdays, ...people });
+    submitEntry({ start_time: wish.from, end_time: wish.until, preferences, weekdays, ...people });
   return html`
     <main class="daily">
       <div class="reads">
@@ -106,7 +108,7 @@ export function drawPage(wish, area, drawTime) {
           <section class="card about"><h2>${title(wish.from, draw?.draw_time ? time(draw.draw_time) : drawTime)}</h2>
             <p>${say('daily.no-hurry')} ${page.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
         }
-        ${preferenceList(preferences, (next) => change({ preferences: next }))}
+        ${preferenceList(preferences, (newPreferences) => change({ preferences: newPreferences }))}
         <label class="card tick"><input type="checkbox" name="weekdays" .checked=${weekdays.length > 0}
             @change=${() => change({ weekdays: weekdays.length ? [] : mondayToFriday })}>
           <span>${say('daily.weekdays')}
@@ -118,7 +120,7 @@ export function drawPage(wish, area, drawTime) {
           exclusionReason(rules)
             ? html`<p class="barred">${exclusionReason(rules)}</p>`
             : isShared
-              ? peopleForm({ seat: undefined, rules, known }, button, send)
+              ? peopleForm({ seat: undefined, rules, known: initialParty }, button, send)
               : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`
         }
         <div class="small entries">${

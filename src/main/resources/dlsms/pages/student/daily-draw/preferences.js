@@ -13,10 +13,10 @@ import { titleOf } from '../seats/rooms.js';
 const preferencesMax = 5;
 
 /** @type {number | undefined} the index of the preference that is being edited */
-let editing;
+let editedIndex;
 
 /** @param {string} area empty for the whole branch @param {string[]} features @returns {Preference} */
-const anyIn = (area, features = []) => ({ branch: page.branch, area, features });
+const anySeatIn = (area, features = []) => ({ branch: page.branch, area, features });
 
 /** @param {Preference} preference */
 export const seatsOf = ({ seat_id: id, area, features }) =>
@@ -30,13 +30,17 @@ export const seatsOf = ({ seat_id: id, area, features }) =>
  * @returns {Preference[]}
  */
 export function suggested(seats) {
-  const own = seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
-  const needs = [
+  const usualSeat = seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
+  const requiredFeatures = [
     seats.length && seats.every(isRoom) ? 'group_room' : [],
     page.features.has('accessible') ? 'accessible' : [],
   ].flat();
-  const features = [...new Set([...page.features, ...needs])].filter((each) => each !== 'favourite');
-  return [own ? { ...anyIn(own.area), seat_id: own.id } : [], anyIn(page.area, features), anyIn('', needs)].flat();
+  const features = [...new Set([...page.features, ...requiredFeatures])].filter((each) => each !== 'favourite');
+  return [
+    usualSeat ? { ...anySeatIn(usualSeat.area), seat_id: usualSeat.id } : [],
+    anySeatIn(page.area, features),
+    anySeatIn('', requiredFeatures),
+  ].flat();
 }
 
 /** Returns a preference's title and description. @param {Preference} preference */
@@ -56,12 +60,12 @@ function describe({ seat_id: id, branch, area, features }) {
 
 /** @param {Preference} preference @param {(next: Preference) => void} replace */
 function fields({ seat_id: id, area, features }, replace) {
-  const seats = seatsOf(anyIn(area));
-  const toggled = (/** @type {string} */ feature) =>
+  const seats = seatsOf(anySeatIn(area));
+  const withFeatureToggled = (/** @type {string} */ feature) =>
     features.includes(feature) ? features.filter((each) => each !== feature) : [...features, feature];
   return html`
     <label>${say('seats.area')}
-      <select name="area" @change=${(/** @type {Event} */ event) => replace(anyIn(value(event), features))}>
+      <select name="area" @change=${(/** @type {Event} */ event) => replace(anySeatIn(value(event), features))}>
         ${[{ id: '', name: say('daily.any-area') }, ...areas()].map(
           (each) => html`
           <option value=${each.id} .selected=${each.id === area}>${each.name}</option>`,
@@ -70,7 +74,7 @@ function fields({ seat_id: id, area, features }, replace) {
       area
         ? html`<label>${say('scan.seat')}
       <select name="seat"
-          @change=${(/** @type {Event} */ event) => replace({ ...anyIn(area), seat_id: Number(value(event)) })}>
+          @change=${(/** @type {Event} */ event) => replace({ ...anySeatIn(area), seat_id: Number(value(event)) })}>
         <option value="0" .selected=${!id}>${say('daily.any-seat')}</option>
         ${seats.map((seat) => html`<option value=${seat.id} .selected=${seat.id === id}>${titleOf(seat)}</option>`)}
       </select></label>`
@@ -83,39 +87,45 @@ function fields({ seat_id: id, area, features }, replace) {
       ${[...new Set([...featuresIn(seats), ...features])].map(
         (each) => html`
         <button class="chip" aria-pressed=${features.includes(each)}
-          @click=${() => replace(anyIn(area, toggled(each)))}>${featureName(each)}</button>`,
+          @click=${() => replace(anySeatIn(area, withFeatureToggled(each)))}>${featureName(each)}</button>`,
       )}</div>`
     }`;
 }
 
 /** @param {number | undefined} index */
 export function editPreference(index) {
-  editing = index;
+  editedIndex = index;
   show();
 }
 
-/** @param {Preference[]} all @param {number} index @param {(next: Preference[]) => void} save */
-function item(all, index, save) {
-  const [title, about] = describe(all[index]);
-  const isOpen = editing === index;
-  const replace = (/** @type {Preference[]} */ ...next) => save(all.flatMap((old, at) => (at === index ? next : old)));
+/** @param {Preference[]} preferences @param {number} index @param {(next: Preference[]) => void} save */
+function item(preferences, index, save) {
+  const [title, description] = describe(preferences[index]);
+  const isOpen = editedIndex === index;
+  const replace = (/** @type {Preference[]} */ ...replacements) =>
+    save(preferences.flatMap((old, at) => (at === index ? replacements : old)));
   const moveUp = () => {
-    editing = index - 1;
-    save([...all.slice(0, index - 1), all[index], all[index - 1], ...all.slice(index + 1)]);
+    editedIndex = index - 1;
+    save([
+      ...preferences.slice(0, index - 1),
+      preferences[index],
+      preferences[index - 1],
+      ...preferences.slice(index + 1),
+    ]);
   };
   return html`
     <li><div class="row"><span class="rank" aria-hidden="true">${index + 1}</span>
-        <div class="grow" id="preference-${index}"><b>${title}</b><small>${about}</small></div>
+        <div class="grow" id="preference-${index}"><b>${title}</b><small>${description}</small></div>
         <button class="quiet edit" aria-expanded=${isOpen} aria-describedby="preference-${index}"
           @click=${() => editPreference(isOpen ? undefined : index)}>
           ${isOpen ? say('seats.close') : say('daily.change')}</button></div>
       ${
         isOpen
-          ? html`${fields(all[index], replace)}
+          ? html`${fields(preferences[index], replace)}
         <div class="lengths">
           <button class="up" ?disabled=${!index} @click=${moveUp}>${say('daily.move-up')}</button>
-          <button class="remove" ?disabled=${all.length === 1} @click=${() => {
-            editing = undefined;
+          <button class="remove" ?disabled=${preferences.length === 1} @click=${() => {
+            editedIndex = undefined;
             replace();
           }}>
             ${say('daily.remove')}</button></div>`
@@ -123,19 +133,26 @@ function item(all, index, save) {
       }</li>`;
 }
 
-/** @param {Preference[]} all @param {(next: Preference[]) => void} save */
-export function preferenceList(all, save) {
-  const widest = all.findIndex(({ area, features }) => !area && features.every((each) => each === 'group_room'));
+/** @param {Preference[]} preferences @param {(next: Preference[]) => void} save */
+export function preferenceList(preferences, save) {
+  const wholeBranchIndex = preferences.findIndex(
+    ({ area, features }) => !area && features.every((each) => each === 'group_room'),
+  );
   const add = () => {
-    editing = widest < 0 ? all.length : widest; // a preference after the whole branch would never apply
-    save([...all.slice(0, editing), anyIn(widest < 0 ? '' : page.area), ...all.slice(editing)]);
+    // A preference after the whole branch would never apply.
+    editedIndex = wholeBranchIndex < 0 ? preferences.length : wholeBranchIndex;
+    save([
+      ...preferences.slice(0, editedIndex),
+      anySeatIn(wholeBranchIndex < 0 ? '' : page.area),
+      ...preferences.slice(editedIndex),
+    ]);
   };
   return html`
     <section class="card preferences"><h2 class="small">${say('daily.preferences')}</h2>
-      <ol>${all.map((_, index) => item(all, index, save))}</ol>
-      ${widest < 0 ? html`<small>${say('daily.no-priority')}</small>` : nothing}
+      <ol>${preferences.map((_, index) => item(preferences, index, save))}</ol>
+      ${wholeBranchIndex < 0 ? html`<small>${say('daily.no-priority')}</small>` : nothing}
       ${
-        all.length < preferencesMax
+        preferences.length < preferencesMax
           ? html`<button class="quiet add" @click=${add}>${say('daily.add')}</button>`
           : nothing
       }</section>`;

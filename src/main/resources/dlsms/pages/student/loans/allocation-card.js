@@ -17,32 +17,34 @@ import { locationText } from '../page.js';
 /**
  * Returns the URL of the public draw page, with the user's ticket as the fragment.
  * @param {Allocation} allocation
- * @param {Application} [own]
+ * @param {Application} [application]
  */
-export const drawLink = ({ id }, own) => `/draw/${id}${own ? `#${own.ticket}` : ''}`;
+export const drawLink = ({ id }, application) => `/draw/${id}${application ? `#${application.ticket}` : ''}`;
 
-/** @param {Allocation} allocation @param {Application} [own] */
-export function allocationCard(allocation, own) {
+/** @param {Allocation} allocation @param {Application} [application] */
+export function allocationCard(allocation, application) {
   const { id, terms, stage } = allocation;
-  const proof = html`<a class="proof" href=${drawLink(allocation, own)}>${loanText(
-    own ? 'check-ticket' : 'check',
+  const verificationLink = html`<a class="proof" href=${drawLink(allocation, application)}>${loanText(
+    application ? 'check-ticket' : 'check',
   )}</a>`;
   return html`
-    <section class="card allocation" data-allocation=${id} data-stage=${stage} data-status=${own?.status ?? nothing}>
+    <section class="card allocation" data-allocation=${id} data-stage=${stage} data-status=${
+      application?.status ?? nothing
+    }>
       <div>
         <h3>${terms.title}</h3>
         <small>${daysOf(terms)} · ${locationText(terms)}</small>
       </div>
-      <div class="standing">${applicationStatus(allocation, own)}</div>
-      ${actions(allocation, own)}
+      <div class="standing">${applicationStatus(allocation, application)}</div>
+      ${actions(allocation, application)}
       ${terms.note ? html`<p class="note">${terms.note}</p>` : nothing}
-      ${own ? facts(ticketFacts(allocation, own)) : nothing}
+      ${application ? facts(ticketFacts(allocation, application)) : nothing}
       <details><summary>${loanText('how-drawn')}</summary>
         <p>${loanText('open-how')}</p>
         ${facts(termFacts(allocation))}
-        ${own ? nothing : proof}
+        ${application ? nothing : verificationLink}
       </details>
-      ${own ? proof : nothing}
+      ${application ? verificationLink : nothing}
     </section>`;
 }
 
@@ -53,29 +55,31 @@ const statusBlock = (headline, ...sentences) => html`
 /** @param {string | undefined} reason */
 const reasonText = (reason) => reason && loanText('reason', { reason });
 
-/** @param {Allocation} allocation @param {Application} [own] */
-function applicationStatus(allocation, own) {
+/** @param {Allocation} allocation @param {Application} [application] */
+function applicationStatus(allocation, application) {
   const { stage, terms, time_zone: zone } = allocation;
   const until = { time: deadlineName(terms.apply_until_time, zone) };
-  const place = { place: placeName(own?.place) };
-  if (!own) {
+  const place = { place: placeName(application?.place) };
+  if (!application) {
     return statusBlock(loanText('open', until), !isForMyGroup(terms) && loanText('not-my-group'));
   }
-  if (own.leaving && own.leaving.why !== 'CANCELLED') {
+  if (application.leaving && application.leaving.why !== 'CANCELLED') {
     return statusBlock(
       loanText('left'),
-      loanText(`left-${/** @type {'LAPSED'} */ (own.leaving.why)}`, { time: formatDateTime(own.leaving.time, zone) }),
-      reasonText(own.leaving.reason),
+      loanText(`left-${/** @type {'LAPSED'} */ (application.leaving.why)}`, {
+        time: formatDateTime(application.leaving.time, zone),
+      }),
+      reasonText(application.leaving.reason),
     );
   }
   if (stage === 'CANCELLED') {
     return statusBlock(
       loanText('cancelled'),
       reasonText(allocation.cancel_reason),
-      loanText(own.status === 'ACCEPTED' ? 'cancelled-loan' : 'cancelled-ticket'),
+      loanText(application.status === 'ACCEPTED' ? 'cancelled-loan' : 'cancelled-ticket'),
     );
   }
-  switch (own.status) {
+  switch (application.status) {
     case 'APPLIED':
       return statusBlock(loanText('applied'), loanText('applied-how', until));
     case 'LISTED':
@@ -83,15 +87,15 @@ function applicationStatus(allocation, own) {
     case 'OFFERED':
       return statusBlock(
         loanText('offered', place),
-        locationText(own.place ?? {}),
-        preferenceRankText(own),
-        loanText('offered-until', { time: deadlineName(own.answer_by_time, zone) }),
+        locationText(application.place ?? {}),
+        preferenceRankText(application),
+        loanText('offered-until', { time: deadlineName(application.answer_by_time, zone) }),
       );
     case 'ACCEPTED':
-      return statusBlock(loanText('accepted', place), preferenceRankText(own));
+      return statusBlock(loanText('accepted', place), preferenceRankText(application));
     default:
       return stage === 'DRAWN'
-        ? statusBlock(loanText('waiting'), aheadText(own.waiting_ahead), loanText('waiting-how'))
+        ? statusBlock(loanText('waiting'), aheadText(application.waiting_ahead), loanText('waiting-how'))
         : statusBlock(loanText('no-place'));
   }
 }
@@ -122,91 +126,98 @@ function numberState({ stage, substituted, terms: { number, substitute }, time_z
  * @param {Allocation} allocation
  * @param {Application} own
  */
-export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept, wishes, place }) =>
+export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept: keepsPlace, wishes, place }) =>
   stage === 'DRAWN'
-  && !kept
+  && !keepsPlace
   && wishes.length > 0
   && wishes[0].id !== place?.id
   && libraryNow().toLocaleDateString('sv-SE', { timeZone }) < terms.first_day;
 
 /**
  * Accepts an offer. The request names the place, so that the user can't accept a place they haven't seen.
- * @param {Application} own
+ * @param {Application} application
  */
-const accept = (own, /** @type {boolean} */ keep) =>
-  send(`/v1/allocations/${own.allocation_id}:accept`, { place_id: own.place?.id, keep }, (now) =>
-    loanText(own.status === 'ACCEPTED' ? 'said-kept' : 'said-accepted', { place: placeName(now.place) }),
+const accept = (application, /** @type {boolean} */ keep) =>
+  send(
+    `/v1/allocations/${application.allocation_id}:accept`,
+    { place_id: application.place?.id, keep },
+    (updatedApplication) =>
+      loanText(application.status === 'ACCEPTED' ? 'said-kept' : 'said-accepted', {
+        place: placeName(updatedApplication.place),
+      }),
   );
 
-/** @param {Application} own */
-export const keepButton = (own) => html`
-  <button class="keep" @click=${() => accept(own, true)}>
-    ${loanText(own.status === 'ACCEPTED' ? 'keep' : 'accept-keep', { place: placeName(own.place) })}</button>`;
+/** @param {Application} application */
+export const keepButton = (application) => html`
+  <button class="keep" @click=${() => accept(application, true)}>
+    ${loanText(application.status === 'ACCEPTED' ? 'keep' : 'accept-keep', {
+      place: placeName(application.place),
+    })}</button>`;
 
-/** @param {Application} own @param {'withdraw' | 'leave' | 'decline'} kind */
-const leaveButton = (own, kind) =>
+/** @param {Application} application @param {'withdraw' | 'leave' | 'decline'} kind */
+const leaveButton = (application, kind) =>
   confirmingButton(
-    `${kind}-${own.allocation_id}-${own.place?.id ?? 0}`,
+    `${kind}-${application.allocation_id}-${application.place?.id ?? 0}`,
     { text: loanText(kind), question: loanText(`${kind}-sure`), yes: loanText(`${kind}-yes`) },
     () =>
-      send(`/v1/allocations/${own.allocation_id}:withdraw`, {}, ({ status }) =>
+      send(`/v1/allocations/${application.allocation_id}:withdraw`, {}, ({ status }) =>
         loanText(status === 'WITHDRAWN' ? 'said-withdrawn' : 'said-left'),
       ),
   );
 
-/** @param {Allocation} allocation @param {Application} [own] */
-function actions(allocation, own) {
-  const choose = () => choosePreferences(allocation, own);
-  if (!own) {
+/** @param {Allocation} allocation @param {Application} [application] */
+function actions(allocation, application) {
+  const choose = () => choosePreferences(allocation, application);
+  if (!application) {
     return html`<button class=${isForMyGroup(allocation.terms) ? 'main apply' : 'apply'} @click=${choose}>
       ${loanText('apply')}</button>`;
   }
   if (['CANCELLED', 'OVER', 'ARCHIVED'].includes(allocation.stage)) {
     return nothing;
   }
-  switch (own.status) {
+  switch (application.status) {
     case 'APPLIED':
       return html`<button class="change" @click=${choose}>${loanText('change')}</button>${leaveButton(
-        own,
+        application,
         'withdraw',
       )}`;
     case 'LISTED':
     case 'WAITING':
-      return leaveButton(own, 'leave');
+      return leaveButton(application, 'leave');
     case 'OFFERED':
       return html`
-      <button class="main accept" @click=${() => accept(own, false)}>
-        ${loanText(canMoveUp(allocation, own) ? 'accept-move' : 'accept')}</button>
-      ${canMoveUp(allocation, own) ? keepButton(own) : nothing}
-      ${leaveButton(own, 'decline')}`;
+      <button class="main accept" @click=${() => accept(application, false)}>
+        ${loanText(canMoveUp(allocation, application) ? 'accept-move' : 'accept')}</button>
+      ${canMoveUp(allocation, application) ? keepButton(application) : nothing}
+      ${leaveButton(application, 'decline')}`;
     default:
       return nothing;
   }
 }
 
-/** @param {Fact[]} all */
-const facts = (all) => html`
-  <dl>${all
+/** @param {Fact[]} factList */
+const facts = (factList) => html`
+  <dl>${factList
     .filter(([, value]) => value)
     .map(
       ([name, value]) => html`
     <dt>${loanText(name)}</dt><dd data-fact=${name}>${value}</dd>`,
     )}</dl>`;
 
-/** @param {Allocation} allocation @param {Application} own @returns {Fact[]} */
-const ticketFacts = (allocation, own) => [
-  ['ticket', copyable(own.ticket)],
+/** @param {Allocation} allocation @param {Application} application @returns {Fact[]} */
+const ticketFacts = (allocation, application) => [
+  ['ticket', copyable(application.ticket)],
   [
     'weight',
-    own.status === 'APPLIED' && allocation.terms.weights.length
-      ? loanText('weight-now', { weight: own.weight })
-      : own.weight,
+    application.status === 'APPLIED' && allocation.terms.weights.length
+      ? loanText('weight-now', { weight: application.weight })
+      : application.weight,
   ],
   [
     'rank',
-    own.rank
+    application.rank
       && loanText('rank-of', {
-        rank: formatNumber(own.rank),
+        rank: formatNumber(application.rank),
         count: formatNumber(allocation.ticket_count),
         quantity: allocation.ticket_count ?? 0,
       }),
@@ -214,8 +225,10 @@ const ticketFacts = (allocation, own) => [
   [
     'wishes',
     html`
-    <ol>${own.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
-      ${own.any_other ? html`<li>${loanText(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`,
+    <ol>${application.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
+      ${
+        application.any_other ? html`<li>${loanText(application.wishes.length ? 'any-other' : 'any')}</li>` : nothing
+      }</ol>`,
   ],
   ['sha256', allocation.list_sha256 && copyable(allocation.list_sha256)],
   [allocation.substituted ? 'drawn-substitute' : 'drawn-number', allocation.number && copyable(allocation.number)],

@@ -40,14 +40,14 @@ let actionToConfirm = { id: '', visit: 0 };
  * Sends a change and reloads the loans. It also reloads after a refusal, because the page may be out of date.
  * @param {string} path
  * @param {object} body
- * @param {(answer: any) => string} done returns the confirmation message
+ * @param {(answer: any) => string} getConfirmation returns the confirmation message
  */
-export const send = (path, body, done) =>
+export const send = (path, body, getConfirmation) =>
   attempt(async () => {
     try {
       const answer = await ask(path, { verb: 'POST', body });
       await refreshLoans();
-      page.said = lastConfirmation = done(answer);
+      page.said = lastConfirmation = getConfirmation(answer);
     } catch (error) {
       refreshLoans();
       throw error;
@@ -63,17 +63,17 @@ export const send = (path, body, done) =>
  * @param {{text: string, question: string, yes: string}} words
  * @param {() => unknown} act
  */
-export function confirmingButton(id, { text, question, yes }, act) {
-  const turn = (/** @type {string} */ next) => {
-    actionToConfirm = { id: next, visit: page.visit };
+export function confirmingButton(id, { text, question, yes: confirmLabel }, act) {
+  const setPendingAction = (/** @type {string} */ actionId) => {
+    actionToConfirm = { id: actionId, visit: page.visit };
     showAndFocus('.question .no', `[data-asks="${id}"]`);
   };
   return actionToConfirm.id === id && actionToConfirm.visit === page.visit
     ? html`
     <div class="question" role="group" aria-labelledby="question">
       <p id="question">${question}</p>
-      <button class="no" @click=${() => turn('')}>${loanText('no')}</button>
-      <button class="yes" @click=${act}>${yes}</button>
+      <button class="no" @click=${() => setPendingAction('')}>${loanText('no')}</button>
+      <button class="yes" @click=${act}>${confirmLabel}</button>
     </div>`
-    : html`<button class="final" data-asks=${id} @click=${() => turn(id)}>${text}</button>`;
+    : html`<button class="final" data-asks=${id} @click=${() => setPendingAction(id)}>${text}</button>`;
 }

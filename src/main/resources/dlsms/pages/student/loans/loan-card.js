@@ -60,8 +60,8 @@ function extension(loan, zone) {
   }
   const day = calendarDay(loan.extend_until_day);
   const extend = () =>
-    send(`/v1/loans/${loan.id}:extend`, {}, (longer) =>
-      loanText('said-extended', { place: placeName(longer.place), day: calendarDay(longer.last_day) }),
+    send(`/v1/loans/${loan.id}:extend`, {}, (extendedLoan) =>
+      loanText('said-extended', { place: placeName(extendedLoan.place), day: calendarDay(extendedLoan.last_day) }),
     );
   return time(loan.extend_from_time) > libraryNow()
     ? html`<small>${loanText('extend-later', { day, time: formatDateTime(loan.extend_from_time, zone) })}</small>`
@@ -71,15 +71,17 @@ function extension(loan, zone) {
 /** @param {Loan} loan */
 function giveBackButton(loan) {
   const place = placeName(loan.place);
-  const words = {
+  const labels = {
     text: loanText('give-back'),
     question: loanText('give-back-sure', { place }),
     yes: loanText('give-back-yes'),
   };
   return hasKey(loan)
     ? html`<small>${loanText('give-back-at-desk')}</small>`
-    : confirmingButton(`end-${loan.id}-${loan.place.id}`, words, () =>
-        send(`/v1/loans/${loan.id}:end`, {}, (ended) => loanText('said-given-back', { place: placeName(ended.place) })),
+    : confirmingButton(`end-${loan.id}-${loan.place.id}`, labels, () =>
+        send(`/v1/loans/${loan.id}:end`, {}, (endedLoan) =>
+          loanText('said-given-back', { place: placeName(endedLoan.place) }),
+        ),
       );
 }
 

@@ -12,7 +12,7 @@ import { attentionCount, hintCard } from './loan-hints.js';
 /** @typedef {import('./loan-hints.js').Overview} Overview */
 
 /** The refresh interval for loan hints on other pages. It is long because most users never open the loans page. */
-const hintMillis = 300_000;
+const hintRefreshMillis = 300_000;
 
 /** The page's state at the time of the latest request, used to decide when to reload. */
 let lastRequest = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
@@ -35,21 +35,21 @@ async function lacksEmailAddress() {
 
 /** Whether the loans need reloading. The page refreshes every minute and when the tab reappears. */
 function isStale() {
-  const isRenewed = lastRequest.refreshes !== page.refreshes;
+  const wasRefreshed = lastRequest.refreshes !== page.refreshes;
   return (
     lastRequest.user !== page.user?.id
     || lastRequest.notice !== (page.told[0]?.id ?? '')
     || (knownLoans() && !['mine', 'loans'].includes(page.tab)
-      ? isRenewed && Date.now() - lastRequest.at > hintMillis
-      : isRenewed || lastRequest.visit !== page.visit)
+      ? wasRefreshed && Date.now() - lastRequest.at > hintRefreshMillis
+      : wasRefreshed || lastRequest.visit !== page.visit)
   );
 }
 
 /** Returns the request for the user's loans, and repeats it in the background if its data may be stale. */
 export function loansRead() {
   if (isStale() && (lastRequest.user !== page.user?.id || (!page.asOf && !page.isBusy))) {
-    const { user, told, refreshes, visit } = page;
-    lastRequest = { user: user?.id ?? 0, notice: told[0]?.id ?? '', refreshes, at: Date.now(), visit };
+    const { user, told: notices, refreshes, visit } = page;
+    lastRequest = { user: user?.id ?? 0, notice: notices[0]?.id ?? '', refreshes, at: Date.now(), visit };
   }
   latestRead = readLoans({ version: lastRequest });
   return latestRead;
@@ -62,12 +62,14 @@ export const knownLoans = () => (lastRequest.user === page.user?.id ? latestRead
 
 /** Counts the offers and overdue keys. */
 export function loanAttentionCount() {
-  const all = page.overview?.loans_need_attention && !page.asOf && loansRead().value;
-  return all ? attentionCount(all) : 0;
+  const overview = page.overview?.loans_need_attention && !page.asOf && loansRead().value;
+  return overview ? attentionCount(overview) : 0;
 }
 
 /** Renders the card under "My seats" that links to the loans page. */
 export function loanEntry() {
-  const all = loansRead().value;
-  return all && !page.asOf && (all.allocations.length || all.loans.length) ? hintCard(all) : undefined;
+  const overview = loansRead().value;
+  return overview && !page.asOf && (overview.allocations.length || overview.loans.length)
+    ? hintCard(overview)
+    : undefined;
 }

@@ -37,29 +37,29 @@ function hints({ allocations, applications, loans }) {
       const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
       return loanText('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
     });
-  const overdue = loans
+  const overdueHints = loans
     .filter((each) => each.overdue && hasKey(each))
     .map((each) => loanText('hint-overdue', { place: placeName(each.place) }));
-  const open = allocations.filter(
+  const openAllocations = allocations.filter(
     ({ id, stage, terms }) =>
       stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id),
   );
-  const held = loans
+  const loanHints = loans
     .filter((each) => each.state !== 'OVER')
     .map((each) => loanText('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),
-    ...overdue.map((text) => ({ text, kind: 'overdue' })),
-    ...open.map(({ terms, time_zone: zone }) => ({
+    ...overdueHints.map((text) => ({ text, kind: 'overdue' })),
+    ...openAllocations.map(({ terms, time_zone: zone }) => ({
       text: loanText('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
       kind: 'open',
     })),
-    ...held.map((text) => ({ text, kind: 'held' })),
+    ...loanHints.map((text) => ({ text, kind: 'held' })),
   ]);
 }
 
 /** @param {Event} event */
-function open(event) {
+function openLoansPage(event) {
   event.preventDefault();
   go('loans');
 }
@@ -70,11 +70,11 @@ export const attentionCount = (overview) =>
 
 /** Renders the card under "My seats". @param {Overview} overview */
 export function hintCard(overview) {
-  const all = hints(overview);
+  const hintLines = hints(overview);
   return html`
     <section class="card loan-entry" aria-label=${say('nav.loans')}>
       <h2>${say('nav.loans')}</h2>
-      ${all.map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
-      <a href="/#loans" @click=${open}>${loanText(all[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
+      ${hintLines.map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
+      <a href="/#loans" @click=${openLoansPage}>${loanText(hintLines[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
     </section>`;
 }

@@ -16,7 +16,7 @@ import { attempt, page, show } from '../page.js';
 const preferencesMax = 20;
 
 /** The maximum number of places shown at a time. */
-const shownMax = 50;
+const placesPerPage = 50;
 
 const draft = {
   /** The user and the allocation that the draft belongs to. The draft survives navigation to another page. */
@@ -34,17 +34,17 @@ const draft = {
   from: 0,
 };
 
-/** @param {Allocation} allocation @param {import('./loan-data.js').Application} [own] */
-export const choosePreferences = ({ id }, own) =>
+/** @param {Allocation} allocation @param {import('./loan-data.js').Application} [application] */
+export const choosePreferences = ({ id }, application) =>
   attempt(async () => {
     const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
     if (draft.user !== page.user?.id || draft.allocation !== id) {
       Object.assign(draft, {
         user: page.user?.id,
         allocation: id,
-        wishes: [...(own?.wishes ?? [])],
-        anyOther: own?.any_other ?? false,
-        isOrdering: Boolean(own),
+        wishes: [...(application?.wishes ?? [])],
+        anyOther: application?.any_other ?? false,
+        isOrdering: Boolean(application),
         search: '',
         area: '',
         from: 0,
@@ -75,7 +75,7 @@ export function preferencesPage({ allocations, applications }) {
   if (!allocation || draft.user !== page.user?.id) {
     return undefined;
   }
-  const out = new Set(allocation.out_place_ids);
+  const withdrawnIds = new Set(allocation.out_place_ids);
   const isOpen = allocation.stage === 'OPEN';
   return html`
     <main class="reads loans wishes">
@@ -88,10 +88,10 @@ export function preferencesPage({ allocations, applications }) {
           ? html`<p class="alert" role="alert">${loanText('too-late')}</p>`
           : draft.isOrdering
             ? orderingStep(
-                out,
+                withdrawnIds,
                 applications.some((each) => each.allocation_id === allocation.id),
               )
-            : selectionStep(out)
+            : selectionStep(withdrawnIds)
       }
       <button class="quiet discard" @click=${close}>${loanText('discard')}</button>
       ${isOpen && !draft.isOrdering ? nextStep() : nothing}
@@ -147,10 +147,10 @@ const filterHandler = (field) => (/** @type {Event} */ event) => {
 /** @param {Place[]} places */
 const areasOf = (places) => [...new Set(places.map((each) => each.area))];
 
-/** @param {Set<number>} out the places that staff have withdrawn */
-function selectionStep(out) {
+/** @param {Set<number>} withdrawnIds the places that staff have withdrawn */
+function selectionStep(withdrawnIds) {
   const [areas, places] = [areasOf(draft.places), matchingPlaces()];
-  const shown = places.slice(draft.from, draft.from + shownMax);
+  const visiblePlaces = places.slice(draft.from, draft.from + placesPerPage);
   return html`
     <p>${loanText('choose-how', { max: preferencesMax, count: preferencesMax })}</p>
     <div class="narrow">
@@ -172,52 +172,60 @@ function selectionStep(out) {
     </div>
     <p class="small found" role="status">
       ${places.length ? loanText('found', { count: places.length }) : loanText('not-found')}</p>
-    ${places.length > shownMax ? pager(places) : nothing}
-    ${areasOf(shown).map(
+    ${places.length > placesPerPage ? pager(places) : nothing}
+    ${areasOf(visiblePlaces).map(
       (area) => html`
       <h2>${area}</h2>
-      <ul class="places">${shown.filter((each) => each.area === area).map((each) => placeButton(each, out))}</ul>`,
+      <ul class="places">${visiblePlaces
+        .filter((each) => each.area === area)
+        .map((each) => placeButton(each, withdrawnIds))}</ul>`,
     )}`;
 }
 
 /** @param {Place[]} places */
 function pager(places) {
-  const starts = Array.from({ length: Math.ceil(places.length / shownMax) }, (_, at) => at * shownMax);
+  const starts = Array.from({ length: Math.ceil(places.length / placesPerPage) }, (_, at) => at * placesPerPage);
   const hasAreas = areasOf(places).length > 1;
   const name = (/** @type {number} */ from) => {
-    const [first, last] = [places[from], places[Math.min(from + shownMax, places.length) - 1]];
+    const [first, last] = [places[from], places[Math.min(from + placesPerPage, places.length) - 1]];
     return `${hasAreas ? `${first.area} ` : ''}${first.label} – ${last.area === first.area ? '' : `${last.area} `}${
       last.label
     }`;
   };
-  const turn = (/** @type {number} */ from) => {
+  const goToPage = (/** @type {number} */ from) => {
     draft.from = starts.includes(from) ? from : draft.from;
     show();
   };
   return html`
     <div class="row pages">
       <button aria-label=${loanText('page-before')} aria-disabled=${draft.from === 0}
-        @click=${() => turn(draft.from - shownMax)}>‹</button>
+        @click=${() => goToPage(draft.from - placesPerPage)}>‹</button>
       <select class="grow" name="range" aria-label=${loanText('range')}
-          @change=${(/** @type {Event} */ e) => turn(Number(/** @type {HTMLSelectElement} */ (e.target).value))}>
+          @change=${(/** @type {Event} */ e) => goToPage(Number(/** @type {HTMLSelectElement} */ (e.target).value))}>
         ${starts.map((from) => html`<option value=${from} .selected=${from === draft.from}>${name(from)}</option>`)}
       </select>
       <button class="page-after" aria-label=${loanText('page-after')}
-        aria-disabled=${draft.from + shownMax >= places.length} @click=${() => turn(draft.from + shownMax)}>›</button>
+        aria-disabled=${
+          draft.from + placesPerPage >= places.length
+        } @click=${() => goToPage(draft.from + placesPerPage)}>›</button>
     </div>`;
 }
 
 /**
  * Renders a place's button. A withdrawn place stays enabled if it is already chosen, so that it can be removed.
  * @param {Place} place
- * @param {Set<number>} out
+ * @param {Set<number>} withdrawnIds
  */
-function placeButton(place, out) {
-  const number = rankOf(place);
-  const name = [placeName(place), number && loanText('wish', { number }), out.has(place.id) && loanText('out')];
+function placeButton(place, withdrawnIds) {
+  const rank = rankOf(place);
+  const name = [
+    placeName(place),
+    rank && loanText('wish', { number: rank }),
+    withdrawnIds.has(place.id) && loanText('out'),
+  ];
   return html`
-    <li><button data-place=${place.label} aria-label=${name.filter(Boolean).join(', ')} aria-pressed=${number > 0}
-      data-number=${number || nothing} ?disabled=${out.has(place.id) && !number} @click=${() => toggle(place)}>
+    <li><button data-place=${place.label} aria-label=${name.filter(Boolean).join(', ')} aria-pressed=${rank > 0}
+      data-number=${rank || nothing} ?disabled=${withdrawnIds.has(place.id) && !rank} @click=${() => toggle(place)}>
       ${place.label}</button></li>`;
 }
 
@@ -236,15 +244,15 @@ const nextStep = () => html`
 /**
  * Moves a preferred place up or down the ranking, and keeps the focus on it.
  * @param {number} at
- * @param {'up' | 'down'} way
+ * @param {'up' | 'down'} direction
  */
-function move(at, way) {
-  const to = way === 'up' ? at - 1 : at + 1;
+function move(at, direction) {
+  const to = direction === 'up' ? at - 1 : at + 1;
   const place = draft.wishes[at];
   if (draft.wishes[to]) {
     [draft.wishes[at], draft.wishes[to]] = [draft.wishes[to], place];
     page.said = loanText('said-wish', { place: placeName(place), number: to + 1 });
-    showAndFocus(`.order li:nth-child(${to + 1}) .${way}`);
+    showAndFocus(`.order li:nth-child(${to + 1}) .${direction}`);
   }
 }
 
@@ -254,12 +262,12 @@ function remove(at) {
   showAndFocus(`.order li:nth-child(${at + 1}) .remove`, '.add');
 }
 
-/** @param {Place} place @param {number} at @param {boolean} isOut */
-function preferenceRow(place, at, isOut) {
+/** @param {Place} place @param {number} at @param {boolean} isWithdrawn */
+function preferenceRow(place, at, isWithdrawn) {
   const name = { place: placeName(place) };
   return html`
     <li><b class="number">${at + 1}</b>
-      <span class="grow">${name.place}<small>${place.area}${isOut ? ` · ${loanText('out')}` : ''}</small></span>
+      <span class="grow">${name.place}<small>${place.area}${isWithdrawn ? ` · ${loanText('out')}` : ''}</small></span>
       <span class="moves">
         <button class="up" aria-label=${loanText('up', name)} aria-disabled=${at === 0}
           @click=${() => move(at, 'up')}>↑</button>
@@ -284,15 +292,15 @@ function apply(hasApplied) {
   });
 }
 
-/** @param {Set<number>} out @param {boolean} hasApplied */
-function orderingStep(out, hasApplied) {
+/** @param {Set<number>} withdrawnIds @param {boolean} hasApplied */
+function orderingStep(withdrawnIds, hasApplied) {
   const { wishes, anyOther } = draft;
   return html`
     <p>${loanText(wishes.length ? 'order-how' : 'order-none')}</p>
     ${
       wishes.length
         ? html`
-      <ol class="order">${wishes.map((each, at) => preferenceRow(each, at, out.has(each.id)))}</ol>`
+      <ol class="order">${wishes.map((each, at) => preferenceRow(each, at, withdrawnIds.has(each.id)))}</ol>`
         : nothing
     }
     <button class="add" @click=${() => showStep(false)}>${loanText('add')}</button>

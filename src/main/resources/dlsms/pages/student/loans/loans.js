@@ -17,16 +17,16 @@ import { page } from '../page.js';
 
 export function loansPage() {
   const read = loansRead();
-  const all = read.value;
-  const isEmpty = !all?.allocations.length && !all?.loans.length;
+  const overview = read.value;
+  const isEmpty = !overview?.allocations.length && !overview?.loans.length;
   return (
-    (all && preferencesPage(all))
+    (overview && preferencesPage(overview))
     ?? html`
     <main class="reads loans">
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${offlineNotice()}
       ${confirmationText() ? html`<p class="done">${confirmationText()}</p>` : nothing}
-      ${all && read.problem && !page.asOf ? failed(read, loanText('old')) : nothing}
+      ${overview && read.problem && !page.asOf ? failed(read, loanText('old')) : nothing}
       ${loaded(read, sections, isEmpty ? loanText('none') : '')}
     </main>`
   );
@@ -36,10 +36,10 @@ export function loansPage() {
 function sections({ allocations, applications, loans, lacksMail }) {
   const applicationFor = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
   const card = (/** @type {Allocation} */ each) => allocationCard(each, applicationFor(each));
-  const part = (/** @type {ReturnType<typeof sectionOf>} */ name) =>
+  const allocationsIn = (/** @type {ReturnType<typeof sectionOf>} */ name) =>
     allocations.filter((each) => sectionOf(each, applicationFor(each)) === name);
-  const held = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
-  const past = loans.filter((each) => !held.includes(each));
+  const currentLoans = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
+  const pastLoans = loans.filter((each) => !currentLoans.includes(each));
   const mayGetOffer = allocations.some(
     (each) =>
       each.stage === 'OPEN'
@@ -47,10 +47,10 @@ function sections({ allocations, applications, loans, lacksMail }) {
         && !['OVER', 'CANCELLED'].includes(each.stage)),
   );
   return html`
-    ${section('offers', part('offers').map(card))}
+    ${section('offers', allocationsIn('offers').map(card))}
     ${section(
       'held',
-      held.map((loan) =>
+      currentLoans.map((loan) =>
         loanCard(
           loan,
           allocations.find(({ id }) => id === loan.allocation_id),
@@ -58,15 +58,15 @@ function sections({ allocations, applications, loans, lacksMail }) {
         ),
       ),
     )}
-    ${section('allocations', part('current').map(card))}
+    ${section('allocations', allocationsIn('current').map(card))}
     ${
       lacksMail && mayGetOffer
         ? html`
       <p class="offline no-mail">${loanText('no-mail')} <a href="#me">${loanText('add-mail')}</a></p>`
         : nothing
     }
-    ${section('earlier', [...part('earlier').map(card), ...list(past.map(pastLoan))])}
-    ${section('others', list(part('others').map(other)))}`;
+    ${section('earlier', [...allocationsIn('earlier').map(card), ...list(pastLoans.map(pastLoan))])}
+    ${section('others', list(allocationsIn('others').map(otherAllocationItem)))}`;
 }
 
 /** @param {Allocation} allocation @param {import('./loan-data.js').Application | undefined} application */
@@ -84,6 +84,6 @@ const section = (title, parts) => (parts.length ? html`<h2>${loanText(title)}</h
 const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] : []);
 
 /** @param {Allocation} allocation an allocation for which the user has not applied */
-const other = (allocation) => html`
+const otherAllocationItem = (allocation) => html`
   <li><a href=${drawLink(allocation)}>${allocation.terms.title}</a>
     <small>${daysOf(allocation.terms)} · ${loanText(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;

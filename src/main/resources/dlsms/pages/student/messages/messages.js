@@ -38,11 +38,13 @@ async function change(body) {
 
 /**
  * Sets the language of the user's emails.
- * @param {string} next
+ * @param {string} languageTag
  */
-export const setEmailLanguage = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
+export const setEmailLanguage = (languageTag) => ask(path, { verb: 'PATCH', body: { language: languageTag } });
 
-/** Makes messages use the page's language. Below level 4, it has to be stored as if the user had chosen it. */
+/**
+ * Makes messages use the page's language. Clusters below level 4 lack `page_language`, so `language` is set instead.
+ */
 export const keepLanguage = () =>
   page.user?.language
   || change({ page_language: language }).catch(
@@ -65,7 +67,7 @@ function sendCode(event) {
 }
 
 /** @param {string} email @param {object} [proof] the code and the password */
-const confirm = (email, proof) =>
+const confirmEmail = (email, proof) =>
   attempt(async () => {
     settingsRead().value = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, ...proof } }).catch(
       (error) => {
@@ -102,7 +104,7 @@ const addressForm = ({ email = '' }) => html`
   ${
     email
       ? html`
-    <button class="quiet" @click=${() => confirm('')}>${say('messages.remove')}</button>
+    <button class="quiet" @click=${() => confirmEmail('')}>${say('messages.remove')}</button>
     <button class="quiet" @click=${() => {
       emailState.isChanging = false;
       show();
@@ -112,7 +114,7 @@ const addressForm = ({ email = '' }) => html`
 
 const codeForm = () => html`
   <p>${say('messages.sent', { email: emailState.unconfirmed })}</p>
-  <form @submit=${(/** @type {SubmitEvent} */ event) => confirm(emailState.unconfirmed, fieldsOf(event))}>
+  <form @submit=${(/** @type {SubmitEvent} */ event) => confirmEmail(emailState.unconfirmed, fieldsOf(event))}>
     <label>${say('messages.code')}
       <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
     ${
@@ -130,8 +132,8 @@ const codeForm = () => html`
   }}>${say('messages.other')}</button>`;
 
 /** @param {MessageSettings} settings */
-const currentAddress = ({ email = '', email_bounce_time: bounced }) =>
-  bounced
+const currentAddress = ({ email = '', email_bounce_time: bounceTime }) =>
+  bounceTime
     ? bounceNotice(email)
     : html`
   <div class="row"><p class="grow">${say('messages.to', { email })}</p>
@@ -169,12 +171,12 @@ export const topicSwitches = (channel) =>
     .map(
       ([topic, text]) => html`
       <li><label>${say(text)}
-        <input type="checkbox" role="switch" name=${topic} .checked=${isWanted(channel, topic)}
+        <input type="checkbox" role="switch" name=${topic} .checked=${isSubscribed(channel, topic)}
           @change=${(/** @type {Event} */ event) => choose(channel, topic, event)}></label></li>`,
     )}</ul>`;
 
 /** @param {Channel} channel @param {string} topic */
-const isWanted = (channel, topic) =>
+const isSubscribed = (channel, topic) =>
   settingsRead().value?.choices?.find((each) => each.topic === topic)?.[channel] ?? false;
 
 /** @param {Channel} channel @param {string} topic @param {Event} event */
@@ -182,8 +184,8 @@ async function choose(channel, topic, event) {
   const box = /** @type {HTMLInputElement} */ (event.target);
   const { checked } = box;
   await attempt(() => {
-    const before = settingsRead().value?.choices?.find((each) => each.topic === topic);
-    return change({ choices: [{ ...before, [channel]: checked }] });
+    const oldChoice = settingsRead().value?.choices?.find((each) => each.topic === topic);
+    return change({ choices: [{ ...oldChoice, [channel]: checked }] });
   });
-  box.checked = isWanted(channel, topic); // revert if the change was refused
+  box.checked = isSubscribed(channel, topic); // revert if the change was refused
 }

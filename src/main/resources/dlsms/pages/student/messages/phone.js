@@ -57,9 +57,9 @@ export function lookAfterPhone() {
 /**
  * Subscribes to the browser's push service and registers the subscription with the server.
  * @param {string} key
- * @param {string[]} registered the keys of the subscriptions that the server has
+ * @param {string[]} registeredKeys the keys of the subscriptions that the server has
  */
-async function subscribe(key, registered = []) {
+async function subscribe(key, registeredKeys = []) {
   const { pushManager } = await startWorker();
   const bytes = Uint8Array.from(atob(key.replaceAll('-', '+').replaceAll('_', '/')), (each) => each.charCodeAt(0));
   const options = { userVisibleOnly: true, applicationServerKey: bytes };
@@ -68,7 +68,7 @@ async function subscribe(key, registered = []) {
     return pushManager.subscribe(options);
   });
   const { endpoint, keys } = subscription.toJSON();
-  if (!registered.includes(keys?.p256dh ?? '')) {
+  if (!registeredKeys.includes(keys?.p256dh ?? '')) {
     await ask(subscriptionsPath, { verb: 'POST', body: { endpoint, ...keys } });
   }
   localStorage.setItem(subscriberKey, String(page.user?.id));
@@ -113,7 +113,7 @@ export async function turnOffPush() {
   }
 }
 
-const test = () =>
+const sendTestNotification = () =>
   attempt(async () => {
     await ask('/v1/users/me:sendTestNotification', { verb: 'POST', body: {} });
     page.said = say('phone.sent');
@@ -138,11 +138,11 @@ export function pushSettingsCard() {
   lookAfterPhone();
   return pushState.key && (supportsPush() || mustInstall())
     ? html`
-    <section class="card phone"><h2>${say('phone.title')}</h2>${choice()}</section>`
+    <section class="card phone"><h2>${say('phone.title')}</h2>${pushControls()}</section>`
     : nothing;
 }
 
-function choice() {
+function pushControls() {
   if (mustInstall() || Notification.permission === 'denied') {
     return html`<p>${say(mustInstall() ? 'phone.install' : 'phone.denied')}</p>`;
   }
@@ -150,7 +150,7 @@ function choice() {
     ? html`
     <p>${say('phone.is-on')}</p>
     ${topicSwitches('phone')}
-    <button @click=${test}>${say('phone.test')}</button>
+    <button @click=${sendTestNotification}>${say('phone.test')}</button>
     <button class="quiet" @click=${() => attempt(turnOffPush)}>${say('phone.off')}</button>`
     : html`
     <p>${say('phone.why')}</p>

@@ -33,13 +33,13 @@ const readDesk = reader(async () => {
   const { desk: id = 0, visit } = page;
   page.start = undefined;
   /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
-  const found = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]).catch((error) =>
+  const responses = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]).catch((error) =>
     [400, 404].includes(error.status) ? undefined : Promise.reject(error),
   );
-  if (!found || page.visit !== visit || !page.user) {
+  if (!responses || page.visit !== visit || !page.user) {
     return undefined;
   }
-  const [seat, { actions }] = found;
+  const [seat, { actions }] = responses;
   rememberSeatName({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
   if (page.branch !== seat.branch) {
     watchBranch(seat.branch, seat.area);
@@ -61,18 +61,18 @@ export function deskPage() {
   const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
   const isHere = (/** @type {import('../page.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
-  const own = page.mine.find(isHere);
+  const ownReservation = page.mine.find(isHere);
   return html`
     <main class="reads desk">
       <small>${locationText(seat)}</small>
       <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
       ${offlineNotice()}
-      ${page.user && !own && seat.people > 1 ? invitations(isHere) : nothing}
+      ${page.user && !ownReservation && seat.people > 1 ? invitations(isHere) : nothing}
       ${
-        own
-          ? card(own)
+        ownReservation
+          ? card(ownReservation)
           : html`
-        <fieldset ?disabled=${!!page.asOf}>${offer(
+        <fieldset ?disabled=${!!page.asOf}>${seatOptions(
           seat,
           wish,
           read.value?.actions ?? [],
@@ -84,23 +84,27 @@ export function deskPage() {
 }
 
 /** @param {Seat} seat @param {Wish} wish @param {SeatAction[]} actions */
-function offer(seat, wish, actions) {
-  const now = availability(seat, wish, page.mine);
-  const isFree = canReserve({ now }, wish);
-  const { until: end, old: other } = resolveOverlap(seat, wish.from, isFree ? endAt(wish, now) : wish.until);
-  const barred = other ? undefined : reasonCannotReserve(rulesAt(seat));
-  if (barred) {
-    return html`<p class="state">${seatStateText(now)}</p><p class="barred">${barred}</p>`;
+function seatOptions(seat, wish, actions) {
+  const seatState = availability(seat, wish, page.mine);
+  const isFree = canReserve({ now: seatState }, wish);
+  const { until: end, old: reservationToMove } = resolveOverlap(
+    seat,
+    wish.from,
+    isFree ? endAt(wish, seatState) : wish.until,
+  );
+  const restriction = reservationToMove ? undefined : reasonCannotReserve(rulesAt(seat));
+  if (restriction) {
+    return html`<p class="state">${seatStateText(seatState)}</p><p class="barred">${restriction}</p>`;
   }
   if (!isFree) {
-    return takenNotice(seat, now, wish, other);
+    return takenNotice(seat, seatState, wish, reservationToMove);
   }
-  const sitting = actions.find((each) => each.kind === 'SIT_DOWN');
-  if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
-    return reserveFirstButton(seat, now, refusalMessage(sitting));
+  const sitDownAction = actions.find((each) => each.kind === 'SIT_DOWN');
+  if (!reservationToMove && sitDownAction?.reason === 'RESERVATION_NEEDED') {
+    return reserveFirstButton(seat, seatState, refusalMessage(sitDownAction));
   }
   // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
-  const why = refusalMessage(
+  const refusalText = refusalMessage(
     actions.find(
       (each) =>
         each.kind === 'SIT_DOWN'
@@ -109,77 +113,83 @@ function offer(seat, wish, actions) {
     ),
   );
   return html`
-    <p class="state free">${seatStateText(now)}</p>
+    <p class="state free">${seatStateText(seatState)}</p>
     ${reportNote(seat, wish.from)}
     ${
-      other
-        ? moveOffer(other, seat)
+      reservationToMove
+        ? moveOffer(reservationToMove, seat)
         : html`
-      ${lengthChips(wish, { ...now, until: resolveOverlap(seat, wish.from, latestPossibleEnd(wish, now)).until })}
+      ${lengthChips(wish, {
+        ...seatState,
+        until: resolveOverlap(seat, wish.from, latestPossibleEnd(wish, seatState)).until,
+      })}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: formatEnd(end) })}</button>
-      <p class="small">${why ?? say('desk.at-once')}</p>`
+      <p class="small">${refusalText ?? say('desk.at-once')}</p>`
     }`;
 }
 
 /**
  * Renders a button that opens the seat on the plan, for areas that require a reservation.
  * @param {Seat} seat
- * @param {import('../../standing.js').Standing} now
- * @param {string | undefined} why
+ * @param {import('../../standing.js').Standing} seatState
+ * @param {string | undefined} refusalText
  */
-function reserveFirstButton(seat, now, why) {
+function reserveFirstButton(seat, seatState, refusalText) {
   const choose = () => {
     page.chosen = seat.id;
     go('seats');
   };
   return html`
-    <p class="state free">${seatStateText(now)}</p>
+    <p class="state free">${seatStateText(seatState)}</p>
     <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
-    <p class="small">${why}</p>`;
+    <p class="small">${refusalText}</p>`;
 }
 
 /**
  * Shows how long the seat is taken, and offers the nearest free seat.
  * @param {Seat} seat
- * @param {import('../../standing.js').Standing} now
+ * @param {import('../../standing.js').Standing} seatState
  * @param {Wish} wish
- * @param {import('../page.js').Reservation} [old] the user's reservation that would have to move
+ * @param {import('../page.js').Reservation} [oldReservation] the user's reservation that would have to move
  */
-function takenNotice(seat, now, wish, old) {
-  const free = [...(page.live?.seats.values() ?? [])]
+function takenNotice(seat, seatState, wish, oldReservation) {
+  const freeSeats = [...(page.live?.seats.values() ?? [])]
     .map((each) => ({ seat: each, now: availability(each, wish, page.mine), fits: true }))
     .filter(
-      (each) => each.now.kind === 'free' && !isReported(each.seat, wish.from) && (!old || canMove(old, each.seat)),
+      (each) =>
+        each.now.kind === 'free'
+        && !isReported(each.seat, wish.from)
+        && (!oldReservation || canMove(oldReservation, each.seat)),
     );
-  const next = nearestTo(seat, free);
-  const area = areaName(next?.seat.area);
+  const nearestSeat = nearestTo(seat, freeSeats);
+  const area = areaName(nearestSeat?.seat.area);
   return html`
-    <p class="state">${seatStateText(now)}</p>
+    <p class="state">${seatStateText(seatState)}</p>
     ${
-      next
+      nearestSeat
         ? html`
       <p>${
-        next.seat.area === seat.area
-          ? say('desk.next', seatTextValues(next.seat.id))
-          : say('desk.next-area', { ...seatTextValues(next.seat.id), area })
+        nearestSeat.seat.area === seat.area
+          ? say('desk.next', seatTextValues(nearestSeat.seat.id))
+          : say('desk.next-area', { ...seatTextValues(nearestSeat.seat.id), area })
       }</p>
-      ${takeSeatButton(next.seat, wish.from, endAt(wish, next.now))}`
+      ${takeSeatButton(nearestSeat.seat, wish.from, endAt(wish, nearestSeat.now))}`
         : page.live?.isKnown
           ? html`<p>${say('desk.none')}</p>`
           : nothing
     }
-    ${now.kind === 'taken' && !isWalkInOnly(rulesAt(seat)) ? waitlistButton(seat, wish) : nothing}
+    ${seatState.kind === 'taken' && !isWalkInOnly(rulesAt(seat)) ? waitlistButton(seat, wish) : nothing}
     ${reportButton()}`;
 }
 
 /**
  * Renders the button that reserves a seat, or moves the user to it.
- * @param {Seat} seat @param {Date} from @param {Date} wanted the end
+ * @param {Seat} seat @param {Date} from @param {Date} requestedEnd the end
  */
-function takeSeatButton(seat, from, wanted) {
-  const { until, old } = resolveOverlap(seat, from, wanted);
-  if (old) {
-    return moveOffer(old, seat, say('out.move', seatTextValues(seat.id)));
+function takeSeatButton(seat, from, requestedEnd) {
+  const { until, old: oldReservation } = resolveOverlap(seat, from, requestedEnd);
+  if (oldReservation) {
+    return moveOffer(oldReservation, seat, say('out.move', seatTextValues(seat.id)));
   }
   return isWalkInOnly(rulesAt(seat))
     ? html`<p class="small">${say('rule.only-sitting-down')}</p>`

@@ -33,9 +33,9 @@ const send = (seat, report) =>
 /** Renders the button for reporting the scanned seat as empty, if it can be reported. */
 export const reportButton = () =>
   loaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
-    const { action, said } = report;
-    if (said) {
-      return html`<p class="done">${said}</p>`;
+    const { action, said: confirmation } = report;
+    if (confirmation) {
+      return html`<p class="done">${confirmation}</p>`;
     }
     if (!action || action.reason === 'CANNOT_REPORT') {
       return nothing;

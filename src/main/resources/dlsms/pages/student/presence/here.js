@@ -71,22 +71,22 @@ export function herePage() {
 
 /** @param {Scan} scan */
 function result(scan) {
-  const { arrived, problem } = scan;
-  const find = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
-  if (arrived?.length) {
+  const { arrived: checkedInReservations, problem } = scan;
+  const findSeatButton = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
+  if (checkedInReservations?.length) {
     const hasArrived = (/** @type {import('../page.js').Reservation} */ each) =>
-      arrived.some(({ id }) => id === each.id);
-    const isGuest = arrived.some((each) => each.user_id !== page.user?.id);
+      checkedInReservations.some(({ id }) => id === each.id);
+    const isGuest = checkedInReservations.some((each) => each.user_id !== page.user?.id);
     const cards = [...cardsOf(page.mine.filter(hasArrived)), ...(isGuest ? invitations(hasArrived) : [])];
     return cards.length
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;
   }
-  if (arrived || problem?.reason === 'NOTHING_DUE') {
+  if (checkedInReservations || problem?.reason === 'NOTHING_DUE') {
     return html`
-      <h1>${say(arrived ? 'here.lost' : 'here.nothing')}</h1>
-      ${arrived ? html`<p>${say('here.no-strike')}</p>` : nothing}
-      <p>${say('here.sit-down')}</p>${find}`;
+      <h1>${say(checkedInReservations ? 'here.lost' : 'here.nothing')}</h1>
+      ${checkedInReservations ? html`<p>${say('here.no-strike')}</p>` : nothing}
+      <p>${say('here.sit-down')}</p>${findSeatButton}`;
   }
   return html`
     <h1>${say('nav.here')}</h1>

@@ -36,13 +36,13 @@ export const proof = {
 /** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
 export function takeScan() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
-  const stored = sessionStorage.getItem(pendingScanKey);
+  const storedTicket = sessionStorage.getItem(pendingScanKey);
   if (code) {
     history.replaceState(null, '', '/#here');
     exchangeCode(code);
-  } else if (!proof.scan && stored && location.pathname === '/' && ['', '#here'].includes(location.hash)) {
+  } else if (!proof.scan && storedTicket && location.pathname === '/' && ['', '#here'].includes(location.hash)) {
     history.replaceState(null, '', '/#here');
-    proof.scan = { ticket: JSON.parse(stored) };
+    proof.scan = { ticket: JSON.parse(storedTicket) };
   } else if (!proof.scan && location.hash === '#here') {
     history.replaceState(null, '', '/#mine');
   }
@@ -84,8 +84,8 @@ export function scanNote() {
  * @returns {string | undefined}
  */
 export function validScanProof() {
-  const stored = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
-  return time(stored.expire_time) > libraryNow() ? stored.ticket : undefined;
+  const storedTicket = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
+  return time(storedTicket.expire_time) > libraryNow() ? storedTicket.ticket : undefined;
 }
 
 /** Whether the form for the screen's digits is shown. Navigating to another page closes it. */
@@ -101,8 +101,8 @@ export const isDigitsFormShown = () => proof.asked?.visit === page.visit;
  */
 export async function withProof(work, digits, send) {
   const { visit } = page;
-  const scanned = validScanProof();
-  for (const code of digits ? [digits] : scanned ? [undefined, scanned] : [undefined]) {
+  const scanTicket = validScanProof();
+  for (const code of digits ? [digits] : scanTicket ? [undefined, scanTicket] : [undefined]) {
     try {
       const message = await work(code);
       proof.asked = undefined;

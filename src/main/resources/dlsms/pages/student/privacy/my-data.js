@@ -17,7 +17,7 @@ import { reader } from '../reads.js';
 const dataText = await loadTexts('data');
 
 /** The maximum number of entries shown per list. The rest are only in the downloaded file. */
-const shownMax = 20;
+const rowsShownMax = 20;
 
 const readData = reader(async () => {
   const data = await personalData('me');
@@ -30,8 +30,8 @@ export const myData = (subject) => html`<div class="stored">${loaded(readData({ 
 
 /** @param {PersonalData} data */
 function storedDataView(data) {
-  const all = lists(data);
-  const empty = all.filter(([, rows]) => !rows.length).map(([title]) => dataText(title));
+  const allLists = lists(data);
+  const emptyListTitles = allLists.filter(([, rows]) => !rows.length).map(([title]) => dataText(title));
   return html`
     <p>${dataText('intro')}</p>
     ${data.incomplete?.length ? html`<p class="alert">${dataText('incomplete')}</p>` : nothing}
@@ -41,8 +41,12 @@ function storedDataView(data) {
       .filter(([, value]) => value)
       .map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
     <h2>${dataText('further')}</h2>
-    <div>${all.filter(([, rows]) => rows.length).map(([title, rows]) => list(title, rows))}</div>
-    ${empty.length ? html`<p class="small">${dataText('nothing', { lists: empty.join(' · ') })}</p>` : nothing}
+    <div>${allLists.filter(([, rows]) => rows.length).map(([title, rows]) => list(title, rows))}</div>
+    ${
+      emptyListTitles.length
+        ? html`<p class="small">${dataText('nothing', { lists: emptyListTitles.join(' · ') })}</p>`
+        : nothing
+    }
     <h2>${dataText('how-long')}</h2>
     <p>${retentionText(data.keeping)}</p>
     ${data.loans?.length || data.applications?.length ? html`<p>${loanRetentionText(data.keeping)}</p>` : nothing}
@@ -53,13 +57,13 @@ function storedDataView(data) {
 const list = (title, rows) => html`
   <details data-list=${title}>
     <summary>${dataText(title)} <span class="number">${rows.length}</span></summary>
-    <ul>${rows.slice(0, shownMax).map(
-      ([line, below]) => html`
-      <li>${line}<small class="small">${below}</small></li>`,
+    <ul>${rows.slice(0, rowsShownMax).map(
+      ([line, detail]) => html`
+      <li>${line}<small class="small">${detail}</small></li>`,
     )}</ul>
     ${
-      rows.length > shownMax
-        ? html`<p class="small">${dataText('more', { count: rows.length - shownMax })}</p>`
+      rows.length > rowsShownMax
+        ? html`<p class="small">${dataText('more', { count: rows.length - rowsShownMax })}</p>`
         : nothing
     }
   </details>`;
@@ -80,7 +84,7 @@ const periodOf = (each) =>
   `${formatDateTime(each.start_time)} – ${formatEnd(time(each.end_time), time(each.start_time))}`;
 
 /** @param {(string | undefined | false)[]} parts */
-const joined = (...parts) => parts.filter(Boolean).join(' · ');
+const joinParts = (...parts) => parts.filter(Boolean).join(' · ');
 
 /** @param {string} [id] */
 const branchName = (id = '') => page.branches.find((each) => each.id === id)?.name ?? id;
@@ -93,10 +97,10 @@ const facts = ({ account, ...data }) => [
   [say('me.group'), account.group],
   [say('messages.email'), account.email],
   [dataText('bounced'), formatDateTime(account.email_bounce_time)],
-  [say('me.language'), joined(...new Set([account.language, account.page_language].map(languageName)))],
+  [say('me.language'), joinParts(...new Set([account.language, account.page_language].map(languageName)))],
   [
     dataText('role'),
-    joined(
+    joinParts(
       dataText(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
       ...(account.staff_branches ?? []).map((id) => dataText('staff-of', { branch: branchName(id) })),
     ),
@@ -107,7 +111,7 @@ const facts = ({ account, ...data }) => [
   [
     dataText('terms'),
     account.terms_version
-      ? joined(
+      ? joinParts(
           dataText('terms-accepted', {
             version: account.terms_version,
             time: formatDateTime(account.terms_accept_time),
@@ -126,11 +130,11 @@ const facts = ({ account, ...data }) => [
 
 /** @param {PersonalData['keeping']} periods */
 function retentionText({
-  keep_names_days: names = 0,
-  retention_days: retention = 0,
+  keep_names_days: keepNamesDays = 0,
+  retention_days: retentionDays = 0,
   unused_account_months: months = 0,
 }) {
-  const days = Math.min(names || Infinity, retention || Infinity);
+  const days = Math.min(keepNamesDays || Infinity, retentionDays || Infinity);
   return `${days < Infinity ? dataText('kept-days', { time: amount(days, 'day') }) : dataText('kept-always')} ${
     months ? dataText('ends-unused', { time: amount(months, 'month') }) : dataText('ends-never')
   }`;
@@ -140,16 +144,16 @@ function retentionText({
 const loanDaysMax = 400;
 
 /** @param {PersonalData['keeping']} periods */
-const loanRetentionText = ({ keep_names_days: names = 0 }) =>
-  dataText('kept-loans', { time: amount(Math.min(names || Infinity, loanDaysMax), 'day') });
+const loanRetentionText = ({ keep_names_days: keepNamesDays = 0 }) =>
+  dataText('kept-loans', { time: amount(Math.min(keepNamesDays || Infinity, loanDaysMax), 'day') });
 
 /** @param {number} number @param {string} unit */
 const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });
 
-/** @param {Reservation} each @param {string} what @returns {Row} */
-const reservationRow = (each, what) => [
+/** @param {Reservation} each @param {string} details @returns {Row} */
+const reservationRow = (each, details) => [
   periodOf(each),
-  joined(dataText('seat', seatTextValues(each.seat_id)), branchName(each.branch), what),
+  joinParts(dataText('seat', seatTextValues(each.seat_id)), branchName(each.branch), details),
 ];
 
 /** @param {PersonalData} data @returns {[Text, Row[]][]} */
@@ -157,10 +161,10 @@ const lists = (data) => [...seatLists(data), ...loanLists(data), ...conductLists
 
 /**
  * @template T
- * @param {Text} title @param {T[] | undefined} all @param {(each: T) => Row} row
+ * @param {Text} title @param {T[] | undefined} items @param {(each: T) => Row} row
  * @returns {[Text, Row[]]}
  */
-const listOf = (title, all, row) => [title, (all ?? []).map(row)];
+const listOf = (title, items, row) => [title, (items ?? []).map(row)];
 
 /** @param {PersonalData} data @param {{id: number}} reservation */
 const presence = (data, { id }) => Boolean(data.present_reservation_ids?.includes(id)) && dataText('present');
@@ -170,13 +174,13 @@ const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
     reservationRow(
       each,
-      joined(dataText(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer, presence(data, each)),
+      joinParts(dataText(`status-${/** @type {'CONFIRMED'} */ (each.status)}`), each.room_answer, presence(data, each)),
     ),
   ),
   listOf('invitations', data.invitations, (each) =>
     reservationRow(
       each,
-      joined(
+      joinParts(
         dataText('host', { name: each.user_name ?? '' }),
         dataText(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
         each.status === 'CANCELLED' && dataText('status-CANCELLED'),
@@ -185,22 +189,22 @@ const seatLists = (data) => [
     ),
   ),
   listOf('waitlist', data.waitlist_entries, (each) => [
-    joined(branchName(each.branch), each.seat_id ? dataText('seat', seatTextValues(each.seat_id)) : each.area),
+    joinParts(branchName(each.branch), each.seat_id ? dataText('seat', seatTextValues(each.seat_id)) : each.area),
     dataText('since', { time: formatDateTime(each.create_time) }),
   ]),
   listOf('draw-entries', data.draw_entries, (each) => [
     periodOf(each),
-    joined(branchName(each.branch), each.room_answer),
+    joinParts(branchName(each.branch), each.room_answer),
   ]),
   listOf('draw-losses', data.draw_losses ? [data.draw_losses] : [], (count) => [String(count), '']),
   listOf('spent-losses', data.spent_draw_losses, (each) => [String(each.losses), '']),
   listOf('charges', data.charges, (each) => [
     periodOf(each),
-    joined(dataText('seat', seatTextValues(each.seat_id)), dataText(each.as_guest ? 'as-guest' : 'status-NO_SHOW')),
+    joinParts(dataText('seat', seatTextValues(each.seat_id)), dataText(each.as_guest ? 'as-guest' : 'status-NO_SHOW')),
   ]),
   listOf('uses', data.uses, (each) => [
     dataText(`period-${/** @type {'week'} */ (each.period)}`, { day: formatDate(each.first_day, 'UTC') }),
-    joined(formatMinutes(each.minutes ?? 0), dataText('counted', { count: each.reservations ?? 0 }), each.area),
+    joinParts(formatMinutes(each.minutes ?? 0), dataText('counted', { count: each.reservations ?? 0 }), each.area),
   ]),
 ];
 
@@ -213,7 +217,7 @@ const loanLists = (data) => [
     `${formatDate(each.first_day, 'UTC')} – ${
       each.ended_time ? formatDate(each.ended_time) : formatDate(each.last_day, 'UTC')
     }`,
-    joined(
+    joinParts(
       placeName(each.place),
       branchName(each.place?.branch),
       dataText(`key-${/** @type {'OUT'} */ (each.key_state)}`),
@@ -222,7 +226,7 @@ const loanLists = (data) => [
   ]),
   listOf('applications', data.applications, (each) => [
     dataText('ticket', { ticket: each.ticket ?? '', allocation: each.allocation_id ?? 0 }),
-    joined(
+    joinParts(
       dataText(`ticket-${/** @type {'LEFT'} */ (each.status)}`),
       placeName(each.place),
       each.leaving?.reason,
@@ -246,7 +250,7 @@ const conductLists = (data) => [
   listOf('problem-reports', data.problem_report_times, (each) => [formatDateTime(each), '']),
   listOf('passage', data.passage && [data.passage], (each) => [
     formatDateTime(each.time),
-    joined(branchName(each.branch), dataText(each.entered ? 'entered' : 'left')),
+    joinParts(branchName(each.branch), dataText(each.entered ? 'entered' : 'left')),
   ]),
   listOf('identities', data.identities, (each) => [each.subject ?? '', each.issuer ?? '']),
 ];
@@ -272,6 +276,6 @@ const messageLists = (data) => [
   listOf('announcements', data.announcements, (each) => [formatDateTime(each.time), each.reason ?? '']),
   listOf('audit', data.audit_entries, (each) => [
     formatDateTime(each.create_time),
-    joined(dataText(`cause-${/** @type {'self'} */ (each.by)}`), each.reason),
+    joinParts(dataText(`cause-${/** @type {'self'} */ (each.by)}`), each.reason),
   ]),
 ];

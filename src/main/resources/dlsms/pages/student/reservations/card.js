@@ -41,8 +41,8 @@ const minute = 60_000;
 const endsSoonMillis = 20 * minute;
 const extensionMinutes = 30;
 
-/** The id of the reservation whose options are expanded, and its available actions. */
-const expanded = {
+/** The open "Options" menu. `id` is the id of its reservation, or 0 if no menu is open. */
+const optionsMenu = {
   id: 0,
   /**
    * The actions currently available at the seat. Empty until loaded.
@@ -59,22 +59,22 @@ export function refusalMessage(action) {
   if (!action || action.allowed) {
     return undefined;
   }
-  const refused = { reason: action.reason, detail: action.text, details: action.details };
-  return new Problem(400, refused).message;
+  const refusal = { reason: action.reason, detail: action.text, details: action.details };
+  return new Problem(400, refusal).message;
 }
 
 export function closeOptions() {
-  expanded.id = 0;
+  optionsMenu.id = 0;
 }
 
 /** @param {Reservation} reservation */
-async function toggle(reservation) {
-  expanded.id = expanded.id === reservation.id ? 0 : (reservation.id ?? 0);
-  expanded.actions = [];
+async function toggleOptions(reservation) {
+  optionsMenu.id = optionsMenu.id === reservation.id ? 0 : (reservation.id ?? 0);
+  optionsMenu.actions = [];
   show();
-  if (expanded.id) {
+  if (optionsMenu.id) {
     const answer = await ask(`/v1/seats/${reservation.seat_id}/actions`).catch(() => ({}));
-    expanded.actions = answer.reservation_id === reservation.id ? answer.actions : [];
+    optionsMenu.actions = answer.reservation_id === reservation.id ? answer.actions : [];
     show();
   }
 }
@@ -83,8 +83,13 @@ async function toggle(reservation) {
 function timesOf(reservation) {
   const start = time(reservation.start_time);
   const end = time(reservation.end_time);
-  const early = (rulesAt(reservation).check_in_early_minutes ?? 0) * minute;
-  return { start, end, canCheckIn: start.getTime() - early <= libraryNow().getTime(), hasBegun: start <= libraryNow() };
+  const earlyCheckInMillis = (rulesAt(reservation).check_in_early_minutes ?? 0) * minute;
+  return {
+    start,
+    end,
+    canCheckIn: start.getTime() - earlyCheckInMillis <= libraryNow().getTime(),
+    hasBegun: start <= libraryNow(),
+  };
 }
 
 /**
@@ -130,25 +135,26 @@ function availableActions(group) {
   const [reservation] = group;
   const { end, canCheckIn, hasBegun } = timesOf(reservation);
   const rules = rulesAt(reservation);
-  const why = (/** @type {string} */ kind) => refusalMessage(expanded.actions.find((each) => each.kind === kind));
-  const away = rules.away_minutes ?? rules.meal_away_minutes;
+  const refusalFor = (/** @type {string} */ kind) =>
+    refusalMessage(optionsMenu.actions.find((each) => each.kind === kind));
+  const breakMinutes = rules.away_minutes ?? rules.meal_away_minutes;
   const checkIn = { text: say('mine.check-in'), act: () => change(group, 'checkIn') };
-  const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
-  const leave = {
-    text: say('mine.away', { span: formatMinutes(away ?? 0) }),
-    why: why('STEP_AWAY'),
+  const endBreak = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
+  const takeBreak = {
+    text: say('mine.away', { span: formatMinutes(breakMinutes ?? 0) }),
+    why: refusalFor('STEP_AWAY'),
     act: () => change(group, 'stepAway'),
     isPlain: true,
   };
-  const more = extensionMinutesFor(rules, end, extensionMinutes);
-  const later = new Date(end.getTime() + more * minute);
+  const addedMinutes = extensionMinutesFor(rules, end, extensionMinutes);
+  const extendedEnd = new Date(end.getTime() + addedMinutes * minute);
   const extend = {
-    text: say('mine.extend', { span: formatMinutes(more) }),
-    why: why('EXTEND'),
-    act: () => changeEnd(group, later),
+    text: say('mine.extend', { span: formatMinutes(addedMinutes) }),
+    why: refusalFor('EXTEND'),
+    act: () => changeEnd(group, extendedEnd),
   };
   const finish = { text: say('mine.end'), isPlain: true, isCheckOut: true, act: () => cancelOrCheckOut(group) };
-  const single =
+  const perSeatActions =
     group.length === 1
       ? []
       : group.map((each) => ({
@@ -163,24 +169,32 @@ function availableActions(group) {
         ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
         : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => cancelOrCheckOut(series) };
-    const isMissed =
+    const countsAsNoShow =
       hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !reservation.interrupted;
     return [
       ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []),
       ...(hasBegun ? [] : [edit]),
       { ...extend, isPlain: true },
-      { text: say(isMissed ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
+      { text: say(countsAsNoShow ? 'rule.cancel-as-missed' : 'mine.cancel'), act: finish.act },
       ...(series.length > group.length ? [cancelAll] : []),
-      ...single,
+      ...perSeatActions,
     ];
   }
   if (reservation.away) {
-    return [back, finish];
+    return [endBreak, finish];
   }
-  const stay =
+  const shouldOfferExtension =
     end.getTime() - libraryNow().getTime() < endsSoonMillis
-    && !group.some((each) => page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, later)));
-  return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
+    && !group.some((each) =>
+      page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, extendedEnd)),
+    );
+  return [
+    ...(shouldOfferExtension ? [extend] : []),
+    ...(breakMinutes ? [takeBreak] : []),
+    finish,
+    ...(shouldOfferExtension ? [] : [extend]),
+    ...perSeatActions,
+  ];
 }
 
 /**
@@ -218,34 +232,34 @@ function status(reservation) {
     return say('mine.no-check-in');
   }
   const checkInBy = time(reservation.check_in_deadline);
-  const due = {
+  const textValues = {
     ...seatTextValues(reservation.seat_id),
     time: clock(deadline(checkInBy)),
     left: formatTimeLeft(checkInBy),
   };
   if (reservation.away) {
-    return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', due);
+    return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', textValues);
   }
   if (reservation.status === 'CHECKED_IN') {
     return say('mine.there', { time: clock(time(reservation.check_in_time)), left: formatTimeLeft(end) });
   }
   const days = daysUntil(start);
-  const begins =
+  const startText =
     days === 1
-      ? say('mine.begins-tomorrow', due)
-      : say('mine.begins', { ...due, left: days ? count('span.days', days) : formatTimeLeft(start) });
+      ? say('mine.begins-tomorrow', textValues)
+      : say('mine.begins', { ...textValues, left: days ? count('span.days', days) : formatTimeLeft(start) });
   if (canCheckIn) {
-    return say('mine.check-in-by', due);
+    return say('mine.check-in-by', textValues);
   }
-  return isPending(reservation) ? begins : `${say('mine.reserved')} ${begins}`;
+  return isPending(reservation) ? startText : `${say('mine.reserved')} ${startText}`;
 }
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
 export function offlineNotice() {
-  const since = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
-  return since
+  const lastUpdateTime = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
+  return lastUpdateTime
     ? html`<p class="offline" role="status">
-    ${say('mine.as-of', { day: shortDay(since), time: clock(since) })}</p>`
+    ${say('mine.as-of', { day: shortDay(lastUpdateTime), time: clock(lastUpdateTime) })}</p>`
     : nothing;
 }
 
@@ -269,16 +283,16 @@ export const cardsOf = (reservations) =>
 /**
  * Renders the further dates of a series. Each links to its own card.
  * @param {Reservation[]} dates
- * @param {(date: Reservation) => unknown} about
+ * @param {(date: Reservation) => unknown} describeDate
  */
-export const laterDates = (dates, about) =>
+export const laterDates = (dates, describeDate) =>
   dates.length
     ? html`
   <details class="dates"><summary>${count('several.more-dates', dates.length)}</summary>
     <ul class="plain">${dates.map(
       (each) => html`
       <li><a href="/#mine/${each.first_id || each.id}">${period(time(each.start_time), time(each.end_time))}</a>
-        <small>${about(each)}</small></li>`,
+        <small>${describeDate(each)}</small></li>`,
     )}</ul></details>`
     : nothing;
 
@@ -293,17 +307,17 @@ function dateSummary(date) {
 /**
  * Renders a card. The bar below the plan hides the parts of class `detail` until the options are opened.
  * @param {Reservation} reservation one of `page.mine`
- * @param {Reservation[]} later the further reservations of its series
+ * @param {Reservation[]} restOfSeries the further reservations of its series
  */
-export function card(reservation, later = []) {
+export function card(reservation, restOfSeries = []) {
   const group = groupOf(reservation);
   const { start, end, hasBegun } = timesOf(reservation);
   const { seat, context } = groupTextValues(group);
   const kind = group.length > 1 ? 'several' : context ? 'room' : 'mine';
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
-  const [next, ...others] = [...availableActions(group), ...reportActions(group)];
-  const checkOut = others.find((each) => each.isCheckOut);
-  const isOpen = expanded.id === reservation.id && !page.asOf;
+  const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
+  const checkOut = otherActions.find((each) => each.isCheckOut);
+  const isOpen = optionsMenu.id === reservation.id && !page.asOf;
   // For a group of seats whose reservation has not begun, the button that shows the plan is under "Options" instead.
   const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const elapsedMillis = libraryNow().getTime() - start.getTime();
@@ -326,8 +340,8 @@ export function card(reservation, later = []) {
         ${page.asOf ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
       ${partySection(reservation)}
-      <button class=${next.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
-        ${next.text}</button>
+      <button class=${mainAction.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${mainAction.act}>
+        ${mainAction.text}</button>
       ${
         checkOut
           ? html`
@@ -335,7 +349,7 @@ export function card(reservation, later = []) {
           : nothing
       }
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
-        ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>···</button>
+        ?disabled=${!!page.asOf} @click=${() => toggleOptions(reservation)}>···</button>
       ${
         page.asOf || hidesPlanButton
           ? nothing
@@ -346,12 +360,12 @@ export function card(reservation, later = []) {
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
       ${
         isOpen
-          ? html`<ul class="choices">${others.filter((each) => each !== checkOut).map(actionButton)}</ul>`
+          ? html`<ul class="choices">${otherActions.filter((each) => each !== checkOut).map(actionButton)}</ul>`
           : nothing
       }
       ${refusalSlot(`reservation-${reservation.id}`)}
       ${laterDates(
-        later.filter((each) => groupOf(each)[0] === each),
+        restOfSeries.filter((each) => groupOf(each)[0] === each),
         dateSummary,
       )}
     </section>`;
@@ -361,7 +375,9 @@ export function card(reservation, later = []) {
  * Renders an action as a button, or as text with the reason if it is not allowed.
  * @param {Choice} choice
  */
-const actionButton = ({ text, why, act }) => html`
+const actionButton = ({ text, why: refusalText, act }) => html`
   <li>${
-    why ? html`<p><b>${text}</b><br><small>${why}</small></p>` : html`<button @click=${act}>${text}</button>`
+    refusalText
+      ? html`<p><b>${text}</b><br><small>${refusalText}</small></p>`
+      : html`<button @click=${act}>${text}</button>`
   }</li>`;

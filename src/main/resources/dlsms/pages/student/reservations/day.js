@@ -22,19 +22,22 @@ const tapPixels = 6;
 /** @param {Date} at */
 const startOfHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
 
-/** Returns the period that the bar covers: from opening to closing or, if that is too long, from now or the morning. */
+/**
+ * Returns the period that the bar covers, normally from opening to closing. If that exceeds `hoursMax`, the bar covers
+ * only a part that includes `from`.
+ */
 function barPeriod(/** @type {Date} */ from) {
   const period = (page.open ?? []).find((each) => time(each.start_time) <= from && time(each.end_time) > from);
-  const opens = period ? time(period.start_time).getTime() : 0;
+  const openingMillis = period ? time(period.start_time).getTime() : 0;
   const end = period ? nextClosing(page.open, from).getTime() : Infinity;
-  if (end - opens <= hoursMax * hour) {
-    return { start: opens, end };
+  if (end - openingMillis <= hoursMax * hour) {
+    return { start: openingMillis, end };
   }
   const first =
     date(from) === date(libraryNow())
       ? startOfHour(libraryNow())
       : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
-  const start = Math.max(first, opens, startOfHour(from) - (hoursMax - 4) * hour);
+  const start = Math.max(first, openingMillis, startOfHour(from) - (hoursMax - 4) * hour);
   return { start, end: Math.min(start + hoursMax * hour, end) };
 }
 
@@ -46,8 +49,8 @@ let currentDrag;
 
 /** @param {PointerEvent} event @param {Day} day */
 function startDrag(event, day) {
-  const later = [...possibleStarts().values()].flat();
-  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...later].filter(
+  const laterStarts = [...possibleStarts().values()].flat();
+  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...laterStarts].filter(
     (each) => each.getTime() >= day.start && each.getTime() < day.end,
   );
   if (event.button === 0 && starts.length) {
@@ -124,17 +127,17 @@ export function dayBar(seat, from, until) {
   const day = currentDrag?.day ?? barPeriod(from);
   const { start, end } = day;
   const x = (/** @type {number} */ at) => positionOf(day, at);
-  const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
+  const segment = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
-  const taken = (seat ? takenPeriods(seat) : []).filter((each) => each.start < end && each.end > start);
-  const times = taken
+  const takenSpans = (seat ? takenPeriods(seat) : []).filter((each) => each.start < end && each.end > start);
+  const times = takenSpans
     .map((each) => `${clock(new Date(Math.max(each.start, start)))} – ` + clock(new Date(Math.min(each.end, end))))
     .join(', ');
   return html`
     <svg class="day" role="img" aria-hidden=${!seat}
-        aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}>
-      ${libraryNow().getTime() > start ? part('over', start, libraryNow().getTime()) : nothing}
-      ${taken.map((each) => part('taken', each.start, each.end))}
-      ${part('chosen', from.getTime(), until.getTime())}
+        aria-label=${takenSpans.length ? say('seats.day-taken', { times }) : say('seats.day-free')}>
+      ${libraryNow().getTime() > start ? segment('over', start, libraryNow().getTime()) : nothing}
+      ${takenSpans.map((each) => segment('taken', each.start, each.end))}
+      ${segment('chosen', from.getTime(), until.getTime())}
     </svg>`;
 }

@@ -50,7 +50,7 @@ export function alternativeOfferHandler(request) {
 async function offerAlternative(refusal, request, selection) {
   const end =
     endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal))
-      ? await latestEnd(refusal, request)
+      ? await findLatestEnd(refusal, request)
       : undefined;
   if (page.notice !== refusal.message || selection !== currentSelection()) {
     return;
@@ -75,34 +75,37 @@ const nextQuotaPeriodOffer = ({ reason, details }) =>
     : undefined;
 
 /**
- * Finds the end by bisection, because only the server knows how much of a quota is left.
+ * Finds the latest accepted end time by binary search, because only the server knows how much of a quota is left.
  * @param {Problem} refusal @param {Request} request
  */
-async function latestEnd(refusal, { wanted, old, ends: given }) {
-  const { start_time: from, end_time: until } = wanted;
-  const ends = (given ?? endsToChoose({ from, until, closing: until })).filter((end) => end < until);
-  let [allowed, refused] = [-1, ends.length];
-  while (refused - allowed > 1) {
-    const middle = Math.floor((allowed + refused) / 2);
-    const shorter = { ...wanted, end_time: ends[middle] };
-    if (await (old ? mayChange(old, shorter, refusal) : isAllowed(shorter))) {
-      allowed = middle;
+async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservation, ends: candidateEnds }) {
+  const { start_time: from, end_time: until } = requestedStay;
+  const ends = (candidateEnds ?? endsToChoose({ from, until, closing: until })).filter((end) => end < until);
+  let [lastAllowedIndex, firstRefusedIndex] = [-1, ends.length];
+  while (firstRefusedIndex - lastAllowedIndex > 1) {
+    const middle = Math.floor((lastAllowedIndex + firstRefusedIndex) / 2);
+    const shorterRequest = { ...requestedStay, end_time: ends[middle] };
+    if (await (oldReservation ? mayChange(oldReservation, shorterRequest, refusal) : isAllowed(shorterRequest))) {
+      lastAllowedIndex = middle;
     } else {
-      refused = middle;
+      firstRefusedIndex = middle;
     }
   }
   const isUnchanged =
-    old && old.seat_id === wanted.seat_id && +time(old.start_time) === +from && +time(old.end_time) === +ends[allowed];
-  return isUnchanged ? undefined : ends[allowed];
+    oldReservation
+    && oldReservation.seat_id === requestedStay.seat_id
+    && +time(oldReservation.start_time) === +from
+    && +time(oldReservation.end_time) === +ends[lastAllowedIndex];
+  return isUnchanged ? undefined : ends[lastAllowedIndex];
 }
 
 /**
  * Whether the change would be accepted with an earlier end. The API can't validate changes, so quotas are checked by
  * validating the added time as a separate reservation.
- * @param {import('../page.js').Reservation} old @param {Wanted} wanted @param {Problem} refusal
+ * @param {import('../page.js').Reservation} oldReservation @param {Wanted} requestedStay @param {Problem} refusal
  */
-function mayChange(old, wanted, { reason, details }) {
-  const [start, end] = [+wanted.start_time, +wanted.end_time];
+function mayChange(oldReservation, requestedStay, { reason, details }) {
+  const [start, end] = [+requestedStay.start_time, +requestedStay.end_time];
   if (!quotaRefusals.test(reason)) {
     return (
       end
@@ -112,16 +115,21 @@ function mayChange(old, wanted, { reason, details }) {
     );
   }
   // Only the end of the quota's period is known. Any period other than a day is taken to be at least a week long.
-  const beforeRenewal = +time(details.possible_from_time) - +time(old.start_time);
-  const isCounted = beforeRenewal > 0 && beforeRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
-  const added = end - start - (isCounted ? +time(old.end_time) - +time(old.start_time) : 0);
-  const from = overlaps(old, new Date(start), new Date(start + added)) ? +time(old.end_time) : start;
-  return added <= 0 || isAllowed({ ...wanted, start_time: new Date(from), end_time: new Date(from + added) });
+  const millisUntilRenewal = +time(details.possible_from_time) - +time(oldReservation.start_time);
+  const isCounted = millisUntilRenewal > 0 && millisUntilRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
+  const addedMillis = end - start - (isCounted ? +time(oldReservation.end_time) - +time(oldReservation.start_time) : 0);
+  const from = overlaps(oldReservation, new Date(start), new Date(start + addedMillis))
+    ? +time(oldReservation.end_time)
+    : start;
+  return (
+    addedMillis <= 0
+    || isAllowed({ ...requestedStay, start_time: new Date(from), end_time: new Date(from + addedMillis) })
+  );
 }
 
-/** @param {Wanted} wanted */
-const isAllowed = (wanted) =>
-  ask('/v1/reservations', { verb: 'POST', body: { ...wanted, validate_only: true } }).then(
+/** @param {Wanted} requestedStay */
+const isAllowed = (requestedStay) =>
+  ask('/v1/reservations', { verb: 'POST', body: { ...requestedStay, validate_only: true } }).then(
     () => true,
     (error) => (error instanceof Problem && !error.isTemporary ? false : Promise.reject(error)),
   );

@@ -17,7 +17,7 @@ import { laterDates } from './card.js';
 const checkInMillis = 15 * 60_000;
 
 /** @param {Reservation} invitation @param {boolean} accept */
-const answer = (invitation, accept, wholeSeries = false) =>
+const sendAnswer = (invitation, accept, wholeSeries = false) =>
   act(async () => {
     const body = { accept, ...(wholeSeries && { whole_series: true }) };
     await ask(`/v1/reservations/${invitation.id}:answer`, { verb: 'POST', body });
@@ -29,10 +29,10 @@ const answer = (invitation, accept, wholeSeries = false) =>
  * @param {(invitation: Reservation) => boolean} [isWanted]
  */
 export function invitations(isWanted = () => true) {
-  const all = page.asOf ? [] : page.invitations.filter(isWanted);
-  loadAreaNames(all);
-  return all.flatMap((each) => {
-    const series = all.filter((other) => (other.series_id || other.id) === (each.series_id || each.id));
+  const visibleInvitations = page.asOf ? [] : page.invitations.filter(isWanted);
+  loadAreaNames(visibleInvitations);
+  return visibleInvitations.flatMap((each) => {
+    const series = visibleInvitations.filter((other) => (other.series_id || other.id) === (each.series_id || each.id));
     return series[0] === each ? [card(series)] : [];
   });
 }
@@ -61,10 +61,10 @@ function status({ party }) {
  * to the next date.
  */
 function card(/** @type {Reservation[]} */ series) {
-  const [invitation, ...later] = series;
+  const [invitation, ...restOfSeries] = series;
   const ownAnswer = invitation.party?.guests[0]?.answer;
-  const answersWholeSeries = later.length > 0 && series.every(isUnanswered);
-  const from = say('invitation.title', { name: invitation.user_name ?? '' });
+  const answersWholeSeries = restOfSeries.length > 0 && series.every(isUnanswered);
+  const hostText = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = titleOf(invitation);
   const isPresent = invitation.status === 'CHECKED_IN' && !invitation.away;
   const mayCheckIn =
@@ -73,9 +73,9 @@ function card(/** @type {Reservation[]} */ series) {
     && !isPending(invitation)
     && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;
   return html`
-    <section class="card invitation" aria-label=${`${from}: ${title}`}>
+    <section class="card invitation" aria-label=${`${hostText}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
-        <p>${from}</p>
+        <p>${hostText}</p>
         <small>${locationText(invitation)}</small>
         <p class=${ownAnswer === 'CONFIRMED' ? 'done' : 'small'}>${status(invitation)}</p>
         ${
@@ -98,17 +98,17 @@ function card(/** @type {Reservation[]} */ series) {
         ownAnswer === 'CONFIRMED'
           ? nothing
           : html`
-        <button class="main" @click=${() => answer(invitation, true, answersWholeSeries)}>
+        <button class="main" @click=${() => sendAnswer(invitation, true, answersWholeSeries)}>
           ${say(answersWholeSeries ? 'invitation.accept-all' : 'invitation.accept')}</button>`
       }
       ${
         ownAnswer === 'DECLINED'
           ? nothing
           : html`
-        <button class="decline" @click=${() => answer(invitation, false, answersWholeSeries)}>
+        <button class="decline" @click=${() => sendAnswer(invitation, false, answersWholeSeries)}>
           ${say(answersWholeSeries ? 'invitation.decline-all' : 'invitation.decline')}</button>`
       }
       ${refusalSlot(`invitation-${invitation.id}`)}
-      ${laterDates(later, status)}
+      ${laterDates(restOfSeries, status)}
     </section>`;
 }

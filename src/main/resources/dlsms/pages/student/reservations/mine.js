@@ -38,7 +38,7 @@ const causeTextKeys = {
 };
 
 /** The read marker at the time the page was opened. Newer notices stay at the top until the user leaves the page. */
-let readOnOpening = { visit: '', until: 0 };
+let initialReadMarker = { visit: '', until: 0 };
 
 const readPast = reader(async () => {
   const pastFilter = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
@@ -56,13 +56,13 @@ const pastRead = () => readPast({ version: [page.visit, ...page.mine.map((each) 
 function linkedStayView() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
-  const past = (pastRead().value ?? []).filter(isLinked);
-  return cards.length || past.length
+  const pastReservations = (pastRead().value ?? []).filter(isLinked);
+  return cards.length || pastReservations.length
     ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
-      ${cards.length ? cards : html`<ul class="plain">${past.map(pastReservation)}</ul>`}
+      ${cards.length ? cards : html`<ul class="plain">${pastReservations.map(pastReservation)}</ul>`}
       <button class="wide" @click=${() => go('mine')}>${say('mine.all')}</button>
     </main>`
     : undefined;
@@ -72,16 +72,16 @@ export const mineTab = () => linkedStayView() ?? allStaysView();
 
 function allStaysView() {
   awaitResults();
-  const entered = entryCards();
-  const invited = invitations();
+  const drawEntryCards = entryCards();
+  const invitationCards = invitations();
   const visit = [page.user?.id, page.visit].join();
-  readOnOpening = readOnOpening.visit === visit ? readOnOpening : { visit, until: lastReadTime() };
+  initialReadMarker = initialReadMarker.visit === visit ? initialReadMarker : { visit, until: lastReadTime() };
   markRead();
-  const unreadNotices = unread(readOnOpening.until);
-  const current = currentNotices();
-  const older = current.filter((each) => !unreadNotices.includes(each));
-  const closed = noticeIdsWhileClosed(current.slice(0, noticesMax));
-  const past = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
+  const unreadNotices = unread(initialReadMarker.until);
+  const relevantNotices = currentNotices();
+  const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
+  const closureNoticeIds = noticeIdsWhileClosed(relevantNotices.slice(0, noticesMax));
+  const pastReservations = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
@@ -89,27 +89,32 @@ function allStaysView() {
       ${
         unreadNotices.length
           ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(unreadNotices, closed)}</section>`
+        <section class="card told" aria-label=${say('news.title')}>${noticeList(
+          unreadNotices,
+          closureNoticeIds,
+        )}</section>`
           : nothing
       }
       ${waitlistCards(page.waiting.filter((each) => each.held))}
       ${cardsOf(page.mine.filter(isToday))}
-      ${invited}
+      ${invitationCards}
       ${cardsOf(page.mine.filter((each) => !isToday(each)))}
       ${waitlistCards(page.waiting.filter((each) => !each.held))}
-      ${entered}
+      ${drawEntryCards}
       ${
-        page.mine.length || page.waiting.length || invited.length || entered.length
+        page.mine.length || page.waiting.length || invitationCards.length || drawEntryCards.length
           ? nothing
           : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`
       }
       ${loanEntry()}
-      ${older.length ? html`<h2>${say('news.title')}</h2>${noticeList(older, closed)}` : nothing}
       ${
-        past.length
-          ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${past.map(pastReservation)}</ul>`
+        olderNotices.length ? html`<h2>${say('news.title')}</h2>${noticeList(olderNotices, closureNoticeIds)}` : nothing
+      }
+      ${
+        pastReservations.length
+          ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${pastReservations.map(pastReservation)}</ul>`
           : nothing
       }
       ${stateOf(pastRead(), loansRead())}
@@ -119,22 +124,24 @@ function allStaysView() {
 /** @param {Reservation} reservation */
 const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 
-/** @param {import('../page.js').Notice[]} notices @param {string[]} closed see {@link noticeIdsWhileClosed} */
-const noticeList = (notices, closed) => html`
+/**
+ * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link noticeIdsWhileClosed}
+ */
+const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(
     (each) => html`
     <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
       ${sentence(each, seatAndArea(each.seat_id))}
-      ${closed.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
+      ${closureNoticeIds.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
   )}</ul>`;
 
 /** @param {Reservation} reservation */
 function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
   const cause = page.told.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
-  const what = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
+  const outcomeText = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
   return html`
     <li><small>${datedPeriod(start, end)}</small>
-      ${say('mine.was', { ...seatTextValues(seat), what })}
+      ${say('mine.was', { ...seatTextValues(seat), what: outcomeText })}
       ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
       <small>${locationText(place)}</small></li>`;
 }

@@ -14,8 +14,8 @@ import { endsToChoose, fromNow, rulesAtRequestedStart } from './wish.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
 
-/** @param {Seat} seat @param {Reservation} own */
-export const hasSpace = (seat, own) => (own.party?.people ?? 1) <= (seat.people ?? 1);
+/** @param {Seat} seat @param {Reservation} ownReservation */
+export const hasSpace = (seat, ownReservation) => (ownReservation.party?.people ?? 1) <= (seat.people ?? 1);
 
 /** @param {Seat} seat */
 export const tooSmallNote = (seat) =>
@@ -24,10 +24,12 @@ export const tooSmallNote = (seat) =>
 /**
  * Whether a reservation can move to this kind of seat. A party needs enough space. A single user can't move from a desk
  * to a room, or to a seat that requires guests.
- * @param {Reservation} own @param {Seat} seat
+ * @param {Reservation} ownReservation @param {Seat} seat
  */
-const canMoveToKind = (own, seat) =>
-  own.party ? hasSpace(seat, own) : peopleMin(rulesAtRequestedStart()) === 1 && (own.group_room || !isRoom(seat));
+const canMoveToKind = (ownReservation, seat) =>
+  ownReservation.party
+    ? hasSpace(seat, ownReservation)
+    : peopleMin(rulesAtRequestedStart()) === 1 && (ownReservation.group_room || !isRoom(seat));
 
 /**
  * Returns the possible end time of an additional reservation, or else the existing reservation that must move. A
@@ -36,49 +38,50 @@ const canMoveToKind = (own, seat) =>
  * @returns {{until: Date, old?: Reservation}}
  */
 export function resolveOverlap(seat, from, until) {
-  const own = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
-  const current = own.find(
+  const overlappingStays = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
+  const currentStay = overlappingStays.find(
     (each) => canMoveToKind(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)),
   );
-  if (current && !page.start) {
-    return { until, old: current };
+  if (currentStay && !page.start) {
+    return { until, old: currentStay };
   }
   const seatsMax = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
-  const old = own.find(({ start_time: start }) => {
+  const oldReservation = overlappingStays.find(({ start_time: start }) => {
     const at = Math.max(+time(start), +from);
-    return own.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= seatsMax;
+    return overlappingStays.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= seatsMax;
   });
-  const start = time(old?.start_time);
-  const before = old && endsToChoose({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
-  return before?.length ? { until: before[before.length - 1] } : { until, old };
+  const start = time(oldReservation?.start_time);
+  const earlierEnds =
+    oldReservation && endsToChoose({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
+  return earlierEnds?.length ? { until: earlierEnds[earlierEnds.length - 1] } : { until, old: oldReservation };
 }
 
-/** Whether the seat is free for the rest of a reservation. @param {Reservation} old @param {Seat} seat */
-export function canMove(old, seat) {
-  const until = time(old.end_time);
+/** Whether the seat is free for the rest of a reservation. @param {Reservation} oldReservation @param {Seat} seat */
+export function canMove(oldReservation, seat) {
+  const until = time(oldReservation.end_time);
   return (
-    canMoveToKind(old, seat)
-    && availability(seat, { from: fromNow(time(old.start_time)), until, closing: until }, []).kind === 'free'
+    canMoveToKind(oldReservation, seat)
+    && availability(seat, { from: fromNow(time(oldReservation.start_time)), until, closing: until }, []).kind === 'free'
   );
 }
 
 /**
  * Describes the user's existing reservation and, if possible, offers to move it to this seat with the same times.
- * @param {Reservation} old @param {Seat} seat @param {string} text
+ * @param {Reservation} oldReservation @param {Seat} seat @param {string} text
  */
-export function moveOffer(old, seat, text = say('seats.move', seatTextValues(seat.id))) {
-  const [start, end] = [time(old.start_time), time(old.end_time)];
+export function moveOffer(oldReservation, seat, text = say('seats.move', seatTextValues(seat.id))) {
+  const [start, end] = [time(oldReservation.start_time), time(oldReservation.end_time)];
   return html`
     <p class="has-other">${
       start > libraryNow()
-        ? say('seats.said-reserved', { ...seatTextValues(old.seat_id), when: period(start, end) })
-        : say('desk.has-other', { ...seatTextValues(old.seat_id), time: formatEnd(end) })
+        ? say('seats.said-reserved', { ...seatTextValues(oldReservation.seat_id), when: period(start, end) })
+        : say('desk.has-other', { ...seatTextValues(oldReservation.seat_id), time: formatEnd(end) })
     }</p>
     ${
-      canMove(old, seat)
-        ? html`${approvalWarning(old)}
-      <button class="main wide move" @click=${() => moveTo(old, seat)}>${text}</button>`
-        : hasSpace(seat, old)
+      canMove(oldReservation, seat)
+        ? html`${approvalWarning(oldReservation)}
+      <button class="main wide move" @click=${() => moveTo(oldReservation, seat)}>${text}</button>`
+        : hasSpace(seat, oldReservation)
           ? nothing
           : tooSmallNote(seat)
     }`;

@@ -18,7 +18,7 @@ import { page, show } from '../page.js';
 const peopleMax = 1_000;
 const answerCharsMax = 200;
 
-const answers = /** @type {const} */ ({
+const answerTextKeys = /** @type {const} */ ({
   INVITED: 'party.invited',
   CONFIRMED: 'party.confirmed',
   DECLINED: 'party.declined',
@@ -63,7 +63,7 @@ function partyFromForm(form) {
  * Raises the number of people as guests are entered.
  * @param {Event} event
  */
-function countGuests(event) {
+function updatePeopleCount(event) {
   const form = /** @type {HTMLFormElement} */ (/** @type {HTMLTextAreaElement} */ (event.target).form);
   form.people.value = Math.min(partyFromForm(form).people, Number(form.people.max));
 }
@@ -74,28 +74,30 @@ function countGuests(event) {
  * @param {string} button
  * @param {(people: People) => void} send
  */
-export function peopleForm({ seat, rules, known }, button, send) {
+export function peopleForm({ seat, rules, known: initialParty }, button, send) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     send(partyFromForm(/** @type {HTMLFormElement} */ (event.target)));
   };
-  const least = peopleMin(rules);
-  const needed = rules.confirmations_min ?? 0;
+  const partySizeMin = peopleMin(rules);
+  const confirmationsNeeded = rules.confirmations_min ?? 0;
   return html`
     <form class="people" @submit=${submit}>
       <label class="count">${say('party.people')}
-        <input name="people" type="number" min=${least} max=${Math.max(seat?.people ?? peopleMax, least)}
-          value=${known?.people ?? least} required></label>
+        <input name="people" type="number" min=${partySizeMin} max=${Math.max(seat?.people ?? peopleMax, partySizeMin)}
+          value=${initialParty?.people ?? partySizeMin} required></label>
       <label>${say('party.guests')}
-        <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${needed > 0}
-          @input=${countGuests} .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
-      <p class="small">${needed ? count('rule.confirm', needed) : say('party.guests-optional')}</p>
+        <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${confirmationsNeeded > 0}
+          @input=${updatePeopleCount} .defaultValue=${initialParty?.guests.join('\n') ?? ''}></textarea></label>
+      <p class="small">${
+        confirmationsNeeded ? count('rule.confirm', confirmationsNeeded) : say('party.guests-optional')
+      }</p>
       ${
         rules.room_question
           ? html`
         <label class="room-question"><bdi>${rules.room_question}</bdi>
           <input name="room_answer" dir="auto" maxlength=${answerCharsMax} autocomplete="off"
-            value=${known?.room_answer ?? ''} aria-description=${say('party.answer-optional')}></label>
+            value=${initialParty?.room_answer ?? ''} aria-description=${say('party.answer-optional')}></label>
         <p class="small">${say('party.answer-optional')}</p>`
           : nothing
       }
@@ -125,18 +127,18 @@ const save = (reservation, people) =>
  * @param {Reservation} reservation
  */
 export function pendingText({ party }) {
-  const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
-  const missing = (party?.confirmations_needed ?? 0) - confirmed;
+  const confirmedCount = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
+  const missingCount = (party?.confirmations_needed ?? 0) - confirmedCount;
   return [
-    party?.confirm_deadline && count('party.waits', missing, { time: formatDeadline(party.confirm_deadline) }),
+    party?.confirm_deadline && count('party.waits', missingCount, { time: formatDeadline(party.confirm_deadline) }),
     party?.approval_deadline && say('party.waits-approval', { time: formatDeadline(party.approval_deadline) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);
 }
 
 /** @param {Guest} guest */
-const guestLine = ({ name, invited_as: invited = '', answer }) =>
-  html`<li>${say(answers[/** @type {'INVITED'} */ (answer)], { guest: name || invited })}</li>`;
+const guestLine = ({ name, invited_as: invitedAs = '', answer }) =>
+  html`<li>${say(answerTextKeys[/** @type {'INVITED'} */ (answer)], { guest: name || invitedAs })}</li>`;
 
 /**
  * Renders the guest section of a reservation's card.
@@ -150,7 +152,7 @@ export function partySection(reservation) {
     return nothing;
   }
   const isOpen = editedReservationId === reservation.id && !page.asOf;
-  const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
+  const initialParty = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">
       ${
@@ -175,9 +177,9 @@ export function partySection(reservation) {
       ${
         isOpen
           ? peopleForm(
-              { seat, rules: { ...rulesAt(reservation), room_question: '' }, known },
+              { seat, rules: { ...rulesAt(reservation), room_question: '' }, known: initialParty },
               say('party.save'),
-              (typed) => save(reservation, typed),
+              (enteredParty) => save(reservation, enteredParty),
             )
           : nothing
       }

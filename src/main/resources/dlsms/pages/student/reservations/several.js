@@ -10,7 +10,7 @@ import { requestedDayDrawTime, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 
-const togetherMax = 4;
+const adjacentSeatsMax = 4;
 
 /** The week counts offered for a weekly reservation. The largest covers a whole term. */
 const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
@@ -20,11 +20,13 @@ const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
  * @param {Seat[]} seats of the area
  */
 function seatsMax(seats) {
-  const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } =
-    rulesAtRequestedStart();
+  const {
+    seats_at_a_time_max: simultaneousMax = adjacentSeatsMax,
+    open_reservations_max: openReservationsMax = adjacentSeatsMax,
+  } = rulesAtRequestedStart();
   return page.changing || requestedDayDrawTime()
     ? 1
-    : Math.min(togetherMax, atOnce, open, seats.filter((each) => !isRoom(each)).length);
+    : Math.min(adjacentSeatsMax, simultaneousMax, openReservationsMax, seats.filter((each) => !isRoom(each)).length);
 }
 
 /** @param {Seat[]} seats of the area */
@@ -35,18 +37,18 @@ const selectedNumber = (event) => Number(/** @type {HTMLSelectElement} */ (event
 
 /** @param {Seat[]} seats of the area */
 export function togetherFilter(seats) {
-  const [most, wanted] = [seatsMax(seats), seatsWanted(seats)];
+  const [countMax, selectedCount] = [seatsMax(seats), seatsWanted(seats)];
   const choose = (/** @type {Event} */ event) => {
     page.together = selectedNumber(event);
     page.chosen = undefined;
     show();
   };
-  return most > 1
+  return countMax > 1
     ? html`
     <select class="chip together" aria-label=${say('several.seats')} @change=${choose}>
       ${Array.from(
-        { length: most },
-        (_, at) => html`<option value=${at + 1} .selected=${at + 1 === wanted}>
+        { length: countMax },
+        (_, at) => html`<option value=${at + 1} .selected=${at + 1 === selectedCount}>
         ${at ? say('several.together', { count: at + 1 }) : say('several.alone')}</option>`,
       )}
     </select>`
@@ -58,14 +60,14 @@ function possibleWeeks() {
   const {
     ahead_days_max: days = 366,
     ahead_hours_max: hours = Infinity,
-    open_reservations_max: open,
+    open_reservations_max: openReservationsMax,
   } = rulesAtRequestedStart();
   const { start } = page;
   return weekChoices.filter(
     (weeks) =>
       start
       && !page.changing
-      && weeks * page.together <= (open ?? Infinity)
+      && weeks * page.together <= (openReservationsMax ?? Infinity)
       && daysAfter(date(start), 7 * (weeks - 1)) <= daysAfter(date(libraryNow()), days)
       && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6,
   );
@@ -74,16 +76,16 @@ function possibleWeeks() {
 export const weeksWanted = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
 
 export function weeksChoice() {
-  const [all, wanted] = [possibleWeeks(), weeksWanted()];
-  return all.length
+  const [weekCounts, selectedCount] = [possibleWeeks(), weeksWanted()];
+  return weekCounts.length
     ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
         @change=${(/** @type {Event} */ event) => {
           page.weeks = selectedNumber(event);
           show();
         }}>
-      ${[1, ...all].map(
-        (count) => html`<option value=${count} .selected=${count === wanted}>
+      ${[1, ...weekCounts].map(
+        (count) => html`<option value=${count} .selected=${count === selectedCount}>
         ${count > 1 ? say('several.weeks', { count }) : say('several.once')}</option>`,
       )}
     </select>`
@@ -98,9 +100,9 @@ export function weeksChoice() {
  * @returns {import('../act.js').Wanted[]}
  */
 export function weeklyReservations(seats, from, until) {
-  const later = (/** @type {Date} */ at, /** @type {number} */ week) =>
+  const addWeeks = (/** @type {Date} */ at, /** @type {number} */ week) =>
     week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at;
   return Array.from({ length: weeksWanted() }, (_, week) =>
-    seats.map(({ id }) => ({ seat_id: id, start_time: later(from, week), end_time: later(until, week) })),
+    seats.map(({ id }) => ({ seat_id: id, start_time: addWeeks(from, week), end_time: addWeeks(until, week) })),
   ).flat();
 }

@@ -28,7 +28,7 @@ import { canReserve, endAt, rulesAtRequestedStart } from './wish.js';
 const graceMinutes = 15;
 
 /** @param {Shown} shown */
-const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
+const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity;
 
 /**
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
@@ -40,19 +40,19 @@ export function sheet(group, wish, area, restriction) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === page.chosen; // an open sheet shows all details
-  const { now } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
+  const { now: seatState } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
-  const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
-  const details = [...shared.map(featureName), seatStateText(now)].join(' · ');
-  const isFree = canReserve({ now }, wish);
+  const commonFeatures = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
+  const details = [...commonFeatures.map(featureName), seatStateText(seatState)].join(' · ');
+  const isFree = canReserve({ now: seatState }, wish);
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesAtRequestedStart()) === 1) {
-    return roomBar(seat, wish.from, endAt(wish, now));
+    return roomBar(seat, wish.from, endAt(wish, seatState));
   }
-  const until = isFree ? endAt(wish, now) : wish.until;
-  const fitted = seats.length > 1 || weeksWanted() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
-  const isBarred = now.kind !== 'yours' && Boolean(restriction) && !fitted.old;
-  const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
+  const until = isFree ? endAt(wish, seatState) : wish.until;
+  const overlapResult = seats.length > 1 || weeksWanted() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
+  const isBarred = seatState.kind !== 'yours' && Boolean(restriction) && !overlapResult.old;
+  const needsAlternative = !isFree ? seatState.kind !== 'yours' : seatState.kind === 'short' && page.notice;
   return html`
     <section class="sheet" aria-label=${title}>
       <div class="row">
@@ -77,14 +77,14 @@ export function sheet(group, wish, area, restriction) {
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>`
           : nothing
       }
-      ${isLost && !isBarred ? nearestSeatSuggestion(shown, wish, area) : nothing}
+      ${needsAlternative && !isBarred ? nearestSeatSuggestion(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${
         isBarred
           ? html`<p class="barred">${restriction}</p>`
           : isFree
-            ? reserveButton(seats, wish.from, fitted, isOpen)
-            : ['taken', 'short'].includes(now.kind) && !isWalkInOnly(rulesAtRequestedStart())
+            ? reserveButton(seats, wish.from, overlapResult, isOpen)
+            : ['taken', 'short'].includes(seatState.kind) && !isWalkInOnly(rulesAtRequestedStart())
               ? waitlistButton(seat, wish)
               : nothing
       }
@@ -147,15 +147,15 @@ const roomBar = (seat, from, until) => html`
  * Renders the button that lets the server choose the seats.
  * @param {Shown[]} group seats that would fit now
  * @param {Wish} wish
- * @param {Shown[]} free the free seats of the area that match the filters
+ * @param {Shown[]} freeSeats the free seats of the area that match the filters
  */
-export function anySeatSheet(group, wish, free) {
+export function anySeatSheet(group, wish, freeSeats) {
   const { from } = wish;
-  const until = new Date(Math.min(...group.map(({ now }) => +endAt(wish, now))));
+  const until = new Date(Math.min(...group.map(({ now: seatState }) => +endAt(wish, seatState))));
   const count = group.length;
   const send = () =>
     reserveAny(
-      { start_time: from, end_time: until, preferences: preferences(free, count), together: count },
+      { start_time: from, end_time: until, preferences: preferences(freeSeats, count), together: count },
       weeklyReservations(
         group.map((each) => each.seat),
         from,
@@ -171,7 +171,9 @@ export function anySeatSheet(group, wish, free) {
           ? say(`any.${kind}`, { count, when: period(from, until) })
           : say(`any.${kind}-now`, { count, time: formatEnd(until) })
       }</button>
-      <p class="small">${say(!free.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan')}</p>
+      <p class="small">${say(
+        !freeSeats.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan',
+      )}</p>
     </section>`;
 }
 
@@ -181,8 +183,8 @@ export const walkInOnlySheet = () => html`
     <p>${say('rule.only-sitting-down')}</p><p class="small">${say('desk.select-own')}</p>
   </section>`;
 
-/** Renders the explanation that replaces the main button for a user who can't reserve. @param {string} why */
-export const barredSheet = (why) => html`<section class="sheet barred"><p>${why}</p></section>`;
+/** Renders the explanation that replaces the main button for a user who can't reserve. @param {string} reason */
+export const barredSheet = (reason) => html`<section class="sheet barred"><p>${reason}</p></section>`;
 
 /** Renders a disabled sheet while offline, because seats that were free may have been taken since. */
 export const offlineSheet = () => html`
@@ -201,17 +203,22 @@ function favouriteButton(seat) {
     <span aria-hidden="true">${isFavouriteSeat ? '★' : '☆'}</span> ${say('seats.favourite')}</button>`;
 }
 
-/** @param {import('../page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
-function changeButton(old, seat, from, until) {
-  if (!hasSpace(seat, old)) {
+/**
+ * @param {import('../page.js').Reservation} oldReservation @param {Seat} seat @param {Date} from @param {Date} until
+ */
+function changeButton(oldReservation, seat, from, until) {
+  if (!hasSpace(seat, oldReservation)) {
     return tooSmallNote(seat);
   }
-  const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
+  const isSame =
+    seat.id === oldReservation.seat_id
+    && +from === +time(oldReservation.start_time)
+    && +until === +time(oldReservation.end_time);
   return isSame
     ? html`<p>${say('change.how')}</p>`
     : html`
-    ${approvalWarning(old)}
-    <button class="main wide" @click=${() => moveTo(old, seat, { start_time: from, end_time: until })}>
+    ${approvalWarning(oldReservation)}
+    <button class="main wide" @click=${() => moveTo(oldReservation, seat, { start_time: from, end_time: until })}>
       ${say('change.to', { when: period(from, until) })}</button>`;
 }
 
@@ -222,15 +229,15 @@ function changeButton(old, seat, from, until) {
  * @param {ReturnType<typeof resolveOverlap>} fitted
  * @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton(seats, from, { until, old }, isOpen) {
+function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
   const [seat] = seats;
   if (page.changing) {
     return changeButton(page.changing, seat, from, until);
   }
   const rules = rulesAtRequestedStart();
   const isShared = asksForPeople(seat, rules);
-  if (old) {
-    return moveOffer(old, seat);
+  if (oldReservation) {
+    return moveOffer(oldReservation, seat);
   }
   if (isWalkInOnly(rules)) {
     return html`

@@ -52,13 +52,13 @@ export const slotsOn = (rules, day) =>
  */
 function slotEnds(rules, from) {
   /** @type {Set<number>} */
-  const reached = new Set();
+  const reachableEnds = new Set();
   for (const { start, end } of [-1, 0, 1].flatMap((days) => slotsOn(rules, daysAfter(date(from), days)))) {
-    if ((start <= from && end > from) || reached.has(start.getTime())) {
-      reached.add(end.getTime());
+    if ((start <= from && end > from) || reachableEnds.has(start.getTime())) {
+      reachableEnds.add(end.getTime());
     }
   }
-  return [...reached].sort((one, other) => one - other);
+  return [...reachableEnds].sort((one, other) => one - other);
 }
 
 /**
@@ -81,9 +81,9 @@ export function possibleEnds(rules, from) {
  * Returns the minutes by which a reservation can be extended: the next slot, or whole steps.
  * @param {BookingRules} rules
  * @param {Date} end
- * @param {number} usual the default if neither slots nor steps are set
+ * @param {number} defaultMinutes the default if neither slots nor steps are set
  */
-export function extensionMinutesFor(rules, end, usual) {
+export function extensionMinutesFor(rules, end, defaultMinutes) {
   const ends = possibleEnds(rules, end)?.map((each) => (each - end.getTime()) / minute);
-  return ends?.find((each) => rules.slots || each >= usual) ?? usual;
+  return ends?.find((each) => rules.slots || each >= defaultMinutes) ?? defaultMinutes;
 }

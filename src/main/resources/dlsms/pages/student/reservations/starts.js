@@ -29,11 +29,11 @@ export const stepOf = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step
 export function timesOfDay(day, step) {
   const midnight = moment(day, '00:00').getTime();
   const has24Hours = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
-  const all = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
+  const minuteOffsets = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
   if (has24Hours) {
-    return all.map((minutes) => new Date(midnight + minutes * minute));
+    return minuteOffsets.map((minutes) => new Date(midnight + minutes * minute));
   }
-  return all.flatMap((minutes) => {
+  return minuteOffsets.flatMap((minutes) => {
     // skip times lost to a daylight saving change
     const text = new Date(minutes * minute).toISOString().slice(11, 16);
     const start = moment(day, text);
@@ -44,22 +44,22 @@ export function timesOfDay(day, step) {
 /** @param {string} day @param {BookingRules} rules @param {Date[]} openings */
 function slotStarts(day, rules, openings) {
   const slots = [daysAfter(day, -1), day].flatMap((each) => slotsOn(rules, each));
-  const late = openings.filter((opens) => slots.some(({ start, end }) => start < opens && opens < end));
-  return [...slots.map((each) => each.start), ...late]
+  const midSlotOpenings = openings.filter((opens) => slots.some(({ start, end }) => start < opens && opens < end));
+  return [...slots.map((each) => each.start), ...midSlotOpenings]
     .filter((start) => date(start) === day)
     .sort((one, other) => one.getTime() - other.getTime());
 }
 
 /**
  * Returns whether the rules currently allow reservations that start on `day`.
- * @param {string} opened the date on which the opening period begins, which determines when it becomes reservable
+ * @param {string} openingDate the date on which the opening period begins, which determines when it becomes reservable
  * @param {string} day
  * @param {BookingRules} rules
  * @param {Date} now
  */
-const isReservable = (opened, day, rules, now) =>
+const isReservable = (openingDate, day, rules, now) =>
   !rules.only_for_now
-  && opened <= daysAfter(date(now), rules.ahead_days_max ?? 366)
+  && openingDate <= daysAfter(date(now), rules.ahead_days_max ?? 366)
   && day >= daysAfter(date(now), rules.reserve_before_days ?? 0);
 
 /**
@@ -71,33 +71,34 @@ const isReservable = (opened, day, rules, now) =>
  */
 function allowedStartsOn(day, rules, now, openings) {
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const all = rules.slots ? slotStarts(day, rules, openings) : timesOfDay(day, stepOf(rules.start_step_minutes));
-  return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
+  const starts = rules.slots ? slotStarts(day, rules, openings) : timesOfDay(day, stepOf(rules.start_step_minutes));
+  return starts.filter((start, at) => start.getTime() > earliest && start.getTime() !== starts[at - 1]?.getTime());
 }
 
 /**
  * Returns the allowed start times after now, grouped by local date.
- * @param {{start_time?: string, end_time?: string}[]} open
+ * @param {{start_time?: string, end_time?: string}[]} openPeriods
  * @param {BookingRules | ((day: string) => BookingRules)} rules the rules for all days, or a function that returns them
  *     for a day
  * @param {Date} now
  * @returns {Map<string, Date[]>}
  */
-export function startsByDate(open, rules, now) {
+export function startsByDate(openPeriods, rules, now) {
   /** @type {Map<string, Date[]>} */
   const days = new Map();
-  for (const period of open) {
+  for (const period of openPeriods) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
-    const openings = open.some((each) => each.end_time === period.start_time) ? [] : [opens];
+    const openings = openPeriods.some((each) => each.end_time === period.start_time) ? [] : [opens];
     const dayRules = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
     const dates = new Set([date(opens), date(new Date(closes.getTime() - 1))]);
     for (const day of [...dates].filter((each) => isReservable(date(opens), each, dayRules, now))) {
-      const last = closes.getTime() - Math.min(stepOf(dayRules.start_step_minutes), beforeClosingMinutesMin) * minute;
-      const fits = allowedStartsOn(day, dayRules, now, openings).filter(
-        (start) => start >= opens && start.getTime() < last,
+      const startLimit =
+        closes.getTime() - Math.min(stepOf(dayRules.start_step_minutes), beforeClosingMinutesMin) * minute;
+      const allowedStarts = allowedStartsOn(day, dayRules, now, openings).filter(
+        (start) => start >= opens && start.getTime() < startLimit,
       );
-      if (fits.length) {
-        days.set(day, [...(days.get(day) ?? []), ...fits]);
+      if (allowedStarts.length) {
+        days.set(day, [...(days.get(day) ?? []), ...allowedStarts]);
       }
     }
   }

@@ -25,7 +25,7 @@ function waitingCard(entry) {
   return html`
     <section class="card waits" aria-label="${title} ${times}">
       <div class="grow"><h2>${title}</h2>
-        ${placeOf(entry)}
+        ${locationLine(entry)}
         <small>${times}</small>
         <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
         <small class="detail">${say('waiting.then', seatTextValues(id))}</small></div>
@@ -54,7 +54,7 @@ function offerCard(entry) {
           ? say('waiting.offer-later', { ...seat, when: period(from, until) })
           : say('waiting.offer', { ...seat, time: formatEnd(until) })
       }</h2>
-        ${placeOf(entry)}
+        ${locationLine(entry)}
         <small>${say('waiting.answer-by', {
           time: formatDeadline(entry.offer_end_time),
           left: formatTimeLeft(answerBy),
@@ -74,8 +74,8 @@ function offerCard(entry) {
 }
 
 /** @param {WaitlistEntry} entry */
-function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
-  const seat = page.live?.seats.get(offered || wanted);
+function locationLine({ branch, area, offered_seat_id: offeredSeatId, seat_id: requestedSeatId }) {
+  const seat = page.live?.seats.get(offeredSeatId || requestedSeatId);
   const place = { branch: branch || seat?.branch, area: area || seat?.area };
   const isInView = place.branch === page.branch && place.area === page.area;
   return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(place)}</p>`;
@@ -92,8 +92,8 @@ function offeredTime(entry) {
   }
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
-  const held = page.live?.seats
+  const heldPeriod = page.live?.seats
     .get(entry.offered_seat_id ?? 0)
     ?.taken?.find((each) => each.offered && time(each.start_time) < until && time(each.end_time) > from);
-  return { from, until: held && time(held.end_time) < until ? time(held.end_time) : until };
+  return { from, until: heldPeriod && time(heldPeriod.end_time) < until ? time(heldPeriod.end_time) : until };
 }

@@ -32,8 +32,8 @@ function choose({ seat }) {
  * @param {Shown[]} area
  */
 export function nearestSeatSuggestion({ seat }, wish, area) {
-  const { old } = resolveOverlap(seat, wish.from, wish.until);
-  const next = nearestTo(
+  const { old: oldReservation } = resolveOverlap(seat, wish.from, wish.until);
+  const nearestSeat = nearestTo(
     seat,
     area.filter(
       (each) =>
@@ -42,26 +42,29 @@ export function nearestSeatSuggestion({ seat }, wish, area) {
         && !isReported(each.seat, wish.from)
         && each.seat.id !== seat.id
         && isRoom(each.seat) === isRoom(seat)
-        && (!old || canMove(old, each.seat)),
+        && (!oldReservation || canMove(oldReservation, each.seat)),
     ),
   );
-  if (!next) {
+  if (!nearestSeat) {
     return nothing;
   }
-  if (old) {
-    return moveOffer(old, next.seat, say('out.move', seatTextValues(next.seat.id)));
+  if (oldReservation) {
+    return moveOffer(oldReservation, nearestSeat.seat, say('out.move', seatTextValues(nearestSeat.seat.id)));
   }
-  const text = say(adjacencyTest(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', seatTextValues(next.seat.id));
-  const { until } = resolveOverlap(next.seat, wish.from, endAt(wish, next.now));
-  const take = () =>
-    asksForPeople(next.seat, rulesAtRequestedStart())
+  const text = say(
+    adjacencyTest(area)(seat, nearestSeat.seat) ? 'out.beside' : 'out.nearest',
+    seatTextValues(nearestSeat.seat.id),
+  );
+  const { until } = resolveOverlap(nearestSeat.seat, wish.from, endAt(wish, nearestSeat.now));
+  const takeSeat = () =>
+    asksForPeople(nearestSeat.seat, rulesAtRequestedStart())
     || page.changing
     || page.together > 1
     || page.weeks > 1
     || isWalkInOnly(rulesAtRequestedStart())
-      ? choose(next)
-      : reserve(next.seat, wish.from, until);
-  return html`<button class="main wide beside" @click=${take}>${text}</button>`;
+      ? choose(nearestSeat)
+      : reserve(nearestSeat.seat, wish.from, until);
+  return html`<button class="main wide beside" @click=${takeSeat}>${text}</button>`;
 }
 
 /**
@@ -76,24 +79,24 @@ function laterStartButton(from) {
 /**
  * Suggests a shorter reservation, or says when the first seat becomes free.
  * @param {Wish} wish
- * @param {Shown[]} fitting
+ * @param {Shown[]} matchingSeats
  */
-function sameAreaSuggestion(wish, fitting) {
+function sameAreaSuggestion(wish, matchingSeats) {
   const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
-  const [longest] = fitting
+  const [longestFreeSeat] = matchingSeats
     .filter((each) => each.now.kind === 'short' && !isReported(each.seat, wish.from))
     .sort((one, other) => end(other) - end(one));
-  if (longest && canReserve(longest, wish)) {
-    return html`<button class="main" @click=${() => choose(longest)}>
+  if (longestFreeSeat && canReserve(longestFreeSeat, wish)) {
+    return html`<button class="main" @click=${() => choose(longestFreeSeat)}>
       ${say('out.shorter', {
-        ...seatTextValues(longest.seat.id),
-        time: formatEnd(endAt(wish, longest.now), wish.from),
+        ...seatTextValues(longestFreeSeat.seat.id),
+        time: formatEnd(endAt(wish, longestFreeSeat.now), wish.from),
       })}</button>`;
   }
-  const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
-  return first < wish.closing.getTime()
-    ? html`<p>${say('out.first-free', { ...kindOf(fitting), time: clock(new Date(first)) })}</p>
-      ${laterStartButton(new Date(first))}`
+  const firstFreeTime = Math.min(...matchingSeats.filter((each) => each.now.kind === 'taken').map(end));
+  return firstFreeTime < wish.closing.getTime()
+    ? html`<p>${say('out.first-free', { ...kindOf(matchingSeats), time: clock(new Date(firstFreeTime)) })}</p>
+      ${laterStartButton(new Date(firstFreeTime))}`
     : laterStartButton(wish.closing);
 }
 
@@ -103,20 +106,20 @@ function sameAreaSuggestion(wish, fitting) {
  */
 function otherAreaSuggestion(wish) {
   /** @type {Map<string, number>} */
-  const free = new Map();
+  const freeCountByArea = new Map();
   for (const seat of page.live?.seats.values() ?? []) {
     if (
       seat.area !== page.area
       && !isReported(seat, wish.from)
       && availability(seat, wish, page.mine).kind === 'free'
     ) {
-      free.set(seat.area, (free.get(seat.area) ?? 0) + 1);
+      freeCountByArea.set(seat.area, (freeCountByArea.get(seat.area) ?? 0) + 1);
     }
   }
-  const [area, number] = [...free].sort((one, other) => other[1] - one[1])[0] ?? [];
-  return area && number
+  const [area, freeCount] = [...freeCountByArea].sort((one, other) => other[1] - one[1])[0] ?? [];
+  return area && freeCount
     ? html`<button @click=${() => watchArea(area)}>
-    ${count('seats.there', number, { area: areaName(area) })}</button>`
+    ${count('seats.there', freeCount, { area: areaName(area) })}</button>`
     : nothing;
 }
 
@@ -148,14 +151,14 @@ export const noneFree = (wish, seats, offersAreas) => html`
 
 /**
  * @param {Wish} wish
- * @param {number} wanted the requested number of adjacent seats, which is not available
+ * @param {number} seatCount the requested number of adjacent seats, which is not available
  */
-export const noneTogether = (wish, wanted) => html`
-  <div class="none"><p>${say('several.none', { count: wanted })}</p>
+export const noneTogether = (wish, seatCount) => html`
+  <div class="none"><p>${say('several.none', { count: seatCount })}</p>
     <button class="main" @click=${() => {
-      page.together = wanted - 1;
+      page.together = seatCount - 1;
       show();
     }}>
-      ${wanted > 2 ? say('several.together', { count: wanted - 1 }) : say('several.alone')}</button>
+      ${seatCount > 2 ? say('several.together', { count: seatCount - 1 }) : say('several.alone')}</button>
     ${otherAreaSuggestion(wish)}
   </div>`;

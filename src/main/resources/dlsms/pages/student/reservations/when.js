@@ -29,22 +29,24 @@ const defaultStartTime = '08:00';
 /** @param {string} day @param {Days} days */
 function startOn(day, days) {
   const isToday = day === date(libraryNow());
-  const wish = moment(
+  const preferredStart = moment(
     day,
     page.start && date(page.start) !== date(libraryNow()) ? timeOfDay(page.start) : defaultStartTime,
   );
-  const all = days.get(day) ?? [];
-  startAt((isToday ? undefined : all.find((each) => each >= wish)) ?? all[0]);
+  const dayStarts = days.get(day) ?? [];
+  startAt((isToday ? undefined : dayStarts.find((each) => each >= preferredStart)) ?? dayStarts[0]);
 }
 
-/** @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosen] the selected seat */
-export function timeChoice(wish, close, chosen) {
+/**
+ * @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosenSeat] the selected seat
+ */
+export function timeChoice(wish, close, chosenSeat) {
   if (!document.querySelector('.asks')) {
     // focus the sheet after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
   }
-  const now = chosen && canReserve(chosen, wish) ? chosen.now : undefined;
-  const until = now ? endAt(wish, now) : wish.until;
+  const seatState = chosenSeat && canReserve(chosenSeat, wish) ? chosenSeat.now : undefined;
+  const until = seatState ? endAt(wish, seatState) : wish.until;
   const days = possibleStarts();
   const quota = rulesAtRequestedStart().day_minutes_max;
   const today = date(libraryNow());
@@ -61,36 +63,36 @@ export function timeChoice(wish, close, chosen) {
         ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
       </div>
       ${timeSelects({ ...wish, until }, days)}
-      ${wish.closing > wish.from ? daySlider(chosen?.seat, wish.from, until) : nothing}
-      ${lengthChips(wish, now)}
+      ${wish.closing > wish.from ? daySlider(chosenSeat?.seat, wish.from, until) : nothing}
+      ${lengthChips(wish, seatState)}
       ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
       ${weeksChoice()}
     </div>`;
 }
 
-/** Renders the list of the days after tomorrow. @param {string} chosen @param {Days} days */
-function laterDays(chosen, days) {
-  const later = [...days.keys()].filter((day) => day > daysAfter(date(libraryNow()), 1));
-  const isChosen = later.includes(chosen);
-  return later.length
+/** Renders the list of the days after tomorrow. @param {string} chosenDay @param {Days} days */
+function laterDays(chosenDay, days) {
+  const laterDates = [...days.keys()].filter((day) => day > daysAfter(date(libraryNow()), 1));
+  const isChosen = laterDates.includes(chosenDay);
+  return laterDates.length
     ? html`
     <select name="day" class="chip ${isChosen ? 'chosen' : ''}" aria-label=${say('when.day')}
         @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
       <option value="" disabled .selected=${!isChosen}>${say('when.later')}</option>
-      ${later.map(
+      ${laterDates.map(
         (day) => html`
-        <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`,
+        <option value=${day} .selected=${day === chosenDay}>${shortDay(moment(day, '12:00'))}</option>`,
       )}
     </select>`
     : nothing;
 }
 
-/** @param {Wish} wish @param {import('../../standing.js').Standing} [now] the state of the selected seat */
-export function lengthChips(wish, now) {
-  const end = now ? endAt(wish, now) : wish.until;
+/** @param {Wish} wish @param {import('../../standing.js').Standing} [seatState] the state of the selected seat */
+export function lengthChips(wish, seatState) {
+  const end = seatState ? endAt(wish, seatState) : wish.until;
   return html`
     <div class="lengths" role="group" aria-label=${say('when.length')}>
-      ${(now ? possibleDurations(wish, now) : suggestedDurations(wish, 4)).map(
+      ${(seatState ? possibleDurations(wish, seatState) : suggestedDurations(wish, 4)).map(
         (each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
           @click=${() => {
@@ -101,9 +103,9 @@ export function lengthChips(wish, now) {
     </div>`;
 }
 
-/** @param {Date} at @param {Date | undefined} chosen */
-const option = (at, chosen) =>
-  html`<option value=${at.getTime()} .selected=${at.getTime() === chosen?.getTime()}>${clock(at)}</option>`;
+/** @param {Date} at @param {Date | undefined} chosenTime */
+const option = (at, chosenTime) =>
+  html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${clock(at)}</option>`;
 
 /**
  * Renders drop-down lists for the start and end, as an alternative to dragging.
@@ -111,8 +113,8 @@ const option = (at, chosen) =>
  * @param {Days} days
  */
 function timeSelects(wish, days) {
-  const [today, chosen] = [date(libraryNow()), date(wish.from)];
-  const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
+  const [today, chosenDay] = [date(libraryNow()), date(wish.from)];
+  const starts = new Set([...(days.get(chosenDay) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
   const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
     page.minutes = (Number(value(e)) - wish.from.getTime()) / 60_000;
@@ -123,7 +125,7 @@ function timeSelects(wish, days) {
       <label>${say('when.start')}
         <select name="start" @change=${chooseStart}>
           ${
-            chosen === today && canStartNow()
+            chosenDay === today && canStartNow()
               ? html`
             <option value="" .selected=${!page.start}>${say('when.now')}</option>`
               : nothing

@@ -24,17 +24,19 @@ const longStayMillis = 16 * 60 * minute;
  * @param {string} day
  */
 export function rulesOn(day) {
-  const changes = Object.keys(page.laterRules);
-  const repeats = changes.some((first) => page.laterRules[first].sources?.some((each) => each.weekdays?.length));
-  let known = day;
-  while (repeats && known > daysAfter(date(libraryNow()), daysMax)) {
-    known = daysAfter(known, -7);
+  const changeDates = Object.keys(page.laterRules);
+  const hasWeekdayRules = changeDates.some((first) =>
+    page.laterRules[first].sources?.some((each) => each.weekdays?.length),
+  );
+  let lookupDay = day;
+  while (hasWeekdayRules && lookupDay > daysAfter(date(libraryNow()), daysMax)) {
+    lookupDay = daysAfter(lookupDay, -7);
   }
-  const since = changes
-    .filter((first) => first <= known)
+  const effectiveDate = changeDates
+    .filter((first) => first <= lookupDay)
     .sort()
     .pop();
-  return since ? page.laterRules[since] : page.rules;
+  return effectiveDate ? page.laterRules[effectiveDate] : page.rules;
 }
 
 /** Returns the booking rules for a start. @param {Date} start */
@@ -64,9 +66,13 @@ const shortestMillis = (rules = rulesAtRequestedStart()) =>
 
 /** Returns the longest duration. The daily limit counts each calendar day separately. */
 function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
-  const daily = (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
-  const today = daily < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
-  return Math.min((rules.minutes_max ?? dayMinutes) * minute, today <= daily ? today + daily : daily);
+  const dailyLimitMillis =
+    (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
+  const millisToMidnight = dailyLimitMillis < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
+  return Math.min(
+    (rules.minutes_max ?? dayMinutes) * minute,
+    millisToMidnight <= dailyLimitMillis ? millisToMidnight + dailyLimitMillis : dailyLimitMillis,
+  );
 }
 
 /**
@@ -77,8 +83,8 @@ function allowedEnds(from, rules = rulesAtRequestedStart()) {
   const [first, last] = [from.getTime() + shortestMillis(rules), from.getTime() + longestMillis(from, rules)];
   // A slot ends early if the area closes during it.
   const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
-  const all = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
-  return all && [...new Set(all)].filter((end) => end >= first && end <= last);
+  const ends = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
+  return ends && [...new Set(ends)].filter((end) => end >= first && end <= last);
 }
 
 /**
@@ -90,31 +96,35 @@ function offeredEnds(from) {
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
   const [first, last] = [from.getTime() + shortestMillis(), from.getTime() + longestMillis(from)];
-  const round = days
+  const roundedEnds = days
     .flatMap((day) => timesOfDay(day, stepOf(step)))
     .map((end) => end.getTime())
     .filter((end) => end >= first && end <= last);
-  return round.length ? round : (allowedEnds(from) ?? []);
+  return roundedEnds.length ? roundedEnds : (allowedEnds(from) ?? []);
 }
 
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
-  const isEnd =
+  const canEndAtLimit =
     limit >= from.getTime() + shortestMillis() && limit <= from.getTime() + longestMillis(from) && !allowedEnds(from);
-  return [...offeredEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
+  return [
+    ...offeredEnds(from).filter((end) => (canEndAtLimit ? end < limit : end <= limit)),
+    ...(canEndAtLimit ? [limit] : []),
+  ];
 }
 
 /**
- * Returns the offered end time closest to `desired`. If the rules allow no end time, the server's refusal explains why.
+ * Returns the offered end time closest to `desiredEnd`. If the rules allow no end time, the server's refusal explains
+ * why.
  * @param {Date} from
- * @param {number} desired
+ * @param {number} desiredEnd
  * @param {Date} limit
  */
-function nearestEnd(from, desired, limit) {
-  const fitting = endsUpTo(from, limit.getTime());
-  const all = fitting.length ? fitting : offeredEnds(from);
-  const distance = (/** @type {number} */ end) => Math.abs(end - desired);
-  return new Date(all.reduce((one, other) => (distance(other) < distance(one) ? other : one), all[0] ?? desired));
+function nearestEnd(from, desiredEnd, limit) {
+  const endsWithinLimit = endsUpTo(from, limit.getTime());
+  const ends = endsWithinLimit.length ? endsWithinLimit : offeredEnds(from);
+  const distance = (/** @type {number} */ end) => Math.abs(end - desiredEnd);
+  return new Date(ends.reduce((one, other) => (distance(other) < distance(one) ? other : one), ends[0] ?? desiredEnd));
 }
 
 /**
@@ -122,8 +132,8 @@ function nearestEnd(from, desired, limit) {
  * @param {Wish} wish
  */
 export function endsToChoose({ from, until, closing }) {
-  const all = new Set([...endsUpTo(from, closing.getTime()), until.getTime()]);
-  return [...all].sort((one, other) => one - other).map((end) => new Date(end));
+  const ends = new Set([...endsUpTo(from, closing.getTime()), until.getTime()]);
+  return [...ends].sort((one, other) => one - other).map((end) => new Date(end));
 }
 
 /** @param {Date | undefined} start undefined for now */
@@ -180,12 +190,14 @@ export function fitStart() {
   if (keepsStart()) {
     return;
   }
-  const chosen = page.start !== proposedStart && page.start && page.start > libraryNow() ? page.start : undefined;
-  page.start = chosen;
-  if (page.open && (chosen || !canStartNow())) {
-    const next = [...possibleStarts().values()].flat();
-    page.start = next.find((each) => !chosen || each >= chosen) ?? (canStartNow() ? undefined : next[0]);
-    proposedStart = chosen ? undefined : page.start;
+  const chosenStart = page.start !== proposedStart && page.start && page.start > libraryNow() ? page.start : undefined;
+  page.start = chosenStart;
+  if (page.open && (chosenStart || !canStartNow())) {
+    const allowedStarts = [...possibleStarts().values()].flat();
+    page.start =
+      allowedStarts.find((each) => !chosenStart || each >= chosenStart)
+      ?? (canStartNow() ? undefined : allowedStarts[0]);
+    proposedStart = chosenStart ? undefined : page.start;
   }
 }
 
@@ -210,16 +222,16 @@ export function fromNow(start) {
  * @param {Date} from
  */
 function reservableUntil(from) {
-  const ahead = rulesAtRequestedStart().ahead_days_max;
-  const last = requestedDayDrawTime() ? openingDay(from) : daysAfter(date(libraryNow()), ahead ?? 0);
+  const aheadDays = rulesAtRequestedStart().ahead_days_max;
+  const last = requestedDayDrawTime() ? openingDay(from) : daysAfter(date(libraryNow()), aheadDays ?? 0);
   const midnight = moment(daysAfter(last, 1), '00:00').getTime();
-  if (ahead === undefined || midnight - from.getTime() > dayMinutes * minute) {
+  if (aheadDays === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;
   }
-  const night = page.open?.find(
+  const overnightPeriod = page.open?.find(
     (each) => time(each.start_time).getTime() < midnight && time(each.end_time).getTime() > midnight,
   );
-  return night ? time(night.end_time).getTime() : midnight;
+  return overnightPeriod ? time(overnightPeriod.end_time).getTime() : midnight;
 }
 
 /**
@@ -237,30 +249,31 @@ export function requestedPeriod() {
     page.minutes ? page.minutes * minute : requestedDayDrawTime() ? longestMillis(from) : shortestMillis(),
     longestMillis(from),
   );
-  const rest = closing.getTime() - from.getTime();
-  const desired = from.getTime() + (rest >= shortestMillis() ? Math.min(length, rest) : length);
-  return { from, closing, until: nearestEnd(from, desired, closing) };
+  const millisToClosing = closing.getTime() - from.getTime();
+  const desiredEnd =
+    from.getTime() + (millisToClosing >= shortestMillis() ? Math.min(length, millisToClosing) : length);
+  return { from, closing, until: nearestEnd(from, desiredEnd, closing) };
 }
 
 /**
  * Returns the latest time at which a reservation of the seat can end.
  * @param {Wish} wish
- * @param {Standing} now
+ * @param {Standing} seatState
  */
-export function latestPossibleEnd({ from, closing }, now) {
-  const free = now.until ?? closing;
-  const limit = Math.min(free.getTime(), closing.getTime());
-  const otherwise = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + longestMillis(from));
-  return new Date(endsUpTo(from, limit).pop() ?? otherwise);
+export function latestPossibleEnd({ from, closing }, seatState) {
+  const freeUntil = seatState.until ?? closing;
+  const limit = Math.min(freeUntil.getTime(), closing.getTime());
+  const fallbackEnd = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + longestMillis(from));
+  return new Date(endsUpTo(from, limit).pop() ?? fallbackEnd);
 }
 
 /**
  * Returns the end time for reserving this seat: the requested end, capped at the latest possible end.
  * @param {Wish} wish
- * @param {Standing} now
+ * @param {Standing} seatState
  */
-export function endAt(wish, now) {
-  const end = latestPossibleEnd(wish, now);
+export function endAt(wish, seatState) {
+  const end = latestPossibleEnd(wish, seatState);
   return page.minutes && wish.until < end ? wish.until : end;
 }
 
@@ -274,15 +287,16 @@ export function endAt(wish, now) {
  */
 export function suggestedDurations({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
-  const all = rulesAtRequestedStart().slots
+  const ends = rulesAtRequestedStart().slots
     ? (allowedEnds(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
   const last = from.getTime() + longestMillis(from);
-  return [...new Set(all)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
+  return [...new Set(ends)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
 }
 
 /**
- * Returns the duration up to `end`. Rounding the end to a quarter hour still counts as a whole number of hours.
+ * Returns the duration up to `end`. For a stay that starts now, a duration close to whole hours is rounded to them,
+ * because the end was rounded to a quarter hour.
  * @returns {Length}
  */
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
@@ -305,16 +319,18 @@ export const lengthName = ({ minutes, end }) =>
  * Returns the possible durations.
  *
  * @param {Wish} wish
- * @param {Standing} now
+ * @param {Standing} seatState
  * @returns {Length[]}
  */
-export function possibleDurations(wish, now) {
-  const end = latestPossibleEnd(wish, now);
+export function possibleDurations(wish, seatState) {
+  const end = latestPossibleEnd(wish, seatState);
   const isEndless = end.getTime() - wish.from.getTime() > longStayMillis;
-  const whole = suggestedDurations(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
+  const shorterDurations = suggestedDurations(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
   const { minutes } = lengthUntil(wish.from, end.getTime());
-  const isRest = minutes % 60 && !rulesAtRequestedStart().slots;
-  return isEndless && whole.length ? whole : [...whole, { minutes: isRest ? 0 : minutes, end }];
+  const isAsLongAsPossible = minutes % 60 && !rulesAtRequestedStart().slots;
+  return isEndless && shorterDurations.length
+    ? shorterDurations
+    : [...shorterDurations, { minutes: isAsLongAsPossible ? 0 : minutes, end }];
 }
 
 /**

@@ -17,12 +17,12 @@ const sampleSize = 15;
 
 /**
  * Returns a free favourite if there is one, otherwise the free seat closest to the user's last seat.
- * @param {Shown[]} free
+ * @param {Shown[]} freeSeats
  */
-export function bestSeat(free) {
+export function bestSeat(freeSeats) {
   const favouriteIds = favourites();
-  const last = page.live?.seats.get(lastSeat());
-  return free.find((each) => favouriteIds.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
+  const previousSeat = page.live?.seats.get(lastSeat());
+  return freeSeats.find((each) => favouriteIds.includes(each.seat.id ?? 0)) ?? nearestTo(previousSeat, freeSeats);
 }
 
 /** A request has at most five preferences, and the area and the branch need one each. */
@@ -30,30 +30,34 @@ const favouritesMax = 3;
 
 /**
  * Returns the preferences for reserving any seat: favourites, then the area, then the whole branch.
- * @param {Shown[]} free the free seats of the area that match the filters
+ * @param {Shown[]} freeSeats the free seats of the area that match the filters
  * @param {number} count the number of seats together
  */
-export function preferences(free, count) {
+export function preferences(freeSeats, count) {
   const { branch, area } = page;
   const features = [...page.features];
-  const favouriteIds = favourites().filter((id) => free.some(({ seat }) => seat.id === id && !isRoom(seat)));
-  const near = [...(count > 1 ? favouriteIds : []), lastSeat()].find((id) => page.live?.seats.get(id)?.area === area);
+  const favouriteIds = favourites().filter((id) => freeSeats.some(({ seat }) => seat.id === id && !isRoom(seat)));
+  const nearSeatId = [...(count > 1 ? favouriteIds : []), lastSeat()].find(
+    (id) => page.live?.seats.get(id)?.area === area,
+  );
   return [
     ...favouriteIds.slice(0, count > 1 ? 0 : favouritesMax).map((id) => ({ seat_id: id })),
-    { branch, area, features, near_seat_id: near },
+    { branch, area, features, near_seat_id: nearSeatId },
     { branch, features },
   ];
 }
 
 /**
  * Filters out accessible desks and group rooms unless nothing else is free, to keep them for users who need them.
- * @param {Shown[]} free
+ * @param {Shown[]} freeSeats
  */
-function ordinarySeats(free) {
-  const last = lastSeat();
-  const desks = free.filter(({ seat }) => !isRoom(seat));
-  const ordinary = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
-  return ordinary.length ? ordinary : desks.length ? desks : free;
+function ordinarySeats(freeSeats) {
+  const previousSeatId = lastSeat();
+  const desks = freeSeats.filter(({ seat }) => !isRoom(seat));
+  const ordinaryDesks = desks.filter(
+    ({ seat }) => seat.id === previousSeatId || !seat.features?.includes('accessible'),
+  );
+  return ordinaryDesks.length ? ordinaryDesks : desks.length ? desks : freeSeats;
 }
 
 /** @param {Seat} one @param {Seat} other */
@@ -65,12 +69,12 @@ function distance(one, other) {
   );
 }
 
-/** @param {Seat | undefined} seat @param {Shown[]} free @returns {Shown | undefined} */
-export function nearestTo(seat, free) {
-  const all = ordinarySeats(free);
-  return seat && all.length
-    ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one))
-    : all[0];
+/** @param {Seat | undefined} seat @param {Shown[]} freeSeats @returns {Shown | undefined} */
+export function nearestTo(seat, freeSeats) {
+  const candidates = ordinarySeats(freeSeats);
+  return seat && candidates.length
+    ? candidates.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one))
+    : candidates[0];
 }
 
 /**
@@ -95,8 +99,8 @@ export function adjacencyTest(area) {
     const distanceMax = adjacencyFactor * medianDistance(area.map(({ seat }) => seat));
     return (one, other) => distance(one, other) <= distanceMax;
   }
-  const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));
-  return (one, other) => Math.abs((numbers.get(one.id) ?? 0) - (numbers.get(other.id) ?? 0)) === 1;
+  const indexById = new Map(area.map(({ seat }, at) => [seat.id, at]));
+  return (one, other) => Math.abs((indexById.get(one.id) ?? 0) - (indexById.get(other.id) ?? 0)) === 1;
 }
 
 /**
@@ -105,25 +109,25 @@ export function adjacencyTest(area) {
  * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
  * @returns {Shown[] | undefined} undefined if there are not enough
  */
-export function adjacentFreeSeats(count, { area, free, chosen }) {
+export function adjacentFreeSeats(count, { area, free: freeSeats, chosen }) {
   const isBeside = adjacencyTest(area);
-  const desks = free.filter(({ seat }) => !isRoom(seat));
-  for (const among of [ordinarySeats(desks), desks]) {
-    const anchor = chosen ?? bestSeat(among);
+  const desks = freeSeats.filter(({ seat }) => !isRoom(seat));
+  for (const seatPool of [ordinarySeats(desks), desks]) {
+    const anchor = chosen ?? bestSeat(seatPool);
     const distanceToAnchor = (/** @type {Shown} */ { seat }) => (anchor ? distance(anchor.seat, seat) : 0);
-    for (const first of [...new Set([anchor ?? [], ...among].flat())].sort(
+    for (const first of [...new Set([anchor ?? [], ...seatPool].flat())].sort(
       (one, other) => distanceToAnchor(one) - distanceToAnchor(other),
     )) {
       const group = [first];
       while (group.length < count) {
-        const next = nearestTo(
+        const neighbour = nearestTo(
           first.seat,
-          among.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))),
+          seatPool.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))),
         );
-        if (!next) {
+        if (!neighbour) {
           break;
         }
-        group.push(next);
+        group.push(neighbour);
       }
       if (group.length === count) {
         return group;

@@ -16,8 +16,8 @@ import { isPlanningAhead } from '../reservations/wish.js';
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
-/** @param {Wish} wish @param {Shown} [chosen] */
-export const timePicker = (wish, chosen) => (page.isAsking ? timeChoice(wish, closeSheet, chosen) : nothing);
+/** @param {Wish} wish @param {Shown} [chosenSeat] */
+export const timePicker = (wish, chosenSeat) => (page.isAsking ? timeChoice(wish, closeSheet, chosenSeat) : nothing);
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
@@ -31,23 +31,23 @@ export function closeSheet() {
 /**
  * @param {Wish} wish
  * @param {Shown[]} area all seats of the area
- * @param {unknown} reserving the controls for reserving, which are shown unless something else comes first
+ * @param {unknown} reserveControls the controls for reserving, which are shown unless something else comes first
  */
-export function dock(wish, area, reserving) {
+export function dock(wish, area, reserveControls) {
   const isOffline = page.asOf || page.live?.isOld(); // seat sheets are not shown offline
-  const chosen = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
-  const own = page.changing || chosen ? undefined : ownCard(wish, area);
-  const held =
-    chosen?.now.kind === 'yours'
+  const chosenSeat = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
+  const userCard = page.changing || chosenSeat ? undefined : ownCard(wish, area);
+  const chosenReservation =
+    chosenSeat?.now.kind === 'yours'
     && !page.changing
     && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
   return html`
-    <div class="dock ${chosen || page.isAsking ? 'raised' : ''}">
+    <div class="dock ${chosenSeat || page.isAsking ? 'raised' : ''}">
       ${page.changing ? changeBanner(page.changing) : nothing}
-      ${timePicker(wish, chosen)}
-      ${page.outcome?.isTrue() && !chosen ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
-      ${own ?? reserving}
-      ${held ? card(held) : nothing}
+      ${timePicker(wish, chosenSeat)}
+      ${page.outcome?.isTrue() && !chosenSeat ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
+      ${userCard ?? reserveControls}
+      ${chosenReservation ? card(chosenReservation) : nothing}
       ${refusalSlot('main')}
     </div>`;
 }
@@ -58,14 +58,14 @@ export function dock(wish, area, reserving) {
  * @param {Shown[]} area
  */
 function ownCard(wish, area) {
-  const reported = page.mine.find((each) => each.reported_empty);
+  const reportedStay = page.mine.find((each) => each.reported_empty);
   const offer = page.waiting.find((each) => each.held);
   const stay =
     page.mine.find((each) => isDue(each) && !isPlanningAhead())
     ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
   const entry = page.waiting.find((each) => isWaitingFor(each, wish));
-  if (reported) {
-    return card(reported);
+  if (reportedStay) {
+    return card(reportedStay);
   }
   if (offer) {
     return waitlistCards([offer]);

@@ -47,8 +47,8 @@ export function areas() {
 export function header(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
-  const useful = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
-  const shownFeatures = features.filter((each) => useful.includes(each) || page.features.has(each));
+  const usefulFeatures = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
+  const shownFeatures = features.filter((each) => usefulFeatures.includes(each) || page.features.has(each));
   const favouriteIds = favourites();
   const hasFavourites = page.features.has('favourite') || seats.some((seat) => favouriteIds.includes(seat.id ?? 0));
   return html`

@@ -21,27 +21,27 @@ let shownRowCount = rowsPerStep;
 
 const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, closed: 6 };
 
-/** @param {Shown[]} seats @param {Shown[]} chosen @param {Wish} wish */
-export function list(seats, chosen, wish) {
-  const fitting = seats
+/** @param {Shown[]} seats @param {Shown[]} chosenSeats @param {Wish} wish */
+export function list(seats, chosenSeats, wish) {
+  const matchingSeats = seats
     .filter((each) => each.fits)
     .sort((one, other) => order[one.now.kind] - order[other.now.kind] || byName(nameOf(one.seat), nameOf(other.seat)));
-  const hasAxis = wish.closing > wish.from && fitting.some(({ seat }) => isRoom(seat));
+  const hasAxis = wish.closing > wish.from && matchingSeats.some(({ seat }) => isRoom(seat));
   return html`
     <div class="list">${hasAxis ? html`<div class="hours">${dayAxis(wish.from)}</div>` : nothing}
     <ul class="rows" aria-label=${say('seats.list')}>
-      ${fitting
+      ${matchingSeats
         .slice(0, shownRowCount)
-        .map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosen.includes(each), wish))}
+        .map((each) => (isRoom(each.seat) ? roomRow : row)(each, chosenSeats.includes(each), wish))}
     </ul>
     ${
-      hasAxis && chosen.length
+      hasAxis && chosenSeats.length
         ? html`
       <p class="key small" aria-hidden="true"><i class="yours"></i>${say('room.your-time')}</p>`
         : nothing
     }
     ${
-      fitting.length > shownRowCount
+      matchingSeats.length > shownRowCount
         ? html`
       <button class="further" @click=${() => {
         shownRowCount += rowsPerStep;
@@ -53,26 +53,28 @@ export function list(seats, chosen, wish) {
 }
 
 /** @param {Shown} shown @param {boolean} isChosen */
-const row = ({ seat, now }, isChosen) => html`
+const row = ({ seat, now: seatState }, isChosen) => html`
   <li data-seat=${seat.id}><button aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
-    <i class=${now.kind}></i><b>${nameOf(seat)}</b>
-    <span class="grow">${seatStateText(now)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
+    <i class=${seatState.kind}></i><b>${nameOf(seat)}</b>
+    <span class="grow">${seatStateText(seatState)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
   </button></li>`;
 
 /** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
-function roomRow({ seat, now }, isChosen, wish) {
+function roomRow({ seat, now: seatState }, isChosen, wish) {
   const details = [
     count('room.up-to', seat.people),
     ...featuresOf(seat).map(featureName),
     ...(rulesAtRequestedStart().approval_hours ? [say('room.needs-approval')] : []),
   ];
-  const until = isChosen && canReserve({ now }, wish) ? endAt(wish, now) : wish.from;
+  const until = isChosen && canReserve({ now: seatState }, wish) ? endAt(wish, seatState) : wish.from;
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
       ${photo(seat)}
       <span class="grow"><b>${say('seats.seat', seatTextValues(seat.id))}</b><small>${details.join(' · ')}</small>
         ${description(seat.picture)}</span>
-      <small class="state ${now.kind}">${now.kind === 'free' ? say('seats.free') : seatStateText(now)}</small>
-      ${now.kind === 'closed' && !now.until ? nothing : dayBar(seat, wish.from, until)}
+      <small class="state ${seatState.kind}">${
+        seatState.kind === 'free' ? say('seats.free') : seatStateText(seatState)
+      }</small>
+      ${seatState.kind === 'closed' && !seatState.until ? nothing : dayBar(seat, wish.from, until)}
     </button></li>`;
 }

@@ -19,21 +19,21 @@ const initialZoomMax = 2.4;
 
 /** Pans and zooms one plan in its viewport. */
 export class Moves {
-  /** @param {HTMLElement} hall the viewport @param {() => boolean} isSheetOpen */
-  constructor(hall, isSheetOpen) {
-    this.hall = hall;
+  /** @param {HTMLElement} viewport the viewport @param {() => boolean} isSheetOpen */
+  constructor(viewport, isSheetOpen) {
+    this.hall = viewport;
     this.zoom = 1;
     /** @type {import('../../room.js').PlanSize | undefined} */
     this.size = undefined;
-    hall.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
-    hall.addEventListener('touchstart', (event) => this.pinch(event), { passive: true });
-    hall.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
-    hall.addEventListener('pointerdown', (event) => this.drag(event));
-    hall.addEventListener('keydown', (event) => this.key(event));
+    viewport.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
+    viewport.addEventListener('touchstart', (event) => this.pinch(event), { passive: true });
+    viewport.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
+    viewport.addEventListener('pointerdown', (event) => this.drag(event));
+    viewport.addEventListener('keydown', (event) => this.key(event));
     // A sheet changes the height, but seats must not move under the finger that opened it.
     new ResizeObserver(
-      () => hall.isConnected && (hall.offsetWidth !== this.width || !isSheetOpen()) && this.fit(),
-    ).observe(hall, { box: 'border-box' });
+      () => viewport.isConnected && (viewport.offsetWidth !== this.width || !isSheetOpen()) && this.fit(),
+    ).observe(viewport, { box: 'border-box' });
   }
 
   /**
@@ -71,12 +71,12 @@ export class Moves {
    * @param {Element | null} seat
    */
   reveal(seat) {
-    const [box, window] = [seat?.getBoundingClientRect(), this.hall.getBoundingClientRect()];
-    if (box && (box.left < window.left || box.right > window.right)) {
-      this.hall.scrollLeft += box.left + box.width / 2 - window.left - window.width / 2;
+    const [box, viewportBox] = [seat?.getBoundingClientRect(), this.hall.getBoundingClientRect()];
+    if (box && (box.left < viewportBox.left || box.right > viewportBox.right)) {
+      this.hall.scrollLeft += box.left + box.width / 2 - viewportBox.left - viewportBox.width / 2;
     }
-    if (box && (box.top < window.top || box.bottom > window.bottom)) {
-      this.hall.scrollTop += box.top + box.height / 2 - window.top - window.height / 2;
+    if (box && (box.top < viewportBox.top || box.bottom > viewportBox.bottom)) {
+      this.hall.scrollTop += box.top + box.height / 2 - viewportBox.top - viewportBox.height / 2;
     }
   }
 
@@ -108,14 +108,14 @@ export class Moves {
       return;
     }
     const { clientWidth, clientHeight } = this.hall;
-    const least = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
-    const next = Math.min(Math.max(zoom, least), zoomMax);
-    const zoomRatio = next / this.zoom;
+    const zoomMin = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
+    const newZoom = Math.min(Math.max(zoom, zoomMin), zoomMax);
+    const zoomRatio = newZoom / this.zoom;
     const left = (this.hall.scrollLeft + x) * zoomRatio - x;
     const top = (this.hall.scrollTop + y) * zoomRatio - y;
     this.isFitted = false;
     this.hold();
-    this.apply(next);
+    this.apply(newZoom);
     this.hall.scrollTo({ left, top, behavior: 'instant' });
   }
 
@@ -178,9 +178,9 @@ export class Moves {
     }
     const { clientX, clientY } = event;
     const { scrollLeft, scrollTop } = this.hall;
-    const move = (/** @type {PointerEvent} */ next) => {
-      this.hall.scrollLeft = scrollLeft + clientX - next.clientX;
-      this.hall.scrollTop = scrollTop + clientY - next.clientY;
+    const move = (/** @type {PointerEvent} */ moveEvent) => {
+      this.hall.scrollLeft = scrollLeft + clientX - moveEvent.clientX;
+      this.hall.scrollTop = scrollTop + clientY - moveEvent.clientY;
     };
     document.addEventListener('pointermove', move);
     document.addEventListener('pointerup', () => document.removeEventListener('pointermove', move), { once: true });
@@ -193,8 +193,8 @@ export class Moves {
       this.to(event.key === '+' ? this.zoom * zoomStep : this.zoom / zoomStep);
     } else if (event.key in directions) {
       const [x, y] = directions[/** @type {keyof typeof directions} */ (event.key)];
-      const next = this.next(x, y);
-      next?.focus();
+      const nextSeat = this.next(x, y);
+      nextSeat?.focus();
       event.preventDefault();
     }
   }
@@ -205,24 +205,24 @@ export class Moves {
    * @param {number} y
    */
   next(x, y) {
-    const middle = (/** @type {Element | null | undefined} */ each) => {
+    const centreOf = (/** @type {Element | null | undefined} */ each) => {
       const box = (each?.closest('li') ?? this.hall).getBoundingClientRect();
       return [box.left + box.width / 2, box.top + box.height / 2];
     };
-    const [fromX, fromY] = middle(document.activeElement);
-    let least = Infinity;
+    const [fromX, fromY] = centreOf(document.activeElement);
+    let bestDistance = Infinity;
     /** @type {HTMLElement | undefined} */
-    let best;
+    let bestSeat;
     for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.hall.querySelectorAll('.seat'))) {
-      const [atX, atY] = middle(each);
-      const ahead = (atX - fromX) * x + (atY - fromY) * y;
+      const [atX, atY] = centreOf(each);
+      const forwardOffset = (atX - fromX) * x + (atY - fromY) * y;
       const sideOffset = Math.abs((atX - fromX) * y) + Math.abs((atY - fromY) * x);
-      const distance = ahead + 3 * sideOffset;
-      if (ahead > 1 && distance < least) {
-        least = distance;
-        best = each;
+      const distance = forwardOffset + 3 * sideOffset;
+      if (forwardOffset > 1 && distance < bestDistance) {
+        bestDistance = distance;
+        bestSeat = each;
       }
     }
-    return best;
+    return bestSeat;
   }
 }

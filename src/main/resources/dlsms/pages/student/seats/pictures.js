@@ -45,9 +45,9 @@ export function description(picture) {
 
 /** @param {Seat['picture']} picture @returns {string[]} the language and the text */
 function chosenDescription(picture) {
-  const all = Object.entries(picture?.descriptions ?? {});
-  const local = localName(picture?.descriptions);
-  return all.find(([, text]) => text === local) ?? all[0] ?? ['', ''];
+  const descriptions = Object.entries(picture?.descriptions ?? {});
+  const localText = localName(picture?.descriptions);
+  return descriptions.find(([, text]) => text === localText) ?? descriptions[0] ?? ['', ''];
 }
 
 /** Renders the photo beside the description, so that the sheet's button stays in sight. @param {Seat} seat */

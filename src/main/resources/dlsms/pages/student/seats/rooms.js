@@ -46,12 +46,12 @@ function choose(event) {
 /** @param {Seat[]} seats of the area */
 export function sizeFilter(seats) {
   const sizes = sizesOf(seats);
-  const wanted = sizeWanted(seats);
+  const selectedSize = sizeWanted(seats);
   return sizes.length
     ? html`
     <select class="chip size" aria-label=${say('room.size')} @change=${choose}>
       ${[0, ...sizes].map(
-        (people) => html`<option value=${people} .selected=${people === wanted}>
+        (people) => html`<option value=${people} .selected=${people === selectedSize}>
         ${people ? say('room.size-min', { people, count: people }) : say('room.any-size')}</option>`,
       )}
     </select>`

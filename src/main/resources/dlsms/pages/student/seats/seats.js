@@ -31,8 +31,8 @@ import { requestedDayDrawTime, fitStart, rulesAtRequestedStart, requestedPeriod 
 const unchangedReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
- * Returns the seat without the reservation that is being changed, so that this reservation can't conflict with itself,
- * even if it lies beyond the seat's listed times.
+ * Removes the reservation that is being changed from its seat's taken periods, so that it can't conflict with itself.
+ * Also clears `more_taken_from`, because the reservation may start after the listed periods.
  * @param {import('../page.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
@@ -84,24 +84,24 @@ function choose(event) {
  * Returns the seats for the sheet: the selected seat, or the best matches.
  * @param {Wish} wish
  * @param {Shown[]} area
- * @param {Shown[]} free
+ * @param {Shown[]} freeSeats
  * @returns {Shown[] | undefined} undefined if there are not enough adjacent seats
  */
-function propose(wish, area, free) {
-  const chosen = area.find((each) => each.seat.id === page.chosen);
-  const wanted = seatsWanted(area.map((each) => each.seat));
-  if (wanted > 1 && (chosen ? free.includes(chosen) && !isRoom(chosen.seat) : free.length)) {
-    return adjacentFreeSeats(wanted, { area, free, chosen });
+function proposeSeats(wish, area, freeSeats) {
+  const chosenSeat = area.find((each) => each.seat.id === page.chosen);
+  const seatCount = seatsWanted(area.map((each) => each.seat));
+  if (seatCount > 1 && (chosenSeat ? freeSeats.includes(chosenSeat) && !isRoom(chosenSeat.seat) : freeSeats.length)) {
+    return adjacentFreeSeats(seatCount, { area, free: freeSeats, chosen: chosenSeat });
   }
-  const own = area.find((each) => each.seat.id === page.changing?.seat_id);
-  const one =
-    chosen
-    ?? (own
-      ? (free.find((each) => each === own) ?? nearestTo(own.seat, free))
+  const currentSeat = area.find((each) => each.seat.id === page.changing?.seat_id);
+  const proposedSeat =
+    chosenSeat
+    ?? (currentSeat
+      ? (freeSeats.find((each) => each === currentSeat) ?? nearestTo(currentSeat.seat, freeSeats))
       : hasSeatOrClaim(wish) && !page.changing
         ? undefined
-        : bestSeat(free));
-  return one ? [one] : [];
+        : bestSeat(freeSeats));
+  return proposedSeat ? [proposedSeat] : [];
 }
 
 /** @param {Wish} wish */
@@ -118,10 +118,10 @@ const hasSeatOrClaim = (wish) =>
  * Returns the candidates for reserving any seat. Empty if there are none, or if the user must pick a seat.
  * @param {Wish} wish
  * @param {Shown[]} area
- * @param {Shown[]} proposed
+ * @param {Shown[]} proposedSeats
  * @returns {Shown[]}
  */
-function anySeats(wish, area, proposed) {
+function anySeatCandidates(wish, area, proposedSeats) {
   const rules = rulesAtRequestedStart();
   if (
     page.chosen
@@ -132,8 +132,8 @@ function anySeats(wish, area, proposed) {
   ) {
     return [];
   }
-  if (proposed.length && !isRoom(proposed[0].seat)) {
-    return proposed;
+  if (proposedSeats.length && !isRoom(proposedSeats[0].seat)) {
+    return proposedSeats;
   }
   const isWaiting = page.waiting.some(
     (each) =>
@@ -142,7 +142,7 @@ function anySeats(wish, area, proposed) {
       && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until),
   );
   const mayLookElsewhere = !hasSeatOrClaim(wish) && !isWaiting && page.together === 1;
-  const other =
+  const seatElsewhere =
     mayLookElsewhere
     && [...(page.live?.seats.values() ?? [])].find(
       (seat) =>
@@ -151,7 +151,7 @@ function anySeats(wish, area, proposed) {
         && !isReported(seat, wish.from)
         && availability(seat, wish, []).kind === 'free',
     );
-  return other ? [{ seat: other, now: availability(other, wish, []), fits: true }] : [];
+  return seatElsewhere ? [{ seat: seatElsewhere, now: availability(seatElsewhere, wish, []), fits: true }] : [];
 }
 
 /** @type {unknown} */
@@ -177,10 +177,10 @@ export function seatsTab() {
   const seats = areaSeats(wish);
   const drawTime = requestedDayDrawTime();
   awaitResults();
-  const isDrawn = drawTime && !isDrawClosed(wish);
+  const hasOpenDraw = drawTime && !isDrawClosed(wish);
   return html`
-    ${header(wish, kindOf(seats), !isDrawn)}
-    ${isDrawn ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
+    ${header(wish, kindOf(seats), !hasOpenDraw)}
+    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
 }
 
 /**
@@ -188,48 +188,50 @@ export function seatsTab() {
  * @param {Shown[]} seats
  */
 function kindOf(seats) {
-  const fitting = seats.filter((each) => each.fits);
-  return (fitting.length ? fitting : seats).every(({ seat }) => isRoom(seat)) ? 'rooms' : 'desks';
+  const matchingSeats = seats.filter((each) => each.fits);
+  return (matchingSeats.length ? matchingSeats : seats).every(({ seat }) => isRoom(seat)) ? 'rooms' : 'desks';
 }
 
-/** @param {Wish} wish @param {Shown[]} seats @param {boolean} isOld whether the seats may be outdated */
-function seatsPage(wish, seats, isOld) {
+/** @param {Wish} wish @param {Shown[]} seats @param {boolean} isStale whether the seats may be outdated */
+function seatsPage(wish, seats, isStale) {
   const allFree = seats.filter((each) => each.fits && each.now.kind === 'free');
-  const free = allFree.filter(
+  const freeSeats = allFree.filter(
     ({ seat }) => !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id),
   );
   const isWalkIn = isWalkInOnly(rulesAtRequestedStart()); // then users choose the seat by sitting down
-  const found = isWalkIn ? seats.filter(({ seat }) => seat.id === page.chosen) : propose(wish, seats, free);
-  const candidates = isWalkIn ? [] : anySeats(wish, seats, found ?? []);
-  const group = candidates.length ? [] : (found ?? []);
-  seatToReveal = (found?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
+  const proposal = isWalkIn
+    ? seats.filter(({ seat }) => seat.id === page.chosen)
+    : proposeSeats(wish, seats, freeSeats);
+  const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
+  const group = candidates.length ? [] : (proposal ?? []);
+  seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   const restriction = page.changing ? undefined : reasonCannotReserve(rulesAtRequestedStart());
-  const barred = hasSeatOrClaim(wish) || page.chosen ? undefined : restriction;
+  const shownRestriction = hasSeatOrClaim(wish) || page.chosen ? undefined : restriction;
   const alternatives =
-    isOld || barred || group.length
+    isStale || shownRestriction || group.length
       ? nothing
       : isWalkIn
         ? walkInOnlySheet()
-        : !found
+        : !proposal
           ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
-          : seats.length && !free.length && !hasOverlappingReservation(wish)
+          : seats.length && !freeSeats.length && !hasOverlappingReservation(wish)
             ? noneFree(wish, seats, !candidates.length)
             : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
   lastSheet = page.isBusy
     ? lastSheet
-    : isOld
+    : isStale
       ? offlineSheet()
-      : barred
-        ? barredSheet(barred)
+      : shownRestriction
+        ? barredSheet(shownRestriction)
         : candidates.length
-          ? anySeatSheet(candidates, wish, free)
+          ? anySeatSheet(candidates, wish, freeSeats)
           : group.length
             ? sheet(group, wish, seats, restriction)
             : nothing;
   return html`
-    <main class=${isOld ? 'find old' : 'find'}>
+    <main class=${isStale ? 'find old' : 'find'}>
       ${
         isList
           ? list(seats, group, wish)
@@ -238,11 +240,13 @@ function seatsPage(wish, seats, isOld) {
       }
       <div class="under">
         ${
-          isOld ? html`<div class="legend">${offlineNotice()}</div>` : legend(wish, allFree.length, isList ? [] : seats)
+          isStale
+            ? html`<div class="legend">${offlineNotice()}</div>`
+            : legend(wish, allFree.length, isList ? [] : seats)
         }
         <div class="zoom">
-          <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
-          <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
+          <button aria-label=${say('seats.further')} @click=${() => panZoom?.further()}>−</button>
+          <button aria-label=${say('seats.closer')} @click=${() => panZoom?.closer()}>+</button>
         </div>
       </div>
       ${dock(wish, seats, html`${alternatives}${lastSheet}`)}
@@ -252,15 +256,16 @@ function seatsPage(wish, seats, isOld) {
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announcedCount = { choice: '', text: '' };
 
-/** @param {Wish} wish @param {number} free @param {Shown[]} seats */
-function legend({ from, until, closing }, free, seats) {
+/** @param {Wish} wish @param {number} freeCount @param {Shown[]} seats */
+function legend({ from, until, closing }, freeCount, seats) {
   const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed']);
   const presentKinds = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
-  const text = isOpen ? count('seats.free-count', free) : closedUntil(from, closing);
-  const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
-  const shouldAnnounce = announcedCount.choice && (choice !== announcedCount.choice || text === announcedCount.text);
-  Object.assign(announcedCount, { choice, text: shouldAnnounce ? text : '' });
+  const text = isOpen ? count('seats.free-count', freeCount) : closedUntil(from, closing);
+  const selectionKey = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
+  const shouldAnnounce =
+    announcedCount.choice && (selectionKey !== announcedCount.choice || text === announcedCount.text);
+  Object.assign(announcedCount, { choice: selectionKey, text: shouldAnnounce ? text : '' });
   return html`
     <p class="unseen" role="status">${announcedCount.text}</p>
     <div class="legend small">
@@ -287,46 +292,49 @@ function closedUntil(from, closing) {
 }
 
 /** @type {Moves | undefined} */
-let moves;
+let panZoom;
 let lastLayout = '';
 
 let lastRevealed = '';
 
 /** Updates the plan after each render. */
 export function updatePlan() {
-  const hall = /** @type {HTMLElement | null} */ (document.querySelector('.hall'));
-  if (!hall) {
-    moves = undefined;
+  const viewport = /** @type {HTMLElement | null} */ (document.querySelector('.hall'));
+  if (!viewport) {
+    panZoom = undefined;
     return;
   }
-  const isNew = layOutIfChanged(hall);
-  const choice = [page.chosen, page.together, page.visit, page.mine.length].join();
-  if (isNew || choice !== lastRevealed) {
-    lastRevealed = choice;
-    moves?.reveal(hall.querySelector(`[data-seat="${seatToReveal}"]`));
+  const isNew = layOutIfChanged(viewport);
+  const selectionKey = [page.chosen, page.together, page.visit, page.mine.length].join();
+  if (isNew || selectionKey !== lastRevealed) {
+    lastRevealed = selectionKey;
+    panZoom?.reveal(viewport.querySelector(`[data-seat="${seatToReveal}"]`));
   }
 }
 
 /**
  * Redoes the layout if a seat was added, removed or moved. Returns true if the layout was redone.
- * @param {HTMLElement} hall
+ * @param {HTMLElement} viewport
  */
-function layOutIfChanged(hall) {
+function layOutIfChanged(viewport) {
   const area = areaOf();
-  const place = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
-  if (moves?.hall === hall && lastLayout === place) {
+  const layoutKey = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
+  if (panZoom?.hall === viewport && lastLayout === layoutKey) {
     return false;
   }
-  moves = moves?.hall === hall ? moves : new Moves(hall, () => Boolean(document.querySelector('.raised, .dock .open')));
-  lastLayout = place;
-  const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
+  panZoom =
+    panZoom?.hall === viewport
+      ? panZoom
+      : new Moves(viewport, () => Boolean(document.querySelector('.raised, .dock .open')));
+  lastLayout = layoutKey;
+  const floor = /** @type {HTMLElement} */ (viewport.querySelector('.floor'));
   const seats = areaSeats(requestedPeriod()).map((each) => each.seat);
   const size = arrange(floor, seats, area);
-  hall.classList.toggle(
+  viewport.classList.toggle(
     'short-names',
     seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))),
   );
-  hall.parentElement?.classList.toggle('is-plan', size !== undefined);
-  moves.show(size);
+  viewport.parentElement?.classList.toggle('is-plan', size !== undefined);
+  panZoom.show(size);
   return true;
 }
