@@ -104,35 +104,36 @@ final class AccountsCommand {
                 .setFile(TableFiles.read(file))
                 .setEncoding(options.encoding);
         try (LibraryClient client = cluster.openForImport()) {
-            UserList found = client.callLong(AccountEndServiceGrpc.getFindMissingUsersMethod(), request.build());
-            List<User> users = found.getUsersList().stream()
+            UserList userList = client.callLong(AccountEndServiceGrpc.getFindMissingUsersMethod(), request.build());
+            List<User> users = userList.getUsersList().stream()
                     .filter(user -> !options.groups.contains(user.getGroup()))
                     .toList();
             if (options.count == 0) {
-                String next = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
-                return print(output, users, users.isEmpty() ? "Nobody is missing." : next + omittedNote(found));
+                String nextStepHint = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
+                return print(
+                        output, users, users.isEmpty() ? "Nobody is missing." : nextStepHint + omittedNote(userList));
             }
             if (options.count != users.size()) {
                 throw new FatalCondition(
                         ExitCode.USAGE,
                         "the list has " + users.size() + " accounts, not " + options.count + ": look at it again");
             }
-            var end = EndUsersRequest.newBuilder()
+            var endRequest = EndUsersRequest.newBuilder()
                     .addAllUserIds(users.stream().map(User::getId).toList())
                     .setDays(options.days);
-            return print(output, client.callLong(AccountEndServiceGrpc.getEndUsersMethod(), end.build()));
+            return print(output, client.callLong(AccountEndServiceGrpc.getEndUsersMethod(), endRequest.build()));
         }
     }
 
     @Command(name = "ending", description = "Lists the accounts that are scheduled to end.")
     int ending(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            UserList found = client.call(
+            UserList userList = client.call(
                     AccountEndServiceGrpc.getListEndingUsersMethod(), ListEndingUsersRequest.getDefaultInstance());
             return print(
                     output,
-                    found.getUsersList(),
-                    "Accounts that will end: " + found.getTotalCount() + "." + omittedNote(found));
+                    userList.getUsersList(),
+                    "Accounts that will end: " + userList.getTotalCount() + "." + omittedNote(userList));
         }
     }
 
@@ -154,8 +155,8 @@ final class AccountsCommand {
     }
 
     private static String omittedNote(UserList list) {
-        int more = list.getTotalCount() - list.getUsersCount();
-        return more == 0 ? "" : " " + more + " more are not shown.";
+        int omittedCount = list.getTotalCount() - list.getUsersCount();
+        return omittedCount == 0 ? "" : " " + omittedCount + " more are not shown.";
     }
 
     private static int print(Output output, List<User> users, String footer) {
@@ -178,22 +179,22 @@ final class AccountsCommand {
     }
 
     private static int print(Output output, AccountEnds ends) {
-        String unused = ends.getUnusedMonths() == 0
+        String unusedPolicy = ends.getUnusedMonths() == 0
                 ? "stay"
                 : "end 30 days after a warning, which comes after " + ends.getUnusedMonths() + " months";
         output.print(
                 () -> String.join(
                         System.lineSeparator(),
-                        "accounts: " + usage(ends.getUserCount(), ends.getUsersMax(), ends.getUsersNearlyFull()),
+                        "accounts: " + formatUsage(ends.getUserCount(), ends.getUsersMax(), ends.getUsersNearlyFull()),
                         "expected in the next 60 days: " + ends.getExpectedCount(),
                         "about to end: " + ends.getEndingCount(),
-                        "unused accounts: " + unused,
-                        "seats: " + usage(ends.getSeatCount(), ends.getSeatsMax(), ends.getSeatsNearlyFull())),
+                        "unused accounts: " + unusedPolicy,
+                        "seats: " + formatUsage(ends.getSeatCount(), ends.getSeatsMax(), ends.getSeatsNearlyFull())),
                 () -> Json.of(ends));
         return ExitCode.OK.number();
     }
 
-    private static String usage(int count, int max, boolean isNearlyFull) {
+    private static String formatUsage(int count, int max, boolean isNearlyFull) {
         return count + " of " + max + (isNearlyFull ? ", NEARLY FULL" : "");
     }
 }

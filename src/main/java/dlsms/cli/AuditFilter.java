@@ -37,7 +37,7 @@ final class AuditFilter {
             description = "end of the period, exclusive")
     private Timestamp until;
 
-    ListAuditEntriesRequest.Builder request() {
+    ListAuditEntriesRequest.Builder toRequest() {
         var request = ListAuditEntriesRequest.newBuilder().setQuery(String.join(" ", words));
         Optional.ofNullable(user).map(ReservationCommand::userReference).ifPresent(request::setUser);
         Optional.ofNullable(from).ifPresent(request::setStartTime);

@@ -22,10 +22,10 @@ final class BackupFile implements AutoCloseable {
     private static final String TEMPORARY_SUFFIX = ".unfinished";
 
     private final Path file;
-    private final Path temporary;
+    private final Path temporaryFile;
     private final FileChannel channel;
     private final FolderSync folderSync;
-    private long bytes;
+    private long bytesWritten;
 
     /** @throws FatalCondition if the file exists and {@code replace} is false, or if the file can't be written */
     BackupFile(Path file, boolean replace) {
@@ -41,14 +41,14 @@ final class BackupFile implements AutoCloseable {
     BackupFile(Path file, boolean replace, FolderSync folderSync) {
         this.file = file;
         this.folderSync = folderSync;
-        this.temporary = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
+        this.temporaryFile = file.resolveSibling(file.getFileName() + TEMPORARY_SUFFIX);
         if (!replace && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw new FatalCondition(ExitCode.ALREADY_THERE, file + " is there already (--force replaces it)");
         }
         try {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporaryFile);
             channel = FileChannel.open(
-                    temporary,
+                    temporaryFile,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     FilePermissions.OWNER_ONLY);
         } catch (IOException e) {
@@ -59,7 +59,7 @@ final class BackupFile implements AutoCloseable {
     void write(ByteBuffer chunk) {
         try {
             while (chunk.hasRemaining()) {
-                bytes += channel.write(chunk);
+                bytesWritten += channel.write(chunk);
             }
         } catch (IOException e) {
             throw writeFailure(e);
@@ -75,10 +75,10 @@ final class BackupFile implements AutoCloseable {
     long commit(Consumer<Path> check) {
         try {
             channel.force(true);
-            check.accept(temporary);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            check.accept(temporaryFile);
+            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             folderSync.sync(file.toAbsolutePath().getParent());
-            return bytes;
+            return bytesWritten;
         } catch (IOException e) {
             throw writeFailure(e);
         }
@@ -99,7 +99,7 @@ final class BackupFile implements AutoCloseable {
     public void close() {
         try {
             channel.close();
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporaryFile);
         } catch (IOException e) {
             throw writeFailure(e);
         }

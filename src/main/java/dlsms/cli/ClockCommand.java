@@ -36,10 +36,10 @@ final class ClockCommand {
         @Override
         public Integer call() {
             try (LibraryClient client = cluster.open()) {
-                var done = client.call(
+                var response = client.call(
                         OperatorServiceGrpc.getSetTimeBackMethod(), SetTimeBackRequest.getDefaultInstance());
-                String time = TimeText.format(done.getTime());
-                long aheadMillis = Durations.toMillis(done.getAhead());
+                String time = TimeText.format(response.getTime());
+                long aheadMillis = Durations.toMillis(response.getAhead());
                 var json = new JsonObject();
                 json.addProperty("time", time);
                 json.addProperty("ahead_millis", aheadMillis);

@@ -136,7 +136,7 @@ final class ClusterOptions {
             return Optional.of(LocalNodes.readToken(Path.of(tokenFile)));
         }
         if (isGiven(data)) {
-            return LocalNodes.tokenIn(Path.of(data));
+            return LocalNodes.findToken(Path.of(data));
         }
         return localNodes.newestToken();
     }

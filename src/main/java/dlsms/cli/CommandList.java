@@ -16,57 +16,57 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 final class CommandList {
 
-    private static final Map<String, Class<?>> ALL = new LinkedHashMap<>();
+    private static final Map<String, Class<?>> COMMANDS_BY_NAME = new LinkedHashMap<>();
 
     static {
-        ALL.put("status", StatusCommand.class);
-        ALL.put("doctor", DoctorCommand.class);
-        ALL.put("seat", SeatsCommand.class);
-        ALL.put("branch", BranchCommand.class);
-        ALL.put("library", LibraryDetailsCommand.class);
-        ALL.put("terms", TermsCommand.class);
-        ALL.put("reservation", ReservationCommand.class);
-        ALL.put("waitlist", WaitlistCommand.class);
-        ALL.put("loan", LoansCommand.class);
-        ALL.put("user", UserCommand.class);
-        ALL.put("accounts", AccountsCommand.class);
-        ALL.put("rules", RulesCommand.class);
-        ALL.put("hours", HoursCommand.class);
-        ALL.put("import-status", ImportStatusCommand.class);
-        ALL.put("message", MessageCommand.class);
-        ALL.put("webhook", WebhookCommand.class);
-        ALL.put("report", ReportCommand.class);
-        ALL.put("staff", StaffCommand.class);
-        ALL.put("log", LogCommand.class);
-        ALL.put("submit", SubmitCommand.class);
-        ALL.put("member", MemberCommand.class);
-        ALL.put("transfer", TransferCommand.class);
-        ALL.put("upgrade", UpgradeCommand.class);
-        ALL.put("backup", BackupCommand.class);
-        ALL.put("restore", RestoreCommand.class);
-        ALL.put("verify", VerifyCommand.class);
-        ALL.put("rebuild", RebuildCommand.class);
-        ALL.put("recover", RecoverCommand.class);
-        ALL.put("retention", RetentionCommand.class);
-        ALL.put("privacy", PrivacyCommand.class);
-        ALL.put("projection", ProjectionCommand.class);
-        ALL.put("certs", CertsCommand.class);
-        ALL.put(SignInCommand.NAME, SignInCommand.class);
-        ALL.put(MailCommand.NAME, MailCommand.class);
-        ALL.put("clock", ClockCommand.class);
-        ALL.put("wait", WaitCommand.class);
-        ALL.put("completion", CompletionCommand.class);
-        ALL.put(SampleCommand.NAME, SampleCommand.class);
-        ALL.put("training", TrainingCommand.class);
-        ALL.put(ToolTrainingCommand.NAME, ToolTrainingCommand.class);
-        ALL.put(NodeCommand.NAME, NodeCommand.class);
+        COMMANDS_BY_NAME.put("status", StatusCommand.class);
+        COMMANDS_BY_NAME.put("doctor", DoctorCommand.class);
+        COMMANDS_BY_NAME.put("seat", SeatsCommand.class);
+        COMMANDS_BY_NAME.put("branch", BranchCommand.class);
+        COMMANDS_BY_NAME.put("library", LibraryDetailsCommand.class);
+        COMMANDS_BY_NAME.put("terms", TermsCommand.class);
+        COMMANDS_BY_NAME.put("reservation", ReservationCommand.class);
+        COMMANDS_BY_NAME.put("waitlist", WaitlistCommand.class);
+        COMMANDS_BY_NAME.put("loan", LoansCommand.class);
+        COMMANDS_BY_NAME.put("user", UserCommand.class);
+        COMMANDS_BY_NAME.put("accounts", AccountsCommand.class);
+        COMMANDS_BY_NAME.put("rules", RulesCommand.class);
+        COMMANDS_BY_NAME.put("hours", HoursCommand.class);
+        COMMANDS_BY_NAME.put("import-status", ImportStatusCommand.class);
+        COMMANDS_BY_NAME.put("message", MessageCommand.class);
+        COMMANDS_BY_NAME.put("webhook", WebhookCommand.class);
+        COMMANDS_BY_NAME.put("report", ReportCommand.class);
+        COMMANDS_BY_NAME.put("staff", StaffCommand.class);
+        COMMANDS_BY_NAME.put("log", LogCommand.class);
+        COMMANDS_BY_NAME.put("submit", SubmitCommand.class);
+        COMMANDS_BY_NAME.put("member", MemberCommand.class);
+        COMMANDS_BY_NAME.put("transfer", TransferCommand.class);
+        COMMANDS_BY_NAME.put("upgrade", UpgradeCommand.class);
+        COMMANDS_BY_NAME.put("backup", BackupCommand.class);
+        COMMANDS_BY_NAME.put("restore", RestoreCommand.class);
+        COMMANDS_BY_NAME.put("verify", VerifyCommand.class);
+        COMMANDS_BY_NAME.put("rebuild", RebuildCommand.class);
+        COMMANDS_BY_NAME.put("recover", RecoverCommand.class);
+        COMMANDS_BY_NAME.put("retention", RetentionCommand.class);
+        COMMANDS_BY_NAME.put("privacy", PrivacyCommand.class);
+        COMMANDS_BY_NAME.put("projection", ProjectionCommand.class);
+        COMMANDS_BY_NAME.put("certs", CertsCommand.class);
+        COMMANDS_BY_NAME.put(SignInCommand.NAME, SignInCommand.class);
+        COMMANDS_BY_NAME.put(MailCommand.NAME, MailCommand.class);
+        COMMANDS_BY_NAME.put("clock", ClockCommand.class);
+        COMMANDS_BY_NAME.put("wait", WaitCommand.class);
+        COMMANDS_BY_NAME.put("completion", CompletionCommand.class);
+        COMMANDS_BY_NAME.put(SampleCommand.NAME, SampleCommand.class);
+        COMMANDS_BY_NAME.put("training", TrainingCommand.class);
+        COMMANDS_BY_NAME.put(ToolTrainingCommand.NAME, ToolTrainingCommand.class);
+        COMMANDS_BY_NAME.put(NodeCommand.NAME, NodeCommand.class);
     }
 
     private CommandList() {}
 
     /** Adds all commands with their subcommands and options. */
     static void addAll(CommandLine main) {
-        ALL.keySet().forEach(name -> main.addSubcommand(name, fullCommand(name)));
+        COMMANDS_BY_NAME.keySet().forEach(name -> main.addSubcommand(name, fullCommand(name)));
     }
 
     /**
@@ -74,14 +74,14 @@ final class CommandList {
      * them all takes longer than running most commands. If the command name is not the first argument, the names and
      * descriptions of the other commands are still added for the help text.
      */
-    static void addNeeded(CommandLine main, String... arguments) {
-        String named = Stream.of(arguments)
+    static void addForArguments(CommandLine main, String... arguments) {
+        String commandName = Stream.of(arguments)
                 .filter(argument -> !argument.startsWith("-"))
                 .findFirst()
                 .orElse("");
-        boolean isOnlyCommand = ALL.containsKey(named) && arguments[0].equals(named);
-        ALL.forEach((name, type) -> {
-            if (name.equals(named)) {
+        boolean isOnlyCommand = COMMANDS_BY_NAME.containsKey(commandName) && arguments[0].equals(commandName);
+        COMMANDS_BY_NAME.forEach((name, type) -> {
+            if (name.equals(commandName)) {
                 main.addSubcommand(name, fullCommand(name));
             } else if (!isOnlyCommand) {
                 main.addSubcommand(name, helpStub(type));
@@ -94,7 +94,7 @@ final class CommandList {
             case NodeCommand.NAME -> NodeCommand.commandLine();
             case SignInCommand.NAME -> SignInCommand.commandLine();
             case MailCommand.NAME -> MailCommand.commandLine();
-            default -> new CommandLine(ALL.get(name));
+            default -> new CommandLine(COMMANDS_BY_NAME.get(name));
         };
     }
 

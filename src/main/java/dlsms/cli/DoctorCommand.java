@@ -34,17 +34,19 @@ final class DoctorCommand implements Callable<Integer> {
                     client,
                     node -> client.callAt(
                             node, DoctorServiceGrpc.getGetDiagnosisMethod(), GetDiagnosisRequest.getDefaultInstance()));
-            output.print(() -> text(diagnosis), () -> Json.of(diagnosis));
-            return (count(diagnosis, PROBLEM) == 0 ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+            output.print(() -> formatDiagnosis(diagnosis), () -> Json.of(diagnosis));
+            return (countFindings(diagnosis, PROBLEM) == 0 ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
     }
 
-    private static String text(Diagnosis diagnosis) {
-        return diagnosis.getFindingsList().stream().map(DoctorCommand::line).collect(Collectors.joining())
-                + "\nproblems: " + count(diagnosis, PROBLEM) + ", warnings: " + count(diagnosis, WARNING);
+    private static String formatDiagnosis(Diagnosis diagnosis) {
+        return diagnosis.getFindingsList().stream()
+                        .map(DoctorCommand::formatFinding)
+                        .collect(Collectors.joining()) + "\nproblems: " + countFindings(diagnosis, PROBLEM)
+                + ", warnings: " + countFindings(diagnosis, WARNING);
     }
 
-    private static String line(Finding finding) {
+    private static String formatFinding(Finding finding) {
         String nodes = finding.getNodesCount() == 0 ? "" : String.join(", ", finding.getNodesList()) + ": ";
         // Remove control characters: the text may quote another server, which could send terminal escape sequences.
         String text = nodes + finding.getText().replaceAll("\\p{Cc}", " ");
@@ -59,7 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
         return "%-8s %-13s %s\n".formatted(severity, topic, text);
     }
 
-    private static long count(Diagnosis diagnosis, String severity) {
+    private static long countFindings(Diagnosis diagnosis, String severity) {
         return diagnosis.getFindingsList().stream()
                 .filter(each -> each.getSeverity().equals(severity))
                 .count();

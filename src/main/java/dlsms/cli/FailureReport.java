@@ -23,21 +23,21 @@ final class FailureReport {
     static int reportUsageError(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println(oneLine(failure.getMessage()) + suggestion(failure) + " (try: "
+        err.println(toSingleLine(failure.getMessage()) + suggestCorrection(failure) + " (try: "
                 + command.getCommandSpec().qualifiedName() + " --help)");
         err.flush();
         return ExitCode.USAGE.number();
     }
 
-    private static String suggestion(ParameterException failure) {
+    private static String suggestCorrection(ParameterException failure) {
         if (!(failure instanceof UnmatchedArgumentException unmatched)) {
             return "";
         }
-        String typed = unmatched.getUnmatched().getFirst();
+        String unknownArgument = unmatched.getUnmatched().getFirst();
         return unmatched.getSuggestions().stream()
                 .findFirst()
                 .or(() -> failure.getCommandLine().getSubcommands().keySet().stream()
-                        .filter(name -> sortLetters(name).equals(sortLetters(typed)))
+                        .filter(name -> sortLetters(name).equals(sortLetters(unknownArgument)))
                         .findFirst())
                 .map(candidate -> ", did you mean '" + candidate + "'?")
                 .orElse("");
@@ -51,7 +51,7 @@ final class FailureReport {
     static int report(Exception failure, CommandLine command) {
         PrintWriter err = command.getErr();
         ExitCode exitCode = exitCodeOf(failure);
-        err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(textOf(failure)));
+        err.println(command.getCommandSpec().qualifiedName() + ": " + toSingleLine(messageOf(failure)));
         if (exitCode == ExitCode.UNEXPECTED) {
             failure.printStackTrace(err);
         }
@@ -68,7 +68,7 @@ final class FailureReport {
         };
     }
 
-    private static String textOf(Exception failure) {
+    private static String messageOf(Exception failure) {
         return switch (failure) {
             case FatalCondition fatal -> fatal.getMessage();
             case ClusterError error -> describe(error);
@@ -78,7 +78,7 @@ final class FailureReport {
 
     static String describe(ClusterError error) {
         if (error.lacksMajority()) {
-            return oneLine(error.getMessage());
+            return toSingleLine(error.getMessage());
         }
         if (error.unreachable()) {
             // Replace gRPC's message: it quotes the per-attempt timeout, which would suggest that --timeout was
@@ -86,15 +86,15 @@ final class FailureReport {
             String reason = error.code().equals("DEADLINE_EXCEEDED") ? "no answer in time" : error.getMessage();
             return "no node can be reached: " + reason + NODES_HINT;
         }
-        return oneLine(error.code() + ": " + error.getMessage() + describeTimes(error) + hint(error));
+        return toSingleLine(error.code() + ": " + error.getMessage() + describeTimes(error) + hint(error));
     }
 
     /** Describes the conflicting period and the earliest time at which the request would succeed. */
     private static String describeTimes(ClusterError error) {
         String from = error.named().get("start_time");
-        String possible = error.named().get("possible_from_time");
+        String possibleFrom = error.named().get("possible_from_time");
         return (from == null ? "" : ", from " + from + " to " + error.named().get("end_time"))
-                + (possible == null ? "" : "; possible from " + possible);
+                + (possibleFrom == null ? "" : "; possible from " + possibleFrom);
     }
 
     private static String hint(ClusterError error) {
@@ -105,7 +105,7 @@ final class FailureReport {
         };
     }
 
-    private static String oneLine(String text) {
+    private static String toSingleLine(String text) {
         return text.strip().replaceAll("\\s*\\R\\s*", " ");
     }
 }

@@ -17,7 +17,7 @@ final class FilePermissions {
     private FilePermissions() {}
 
     /** Restricts an existing file to its owner. Prints a warning on failure, for example if another user owns it. */
-    static void restrict(Output output, Path file) {
+    static void restrictToOwner(Output output, Path file) {
         try {
             Files.setPosixFilePermissions(file, OWNER_ONLY.value());
         } catch (IOException e) {

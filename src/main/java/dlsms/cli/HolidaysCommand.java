@@ -60,8 +60,8 @@ final class HolidaysCommand implements Callable<Integer> {
         ByteString calendar = TableFiles.read(file);
         try (LibraryClient client = cluster.open()) {
             if (list) {
-                list(client, calendar);
-            } else if (!needsConfirmation() || isConfirmed(list(client, calendar))) {
+                printHolidays(client, calendar);
+            } else if (!needsConfirmation() || isConfirmed(printHolidays(client, calendar))) {
                 var request = ImportHolidaysRequest.newBuilder()
                         .setBranch(branch)
                         .setFile(calendar)
@@ -74,11 +74,12 @@ final class HolidaysCommand implements Callable<Integer> {
         }
     }
 
-    private FindHolidaysResponse list(LibraryClient client, ByteString calendar) {
+    private FindHolidaysResponse printHolidays(LibraryClient client, ByteString calendar) {
         var request = FindHolidaysRequest.newBuilder().setBranch(branch).setFile(calendar);
-        FindHolidaysResponse found = client.call(OpeningHoursServiceGrpc.getFindHolidaysMethod(), request.build());
-        output.print(() -> TextTable.of(HEADER, found.getHolidaysList(), HolidaysCommand::row), () -> Json.of(found));
-        return found;
+        FindHolidaysResponse response = client.call(OpeningHoursServiceGrpc.getFindHolidaysMethod(), request.build());
+        output.print(
+                () -> TextTable.of(HEADER, response.getHolidaysList(), HolidaysCommand::row), () -> Json.of(response));
+        return response;
     }
 
     /** Returns whether to prompt. Scripts get no prompt, for compatibility with earlier releases. */
@@ -90,12 +91,15 @@ final class HolidaysCommand implements Callable<Integer> {
      * Asks for confirmation. Skips the prompt if no day is preselected, so that the server's error can explain what to
      * do.
      */
-    private boolean isConfirmed(FindHolidaysResponse found) {
-        long days = found.getHolidaysList().stream().filter(Holiday::getClosed).count();
+    private boolean isConfirmed(FindHolidaysResponse response) {
+        long closedDayCount =
+                response.getHolidaysList().stream().filter(Holiday::getClosed).count();
         String place = branch.isEmpty() ? "the library" : branch;
-        return days == 0
+        return closedDayCount == 0
                 || Confirmation.ask(
-                        output, "Close " + place + " on " + days + (days == 1 ? " day" : " days") + "? Type yes: ");
+                        output,
+                        "Close " + place + " on " + closedDayCount + (closedDayCount == 1 ? " day" : " days")
+                                + "? Type yes: ");
     }
 
     private static List<String> row(Holiday day) {

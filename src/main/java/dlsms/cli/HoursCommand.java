@@ -66,7 +66,7 @@ final class HoursCommand {
                 ImportServiceGrpc.getImportOpeningHoursMethod(),
                 options,
                 Optional.empty(),
-                TableFiles.request().setCancelReservations(cancel));
+                TableFiles.newDryRunRequest().setCancelReservations(cancel));
     }
 
     @Command(name = "export", description = "Exports all opening hours to a new file that can be imported again.")
@@ -94,10 +94,11 @@ final class HoursCommand {
                     .setArea(area)
                     .setDayCount(count)
                     .build();
-            ListOpenDaysResponse found = client.call(OpeningHoursServiceGrpc.getListOpenDaysMethod(), request);
-            ZoneId zone = ZoneId.of(found.getTimeZone());
+            ListOpenDaysResponse response = client.call(OpeningHoursServiceGrpc.getListOpenDaysMethod(), request);
+            ZoneId zone = ZoneId.of(response.getTimeZone());
             output.print(
-                    () -> TextTable.of(DAYS_HEADER, found.getDaysList(), day -> row(day, zone)), () -> Json.of(found));
+                    () -> TextTable.of(DAYS_HEADER, response.getDaysList(), day -> row(day, zone)),
+                    () -> Json.of(response));
             return ExitCode.OK.number();
         }
     }
@@ -148,40 +149,40 @@ final class HoursCommand {
                 hours.getClosedAllWeek()
                         ? "closed"
                         : orDash(hours.getWeekList().stream()
-                                .map(HoursCommand::text)
+                                .map(HoursCommand::format)
                                 .collect(Collectors.joining(", "))),
                 orDash(hours.getSpecialDaysList().stream()
-                        .map(HoursCommand::text)
+                        .map(HoursCommand::format)
                         .collect(Collectors.joining(", "))));
     }
 
-    private static String text(WeeklyHours hours) {
+    private static String format(WeeklyHours hours) {
         String days = hours.getDaysList().stream()
                 .map(day -> day.name().charAt(0) + day.name().substring(1, 3).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(" "));
         return days + " " + hours.getOpens() + "-" + hours.getCloses();
     }
 
-    private static String text(SpecialDay day) {
-        String open = day.getOpenTimesList().stream()
+    private static String format(SpecialDay day) {
+        String openTimes = day.getOpenTimesList().stream()
                 .map(time -> time.getOpens() + "-" + time.getCloses())
                 .collect(Collectors.joining(" "));
-        return day.getDate() + " " + (open.isEmpty() ? "closed" : open);
+        return day.getDate() + " " + (openTimes.isEmpty() ? "closed" : openTimes);
     }
 
     private static List<String> row(OpenDay day, ZoneId zone) {
-        String open = day.getOpenPeriodsList().stream()
-                .map(period -> time(period.getStartTime(), zone) + "-" + end(period.getEndTime(), zone))
+        String openTimes = day.getOpenPeriodsList().stream()
+                .map(period -> formatTime(period.getStartTime(), zone) + "-" + formatEndTime(period.getEndTime(), zone))
                 .collect(Collectors.joining(" "));
-        return List.of(day.getDate(), open.isEmpty() ? "closed" : open, orDash(day.getReason()));
+        return List.of(day.getDate(), openTimes.isEmpty() ? "closed" : openTimes, orDash(day.getReason()));
     }
 
-    private static String time(Timestamp time, ZoneId zone) {
+    private static String formatTime(Timestamp time, ZoneId zone) {
         return TIME_FORMAT.format(Instant.ofEpochSecond(time.getSeconds()).atZone(zone));
     }
 
-    private static String end(Timestamp time, ZoneId zone) {
-        String text = time(time, zone);
+    private static String formatEndTime(Timestamp time, ZoneId zone) {
+        String text = formatTime(time, zone);
         return text.equals(ClockTime.format(0)) ? ClockTime.format(24 * 60) : text;
     }
 

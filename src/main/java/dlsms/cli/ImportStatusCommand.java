@@ -42,14 +42,14 @@ final class ImportStatusCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (LibraryClient client = cluster.openWithLongTimeout()) {
-            Optional<Import> found = find(client, id);
-            if (found.isEmpty() && codes.isEmpty()) {
+            Optional<Import> importStatus = find(client, id);
+            if (importStatus.isEmpty() && codes.isEmpty()) {
                 throw new FatalCondition(
                         ExitCode.USAGE,
                         "no reachable node knows an import " + id
                                 + " of yours. Nodes forget imports after a day or a restart, but --codes still works");
             }
-            found.map(ImportStatusCommand::text).ifPresent(output::printLine);
+            importStatus.map(ImportStatusCommand::formatStatus).ifPresent(output::printLine);
             codes.ifPresent(file -> saveCodes(client, file));
             output.end();
             return ExitCode.OK.number();
@@ -59,7 +59,7 @@ final class ImportStatusCommand implements Callable<Integer> {
     private void saveCodes(LibraryClient client, Path file) {
         List<NewAccount> accounts = client.callLong(ImportServiceGrpc.getListImportCodesMethod(), request(id))
                 .getNewAccountsList();
-        TableFiles.createCodes(output, file, accounts.size());
+        TableFiles.createCodesFile(output, file, accounts.size());
         TableFiles.writeCodes(file, accounts);
         output.printLine(
                 accounts.isEmpty() ? "there are no unused codes" : "codes saved in " + file + ": " + accounts.size());
@@ -90,20 +90,25 @@ final class ImportStatusCommand implements Callable<Integer> {
         return GetImportRequest.newBuilder().setImportId(id).build();
     }
 
-    static String text(Import found) {
-        String rows = found.getRowsDone() + " of " + found.getRowsTotal() + " rows";
-        return switch (found.getStep()) {
+    static String formatStatus(Import importStatus) {
+        String rows = importStatus.getRowsDone() + " of " + importStatus.getRowsTotal() + " rows";
+        return switch (importStatus.getStep()) {
             case WAITING -> "waiting for another import";
             case READING -> "reading the file";
             case CHECKING -> "checked " + rows;
             case WRITING, STEP_UNSPECIFIED, UNRECOGNIZED -> "imported " + rows;
             case DONE ->
-                found.getProblemCount() > 0
+                importStatus.getProblemCount() > 0
                         ? "nothing was changed, because the file has problems"
                         : "done: %d new, %d changed, %d unchanged"
-                                        .formatted(found.getAdded(), found.getChanged(), found.getUnchanged())
-                                + (found.getSkippedCount() > 0 ? ", " + found.getSkippedCount() + " skipped" : "");
-            case FAILED -> "failed: " + found.getError() + ". Import the same file again to complete it";
+                                        .formatted(
+                                                importStatus.getAdded(),
+                                                importStatus.getChanged(),
+                                                importStatus.getUnchanged())
+                                + (importStatus.getSkippedCount() > 0
+                                        ? ", " + importStatus.getSkippedCount() + " skipped"
+                                        : "");
+            case FAILED -> "failed: " + importStatus.getError() + ". Import the same file again to complete it";
         };
     }
 }

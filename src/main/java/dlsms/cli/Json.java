@@ -30,14 +30,14 @@ final class Json {
                 : value.toString();
         return ESCAPE_SEQUENCE
                 .matcher(text)
-                .replaceAll(escaped -> Matcher.quoteReplacement(toReleasedEscape(escaped.group())));
+                .replaceAll(escaped -> Matcher.quoteReplacement(toLegacyEscape(escaped.group())));
     }
 
     /**
      * Converts a Gson escape sequence to the first release's format, because scripts may compare output verbatim. That
      * format writes control characters as numeric escapes and doesn't escape line or paragraph separators.
      */
-    private static String toReleasedEscape(String escaped) {
+    private static String toLegacyEscape(String escaped) {
         return switch (escaped) {
             case "\\b" -> "\\u0008";
             case "\\t" -> "\\u0009";

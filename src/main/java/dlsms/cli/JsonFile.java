@@ -24,16 +24,16 @@ final class JsonFile {
     static <M extends Message> List<M> readAll(
             Path file, Supplier<? extends Message.Builder> message, String description) {
         try {
-            JsonElement json = JsonParser.parseString(text(file));
-            List<M> all = new ArrayList<>();
+            JsonElement json = JsonParser.parseString(readText(file));
+            List<M> messages = new ArrayList<>();
             for (JsonElement each : json.isJsonArray() ? json.getAsJsonArray().asList() : List.of(json)) {
                 Message.Builder builder = message.get();
                 merge(file, each.toString(), builder, description);
                 @SuppressWarnings("unchecked") // the supplied builder builds messages of type M
                 M built = (M) builder.build();
-                all.add(built);
+                messages.add(built);
             }
-            return all;
+            return messages;
         } catch (JsonParseException e) {
             throw new FatalCondition(ExitCode.USAGE, file + " has no " + description + ": " + e.getMessage());
         }
@@ -45,7 +45,7 @@ final class JsonFile {
      * @param description a description of the expected content, for the error message
      */
     static void read(Path file, Message.Builder message, String description) {
-        merge(file, text(file), message, description);
+        merge(file, readText(file), message, description);
     }
 
     private static void merge(Path file, String json, Message.Builder message, String description) {
@@ -56,7 +56,7 @@ final class JsonFile {
         }
     }
 
-    private static String text(Path file) {
+    private static String readText(Path file) {
         try {
             return Files.readString(file).strip().replace("\ufeff", "");
         } catch (IOException e) {

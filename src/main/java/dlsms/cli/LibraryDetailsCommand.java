@@ -78,12 +78,12 @@ final class LibraryDetailsCommand {
                 description = "language for readers whose own is unknown or not available, such as de")
         private String defaultLanguage;
 
-        private UpdateLibraryRequest request() {
+        private UpdateLibraryRequest toRequest() {
             var request = UpdateLibraryRequest.newBuilder();
             Optional.ofNullable(name).ifPresent(request::setName);
             Optional.ofNullable(contact).ifPresent(request::setContact);
             Optional.ofNullable(colour).ifPresent(request::setColour);
-            Optional.ofNullable(logo).map(LibraryDetailsCommand::dataUrl).ifPresent(request::setLogo);
+            Optional.ofNullable(logo).map(LibraryDetailsCommand::readAsDataUrl).ifPresent(request::setLogo);
             Optional.ofNullable(imprint).ifPresent(request::setImprintUrl);
             Optional.ofNullable(privacy).ifPresent(request::setPrivacyUrl);
             Optional.ofNullable(accessibility).ifPresent(request::setAccessibilityUrl);
@@ -94,14 +94,14 @@ final class LibraryDetailsCommand {
 
     @Command(name = "change", description = "Changes the given details. '' removes a detail.")
     int change(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin Details details) {
-        UpdateLibraryRequest request = details.request();
+        UpdateLibraryRequest request = details.toRequest();
         try (LibraryClient client = cluster.open()) {
             print(output, client.call(LibraryServiceGrpc.getUpdateLibraryMethod(), request));
             return ExitCode.OK.number();
         }
     }
 
-    private static String dataUrl(String file) {
+    private static String readAsDataUrl(String file) {
         if (file.isEmpty()) {
             return "";
         }

@@ -26,7 +26,7 @@ final class LoansCommand {
                 ImportServiceGrpc.getImportLoansMethod(),
                 options,
                 Optional.empty(),
-                TableFiles.request().setRemoveMissing(removeMissing));
+                TableFiles.newDryRunRequest().setRemoveMissing(removeMissing));
     }
 
     @Command(name = "export", description = "Exports places and open loans to a new file that can be imported again.")

@@ -30,8 +30,8 @@ record LocalNodes(List<Path> roots) {
                         Optional.ofNullable(System.getenv("DLSMS_CLUSTER_DIR")).map(Path::of),
                         Optional.of(Path.of("data", "cluster")),
                         Optional.of(Path.of("data")),
-                        underHome("data", "cluster"),
-                        underHome("data"),
+                        resolveInHome("data", "cluster"),
+                        resolveInHome("data"),
                         Optional.of(installedDataDir()))
                 .flatMap(Optional::stream);
         return new LocalNodes(folders.map(Path::toAbsolutePath).distinct().toList());
@@ -39,7 +39,7 @@ record LocalNodes(List<Path> roots) {
 
     /** Returns DLSMS_DATA from the environment or the package's settings, or else the default folder. */
     private static Path installedDataDir() {
-        String variable = NodeOption.DATA.variable();
+        String variable = NodeOption.DATA.environmentVariable();
         return Optional.ofNullable(System.getenv(variable))
                 .or(() -> Optional.of(NodeVariables.PACKAGE_CONFIG)
                         .filter(Files::isReadable)
@@ -49,7 +49,7 @@ record LocalNodes(List<Path> roots) {
                 .orElse(DEFAULT_DATA_DIR);
     }
 
-    private static Optional<Path> underHome(String first, String... more) {
+    private static Optional<Path> resolveInHome(String first, String... more) {
         return Optional.ofNullable(System.getProperty("dlsms.home"))
                 .map(home -> Path.of(home).resolve(Path.of(first, more)));
     }
@@ -65,7 +65,7 @@ record LocalNodes(List<Path> roots) {
 
     Optional<String> newestToken() {
         return roots.stream()
-                .flatMap(root -> Stream.concat(Stream.of(root), nodesIn(root)))
+                .flatMap(root -> Stream.concat(Stream.of(root), listNodeFolders(root)))
                 .map(node -> node.resolve(TOKEN_FILE))
                 .filter(Files::isReadable)
                 .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
@@ -77,7 +77,7 @@ record LocalNodes(List<Path> roots) {
      *
      * @throws FatalCondition if the folder doesn't exist
      */
-    static Optional<String> tokenIn(Path node) {
+    static Optional<String> findToken(Path node) {
         if (!Files.isDirectory(node)) {
             throw new FatalCondition(ExitCode.USAGE, "--data: there is no folder " + node);
         }
@@ -93,7 +93,7 @@ record LocalNodes(List<Path> roots) {
         }
     }
 
-    private static Stream<Path> nodesIn(Path root) {
+    private static Stream<Path> listNodeFolders(Path root) {
         if (!Files.isDirectory(root) || !Files.isReadable(root)) {
             return Stream.empty();
         }

@@ -46,7 +46,7 @@ final class LogCommand {
                             client, node -> client.callAt(node, OperatorServiceGrpc.getListLogEntriesMethod(), request))
                     .getEntriesList();
             output.print(
-                    () -> TextTable.of(HEADER, entries, LogCommand::row), () -> Json.list(entries, LogCommand::json));
+                    () -> TextTable.of(HEADER, entries, LogCommand::row), () -> Json.list(entries, LogCommand::toJson));
             return ExitCode.OK.number();
         }
     }
@@ -59,9 +59,9 @@ final class LogCommand {
             @Mixin AuditFilter filter,
             @Option(names = "--save", paramLabel = "FILE", description = "save the result to a new CSV or .xlsx file")
                     Path file) {
-        ListAuditEntriesRequest.Builder request = filter.request().setPageSize(pages.pageSize());
+        ListAuditEntriesRequest.Builder request = filter.toRequest().setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
-            List<AuditEntry> found = pages.read(
+            List<AuditEntry> auditEntries = pages.read(
                     token -> client.call(
                             AuditServiceGrpc.getListAuditEntriesMethod(),
                             request.setPageToken(token).build()),
@@ -69,9 +69,10 @@ final class LogCommand {
                     ListAuditEntriesResponse::getNextPageToken);
             if (file == null) {
                 output.print(
-                        () -> TextTable.of(AUDIT_HEADER, found, LogCommand::row), () -> Json.list(found, Json::of));
+                        () -> TextTable.of(AUDIT_HEADER, auditEntries, LogCommand::row),
+                        () -> Json.list(auditEntries, Json::of));
             } else {
-                TableFiles.save(output, file, AUDIT_HEADER, found, LogCommand::row);
+                TableFiles.save(output, file, AUDIT_HEADER, auditEntries, LogCommand::row);
             }
             return ExitCode.OK.number();
         }
@@ -95,7 +96,7 @@ final class LogCommand {
                 entry.getText());
     }
 
-    private static JsonObject json(LogEntry entry) {
+    private static JsonObject toJson(LogEntry entry) {
         var json = new JsonObject();
         json.addProperty("index", entry.getIndex());
         json.addProperty("term", entry.getTerm());

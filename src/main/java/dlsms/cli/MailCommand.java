@@ -51,18 +51,18 @@ final class MailCommand {
             Map<NodeOption, String> options =
                     NodeCommand.matchedOptions(spec.commandLine().getParseResult());
             MailCheck result = MailCheck.run(options, variables.read(options), address);
-            output.print(() -> text(result), () -> json(result));
+            output.print(() -> formatResult(result), () -> toJson(result));
             return (result.problem().isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
 
-        private String text(MailCheck result) {
+        private String formatResult(MailCheck result) {
             return result.problem()
-                    .map(why -> "WRONG  " + why)
+                    .map(problem -> "WRONG  " + problem)
                     .orElse(result.server() + " has accepted a mail to " + address
                             + ". If it doesn't arrive, look among the unwanted mails, and whether the address exists");
         }
 
-        private static JsonObject json(MailCheck result) {
+        private static JsonObject toJson(MailCheck result) {
             var json = new JsonObject();
             json.addProperty("server", result.server());
             json.addProperty("accepted", result.problem().isEmpty());

@@ -88,19 +88,19 @@ public final class Main {
 
     /** Builds the complete command line, with all commands and their options. */
     static CommandLine commandLine() {
-        CommandLine commandLine = withoutCommands();
+        CommandLine commandLine = createRootCommand();
         CommandList.addAll(commandLine);
         return configure(commandLine);
     }
 
     /** Builds only the commands that these arguments need, which is faster than building all of them. */
     static CommandLine commandLineFor(String... arguments) {
-        CommandLine commandLine = withoutCommands();
-        CommandList.addNeeded(commandLine, arguments);
+        CommandLine commandLine = createRootCommand();
+        CommandList.addForArguments(commandLine, arguments);
         return configure(commandLine);
     }
 
-    private static CommandLine withoutCommands() {
+    private static CommandLine createRootCommand() {
         var commandLine = new CommandLine(new Main());
         // If there is no release name, --version prints a single line, as in the first release.
         Release.text().ifPresent(text -> commandLine.getCommandSpec().version(VERSION, text));

@@ -29,9 +29,9 @@ final class ManPages {
     public static void main(String[] arguments) throws IOException {
         Path folder = Files.createDirectories(Path.of(arguments[0]));
         CommandLine all = Main.commandLine();
-        write(folder, all, overview(all));
+        write(folder, all, formatOverview(all));
         for (CommandLine command : visibleSubcommands(all)) {
-            write(folder, command, page(command));
+            write(folder, command, formatPage(command));
         }
     }
 
@@ -39,55 +39,55 @@ final class ManPages {
         Files.writeString(folder.resolve(title(command) + ".1"), text);
     }
 
-    private static String overview(CommandLine all) {
+    private static String formatOverview(CommandLine all) {
         String commands = visibleSubcommands(all).stream()
-                .map(command -> term(command.getCommandName(), description(command.getCommandSpec())))
+                .map(command -> formatDefinition(command.getCommandName(), description(command.getCommandSpec())))
                 .collect(Collectors.joining());
-        return header(all)
+        return formatHeader(all)
                 + ".SH COMMANDS\nEach has a manual page of its own, such as dlsms\\-seat(1).\n"
                 + commands
                 + ".SH FILES\n"
-                + term("/etc/dlsms/dlsms.conf", "options of this machine's node, as environment variables")
-                + term("/var/lib/dlsms", "its data")
+                + formatDefinition("/etc/dlsms/dlsms.conf", "options of this machine's node, as environment variables")
+                + formatDefinition("/var/lib/dlsms", "its data")
                 + ".SH SEE ALSO\n"
-                + text("/usr/share/doc/dlsms has the whole documentation; docs/runbook.md says what to"
+                + formatLine("/usr/share/doc/dlsms has the whole documentation; docs/runbook.md says what to"
                         + " do when something is wrong.");
     }
 
-    private static String page(CommandLine command) {
+    private static String formatPage(CommandLine command) {
         String parts = visibleSubcommands(command).isEmpty() ? "" : ".SH COMMANDS\n" + subcommandSections(command);
-        return header(command)
-                + arguments(command.getCommandSpec(), ".SH OPTIONS\n")
+        return formatHeader(command)
+                + formatArguments(command.getCommandSpec(), ".SH OPTIONS\n")
                 + parts
                 + ".SH SEE ALSO\ndlsms(1)\n";
     }
 
     private static String subcommandSections(CommandLine command) {
         return visibleSubcommands(command).stream()
-                .map(subcommand -> ".SS " + escaped(subcommand.getCommandSpec().qualifiedName(" ")) + "\n"
-                        + text(description(subcommand.getCommandSpec()))
-                        + arguments(subcommand.getCommandSpec(), "") + subcommandSections(subcommand))
+                .map(subcommand -> ".SS " + escape(subcommand.getCommandSpec().qualifiedName(" ")) + "\n"
+                        + formatLine(description(subcommand.getCommandSpec()))
+                        + formatArguments(subcommand.getCommandSpec(), "") + subcommandSections(subcommand))
                 .collect(Collectors.joining());
     }
 
-    private static String header(CommandLine command) {
+    private static String formatHeader(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
-        return ".TH " + escaped(title(command).toUpperCase(Locale.ROOT)) + " 1 \"\" DL\\-SMS\n"
-                + ".SH NAME\n" + escaped(title(command)) + " \\- " + escaped(description(spec)) + "\n"
-                + ".SH SYNOPSIS\n" + text(synopsis(command))
+        return ".TH " + escape(title(command).toUpperCase(Locale.ROOT)) + " 1 \"\" DL\\-SMS\n"
+                + ".SH NAME\n" + escape(title(command)) + " \\- " + escape(description(spec)) + "\n"
+                + ".SH SYNOPSIS\n" + formatLine(synopsis(command))
                 + Stream.of(spec.usageMessage().footer())
                         .filter(line -> !line.isBlank())
-                        .map(ManPages::text)
-                        .collect(Collectors.joining("", ".SH DESCRIPTION\n" + text(description(spec)), ""));
+                        .map(ManPages::formatLine)
+                        .collect(Collectors.joining("", ".SH DESCRIPTION\n" + formatLine(description(spec)), ""));
     }
 
-    private static String arguments(CommandSpec spec, String heading) {
+    private static String formatArguments(CommandSpec spec, String heading) {
         Stream<String> positionals = spec.positionalParameters().stream()
                 .filter(positional -> !positional.hidden())
-                .map(positional -> term(label(positional), description(positional)));
+                .map(positional -> formatDefinition(label(positional), description(positional)));
         Stream<String> options = spec.options().stream()
                 .filter(option -> !option.hidden() && !COMMON_OPTIONS.contains(option.longestName()))
-                .map(option -> term(label(option), description(option)));
+                .map(option -> formatDefinition(label(option), description(option)));
         String all = Stream.concat(positionals, options).collect(Collectors.joining());
         return all.isEmpty() ? "" : heading + all;
     }
@@ -133,15 +133,15 @@ final class ManPages {
         return Ansi.OFF.string(String.format(String.join(" ", lines)));
     }
 
-    private static String term(String what, String meaning) {
-        return ".TP\n.B " + escaped(what) + "\n" + text(meaning);
+    private static String formatDefinition(String term, String meaning) {
+        return ".TP\n.B " + escape(term) + "\n" + formatLine(meaning);
     }
 
-    private static String text(String line) {
-        return "\\&" + escaped(line) + "\n";
+    private static String formatLine(String line) {
+        return "\\&" + escape(line) + "\n";
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("\\", "\\e").replace("-", "\\-");
     }
 }

@@ -39,8 +39,8 @@ final class MemberCommand {
     @Command(name = "list", description = "Lists the members with their roles and disks.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            ListMembersResponse answer = client.members();
-            return print(output, answer.getMembersList(), answer.getLeaderId());
+            ListMembersResponse response = client.members();
+            return print(output, response.getMembersList(), response.getLeaderId());
         }
     }
 
@@ -53,13 +53,13 @@ final class MemberCommand {
         if (at < 1 || at == member.length() - 1) {
             throw new FatalCondition(ExitCode.USAGE, "a new member is ID@HOST:PORT, not '" + member + "'");
         }
-        var added = NewMember.newBuilder()
+        var newMember = NewMember.newBuilder()
                 .setId(member.substring(0, at))
                 .setAddress(member.substring(at + 1))
                 .build();
         try (LibraryClient client = cluster.open()) {
-            var request = ChangeMemberRequest.newBuilder().setAdd(added).build();
-            List<Member> members = change(client, request, member.substring(0, at), Optional::isPresent);
+            var request = ChangeMemberRequest.newBuilder().setAdd(newMember).build();
+            List<Member> members = changeMembership(client, request, member.substring(0, at), Optional::isPresent);
             members.stream().filter(each -> each.getAddress().isEmpty()).forEach(this::warnAboutMissingAddress);
             return print(output, members, "");
         }
@@ -84,13 +84,13 @@ final class MemberCommand {
                     int seconds,
             @Parameters(paramLabel = "ID", description = "the learner") String member) {
         var request = ChangeMemberRequest.newBuilder().setPromote(member).build();
-        long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        long deadlineNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
         try (LibraryClient client = cluster.open()) {
             while (true) {
                 try {
-                    return print(output, change(client, request, member, MemberCommand::isVoter), "");
+                    return print(output, changeMembership(client, request, member, MemberCommand::isVoter), "");
                 } catch (ClusterError e) {
-                    if (!e.reason().equals("NOT_NOW") || System.nanoTime() > end) {
+                    if (!e.reason().equals("NOT_NOW") || System.nanoTime() > deadlineNanos) {
                         throw e;
                     }
                     LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
@@ -106,7 +106,7 @@ final class MemberCommand {
             @Parameters(paramLabel = "ID", description = "the member") String member) {
         var request = ChangeMemberRequest.newBuilder().setRemove(member).build();
         try (LibraryClient client = cluster.open()) {
-            return print(output, change(client, request, member, Optional::isEmpty), "");
+            return print(output, changeMembership(client, request, member, Optional::isEmpty), "");
         }
     }
 
@@ -115,7 +115,7 @@ final class MemberCommand {
     }
 
     /** Changes the membership. If the response is lost, checks whether the change took effect and retries if not. */
-    private static List<Member> change(
+    private static List<Member> changeMembership(
             LibraryClient client, ChangeMemberRequest request, String id, Predicate<Optional<Member>> isApplied) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -124,10 +124,11 @@ final class MemberCommand {
                 if (!e.unreachable() || attempt == ATTEMPTS_MAX) {
                     throw e;
                 }
-                List<Member> now = client.members().getMembersList();
-                if (isApplied.test(
-                        now.stream().filter(member -> member.getId().equals(id)).findFirst())) {
-                    return now;
+                List<Member> currentMembers = client.members().getMembersList();
+                if (isApplied.test(currentMembers.stream()
+                        .filter(member -> member.getId().equals(id))
+                        .findFirst())) {
+                    return currentMembers;
                 }
             }
         }
@@ -136,7 +137,7 @@ final class MemberCommand {
     /** @param leader the leader's id, or empty to omit it from the output */
     private static int print(Output output, List<Member> members, String leader) {
         var json = new JsonObject();
-        json.add("members", Json.list(members, StatusJson::member));
+        json.add("members", Json.list(members, StatusJson::memberJson));
         if (!leader.isEmpty()) {
             json.addProperty("leader", leader);
         }

@@ -50,16 +50,16 @@ final class MessageCommand {
 
     @Command(name = "retry", description = "Retries all messages whose last attempt failed, without the usual delay.")
     int retry(@Mixin ClusterOptions cluster, @Mixin Output output) {
-        int all = 0;
+        int retriedCount = 0;
         try (LibraryClient client = cluster.open()) {
-            RetryMessagesResponse some;
+            RetryMessagesResponse response;
             do {
-                some = client.call(
+                response = client.call(
                         MessageQueueServiceGrpc.getRetryMessagesMethod(), RetryMessagesRequest.getDefaultInstance());
-                all += some.getMessages();
-            } while (some.getMessages() > 0);
+                retriedCount += response.getMessages();
+            } while (response.getMessages() > 0);
         }
-        int count = all;
+        int count = retriedCount;
         var json = new JsonObject();
         json.addProperty("messages", count);
         output.print(() -> count + " messages are sent again", () -> json);

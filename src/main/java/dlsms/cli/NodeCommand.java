@@ -50,9 +50,9 @@ final class NodeCommand implements Callable<Integer> {
 
     /** Builds a command with a {@code test} subcommand that accepts all node options. */
     static CommandLine withTestSubcommand(Object command, Callable<Integer> test) {
-        var tests = new CommandLine(test);
-        withOptions(tests.getCommandSpec());
-        return new CommandLine(command).addSubcommand(tests);
+        var testCommand = new CommandLine(test);
+        withOptions(testCommand.getCommandSpec());
+        return new CommandLine(command).addSubcommand(testCommand);
     }
 
     private static OptionSpec specOf(NodeOption option) {
@@ -74,14 +74,14 @@ final class NodeCommand implements Callable<Integer> {
      * the error or show the help.
      */
     static Optional<Map<NodeOption, String>> parseSimpleOptions(String... arguments) {
-        Map<String, NodeOption> known = new TreeMap<>();
+        Map<String, NodeOption> optionsByFlag = new TreeMap<>();
         for (NodeOption option : NodeOption.values()) {
-            known.put(option.flag(), option);
+            optionsByFlag.put(option.flag(), option);
         }
         Map<NodeOption, String> values = new EnumMap<>(NodeOption.class);
         Iterator<String> words = List.of(arguments).iterator();
         while (words.hasNext()) {
-            NodeOption option = known.remove(words.next());
+            NodeOption option = optionsByFlag.remove(words.next());
             if (option == null) {
                 return Optional.empty();
             }

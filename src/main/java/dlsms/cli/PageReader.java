@@ -31,13 +31,13 @@ final class PageReader {
      * @param nextToken extracts the next page token, which is empty on the last page
      */
     <A, E> List<E> read(Function<String, A> fetchPage, Function<A, List<E>> elements, Function<A, String> nextToken) {
-        List<E> found = new ArrayList<>();
+        List<E> results = new ArrayList<>();
         String token = "";
         do {
             A page = fetchPage.apply(token);
-            found.addAll(elements.apply(page));
+            results.addAll(elements.apply(page));
             token = nextToken.apply(page);
-        } while (!token.isEmpty() && found.size() < limit);
-        return found.subList(0, Math.min(limit, found.size()));
+        } while (!token.isEmpty() && results.size() < limit);
+        return results.subList(0, Math.min(limit, results.size()));
     }
 }

@@ -42,14 +42,14 @@ final class PrivacyCommand implements Callable<Integer> {
     public Integer call() {
         try (LibraryClient client = cluster.open()) {
             PrivacyRecord first = client.call(PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST);
-            Stream<PrivacyRecord> others = client.nodes().stream().flatMap(node -> recordAt(client, node).stream());
+            Stream<PrivacyRecord> others = client.nodes().stream().flatMap(node -> fetchRecord(client, node).stream());
             PrivacyRecord merged = merge(Stream.concat(Stream.of(first), others).toList());
             output.print(() -> PrivacyText.of(merged), () -> Json.of(merged));
             return ExitCode.OK.number();
         }
     }
 
-    private static Optional<PrivacyRecord> recordAt(LibraryClient client, NodeAddress node) {
+    private static Optional<PrivacyRecord> fetchRecord(LibraryClient client, NodeAddress node) {
         try {
             return Optional.of(client.callAt(node, PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST));
         } catch (ClusterError e) {
@@ -72,7 +72,7 @@ final class PrivacyCommand implements Callable<Integer> {
                 .clearReaders()
                 .addAllReaders(union(records, PrivacyRecord::getReadersList))
                 .clearPlaces()
-                .addAllPlaces(places(records))
+                .addAllPlaces(mergeDataStores(records))
                 .clearSafeguards()
                 .addAllSafeguards(first.getSafeguardsList().stream()
                         .filter(text -> records.stream()
@@ -80,11 +80,11 @@ final class PrivacyCommand implements Callable<Integer> {
                         .toList())
                 .clearWarnings()
                 .addAllWarnings(union(records, PrivacyRecord::getWarningsList));
-        List<String> missing = first.getNodesList().stream()
+        List<String> missingNodes = first.getNodesList().stream()
                 .filter(node -> !queriedNodes.contains(node))
                 .toList();
-        if (!missing.isEmpty()) {
-            merged.addWarnings("This record lacks the options of " + String.join(", ", missing)
+        if (!missingNodes.isEmpty()) {
+            merged.addWarnings("This record lacks the options of " + String.join(", ", missingNodes)
                     + ". Name all nodes with --nodes while they run.");
         }
         return merged.build();
@@ -94,7 +94,7 @@ final class PrivacyCommand implements Callable<Integer> {
         return records.stream().map(part).flatMap(List::stream).distinct().toList();
     }
 
-    private static List<DataPlace> places(List<PrivacyRecord> records) {
+    private static List<DataPlace> mergeDataStores(List<PrivacyRecord> records) {
         Map<String, DataPlace> byId = new LinkedHashMap<>();
         union(records, PrivacyRecord::getPlacesList)
                 .forEach(place -> byId.merge(place.getId(), place, PrivacyCommand::merge));

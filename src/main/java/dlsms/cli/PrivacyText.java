@@ -20,15 +20,15 @@ final class PrivacyText {
     private PrivacyText() {}
 
     static String of(PrivacyRecord record) {
-        List<DataPlace> used =
+        List<DataPlace> enabledStores =
                 record.getPlacesList().stream().filter(DataPlace::getOn).toList();
-        return header(record)
-                + section("To look at", record.getWarningsList(), PrivacyText::item)
-                + section("Which data, why, and for how long", record.getDataList(), PrivacyText::category)
-                + section("Where they are, and who receives them", used, PrivacyText::place)
-                + disabledPlaces(record)
-                + section("Who sees them", record.getReadersList(), PrivacyText::reader)
-                + section("Safeguards", record.getSafeguardsList(), PrivacyText::item)
+        return formatHeader(record)
+                + formatSection("To look at", record.getWarningsList(), PrivacyText::formatItem)
+                + formatSection("Which data, why, and for how long", record.getDataList(), PrivacyText::formatCategory)
+                + formatSection("Where they are, and who receives them", enabledStores, PrivacyText::formatDataStore)
+                + formatDisabledStores(record)
+                + formatSection("Who sees them", record.getReadersList(), PrivacyText::formatReader)
+                + formatSection("Safeguards", record.getSafeguardsList(), PrivacyText::formatItem)
                 + """
 
                 ## What the library adds
@@ -41,59 +41,61 @@ final class PrivacyText {
                 """;
     }
 
-    private static String header(PrivacyRecord record) {
+    private static String formatHeader(PrivacyRecord record) {
         return "# Record of processing activities: seat reservations"
                 + (record.getLibrary().isEmpty() ? "" : " of " + escape(record.getLibrary()))
                 + "\n\n"
-                + item("Purpose: to give out the library's seats and rooms fairly, and to report on their use")
-                + item("People: students, other users and staff; " + record.getPeople() + " have an account")
-                + item("Special categories of data (Article 9): none are asked for")
-                + item("Nodes: " + String.join(", ", record.getNodesList()))
-                + (record.getPrivacyUrl().isEmpty() ? "" : item("Privacy notice: " + escape(record.getPrivacyUrl())))
-                + item("Made on "
+                + formatItem("Purpose: to give out the library's seats and rooms fairly, and to report on their use")
+                + formatItem("People: students, other users and staff; " + record.getPeople() + " have an account")
+                + formatItem("Special categories of data (Article 9): none are asked for")
+                + formatItem("Nodes: " + String.join(", ", record.getNodesList()))
+                + (record.getPrivacyUrl().isEmpty()
+                        ? ""
+                        : formatItem("Privacy notice: " + escape(record.getPrivacyUrl())))
+                + formatItem("Made on "
                         + LocalDate.ofInstant(
                                 Instant.ofEpochSecond(record.getCreateTime().getSeconds()), ZoneId.systemDefault())
                         + " from the settings of " + record.getNode());
     }
 
-    private static <T> String section(String title, List<T> parts, Function<T, String> text) {
+    private static <T> String formatSection(String title, List<T> parts, Function<T, String> text) {
         return "\n## " + title + "\n\n" + parts.stream().map(text).collect(Collectors.joining());
     }
 
-    private static String item(String text) {
+    private static String formatItem(String text) {
         return "- " + text + "\n";
     }
 
-    private static String detail(String name, String text) {
-        return "  " + item(name + ": " + text);
+    private static String formatDetail(String name, String text) {
+        return "  " + formatItem(name + ": " + text);
     }
 
-    private static String category(DataCategory data) {
+    private static String formatCategory(DataCategory data) {
         String what = data.getWhat();
-        return item("**" + Character.toUpperCase(what.charAt(0)) + what.substring(1) + "**")
-                + detail("Why", data.getWhy())
-                + detail("From", data.getSource())
-                + detail("How long", data.getHowLong());
+        return formatItem("**" + Character.toUpperCase(what.charAt(0)) + what.substring(1) + "**")
+                + formatDetail("Why", data.getWhy())
+                + formatDetail("From", data.getSource())
+                + formatDetail("How long", data.getHowLong());
     }
 
-    private static String place(DataPlace place) {
-        return item("**" + place.getTitle() + "**")
-                + detail("Where", escape(String.join("; ", place.getAddressesList())))
-                + detail("What", place.getWhat())
-                + detail("How long", place.getHowLong());
+    private static String formatDataStore(DataPlace place) {
+        return formatItem("**" + place.getTitle() + "**")
+                + formatDetail("Where", escape(String.join("; ", place.getAddressesList())))
+                + formatDetail("What", place.getWhat())
+                + formatDetail("How long", place.getHowLong());
     }
 
-    private static String disabledPlaces(PrivacyRecord record) {
-        String off = record.getPlacesList().stream()
+    private static String formatDisabledStores(PrivacyRecord record) {
+        String disabledTitles = record.getPlacesList().stream()
                 .filter(place -> !place.getOn())
                 .map(DataPlace::getTitle)
                 .collect(Collectors.joining(", "));
-        return off.isEmpty() ? "" : item("**Not set up:** " + off);
+        return disabledTitles.isEmpty() ? "" : formatItem("**Not set up:** " + disabledTitles);
     }
 
-    private static String reader(DataReader group) {
+    private static String formatReader(DataReader group) {
         String count = group.hasAccounts() ? " (" + group.getAccounts() + ")" : "";
-        return item("**" + group.getTitle() + count + ":** " + group.getSees());
+        return formatItem("**" + group.getTitle() + count + ":** " + group.getSees());
     }
 
     /** Escapes Markdown syntax in user-supplied text. */

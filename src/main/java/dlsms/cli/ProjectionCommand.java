@@ -29,27 +29,27 @@ final class ProjectionCommand {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("NODE", "STATE", "INDEX", "LAG", "SECONDS", "EPOCH", "DATABASE", "PROBLEM"));
         var json = new JsonArray();
-        boolean alarm = false;
-        List<ClusterError> silent = new ArrayList<>();
+        boolean hasAlarm = false;
+        List<ClusterError> errors = new ArrayList<>();
         try (LibraryClient client = cluster.open()) {
             for (NodeAddress node : client.nodes()) {
                 try {
                     GetStatusResponse status = client.status(node, false);
                     rows.add(row(status));
-                    json.add(StatusJson.projection(node, status));
-                    alarm |= status.getProjection().getAlarm();
+                    json.add(StatusJson.projectionJson(node, status));
+                    hasAlarm |= status.getProjection().getAlarm();
                 } catch (ClusterError e) {
-                    silent.add(e);
+                    errors.add(e);
                     rows.add(List.of("-", e.unreachable() ? "unreachable" : "refused", node.toString()));
-                    json.add(StatusJson.failed(StatusResult.Failed.of(node, e)));
+                    json.add(StatusJson.failureJson(StatusResult.Failed.of(node, e)));
                 }
             }
-            if (silent.size() == client.nodes().size()) {
-                throw silent.getFirst();
+            if (errors.size() == client.nodes().size()) {
+                throw errors.getFirst();
             }
         }
         output.print(() -> TextTable.of(rows), () -> json);
-        return (alarm ? ExitCode.PROBLEMS_FOUND : ExitCode.OK).number();
+        return (hasAlarm ? ExitCode.PROBLEMS_FOUND : ExitCode.OK).number();
     }
 
     private static List<String> row(GetStatusResponse status) {
@@ -57,20 +57,20 @@ final class ProjectionCommand {
             return List.of(status.getNodeId(), "off");
         }
         ProjectionStatus projection = status.getProjection();
-        boolean known = projection.hasIndex();
+        boolean hasIndex = projection.hasIndex();
         return List.of(
                 status.getNodeId(),
                 projection.getState(),
-                known ? Long.toString(projection.getIndex()) : "-",
-                known ? Long.toString(projection.getLagEntries()) : "-",
-                known || projection.getLagMillis() > 0 ? lagSeconds(projection) : "-",
-                known ? Long.toString(projection.getEpoch()) : "-",
+                hasIndex ? Long.toString(projection.getIndex()) : "-",
+                hasIndex ? Long.toString(projection.getLagEntries()) : "-",
+                hasIndex || projection.getLagMillis() > 0 ? formatLagSeconds(projection) : "-",
+                hasIndex ? Long.toString(projection.getEpoch()) : "-",
                 projection.getDatabase(),
                 projection.getProblem().isEmpty() ? "-" : projection.getProblem());
     }
 
     /** Returns the age of the oldest entry that is not yet in PostgreSQL, in seconds with one decimal place. */
-    static String lagSeconds(ProjectionStatus projection) {
+    static String formatLagSeconds(ProjectionStatus projection) {
         return projection.getLagMillis() / 1_000 + "." + projection.getLagMillis() % 1_000 / 100;
     }
 
@@ -114,22 +114,22 @@ final class ProjectionCommand {
         try (LibraryClient client = cluster.open()) {
             VerifyProjectionResponse report = FirstAnswer.of(
                     client, node -> client.callLongAt(node, OperatorServiceGrpc.getVerifyProjectionMethod(), request));
-            output.print(() -> text(report), () -> json(report));
-            return (isSame(report) ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+            output.print(() -> formatReport(report), () -> toJson(report));
+            return (isConsistent(report) ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
     }
 
-    private static boolean isSame(VerifyProjectionResponse report) {
+    private static boolean isConsistent(VerifyProjectionResponse report) {
         return report.getDifferencesCount() == 0;
     }
 
-    private static String text(VerifyProjectionResponse report) {
+    private static String formatReport(VerifyProjectionResponse report) {
         var text = new StringBuilder();
         report.getDifferencesList().forEach(line -> text.append(line).append('\n'));
         if (report.getMore() > 0) {
             text.append("and ").append(report.getMore()).append(" more\n");
         }
-        return text.append(isSame(report) ? "the same" : "DIFFERENT")
+        return text.append(isConsistent(report) ? "the same" : "DIFFERENT")
                 .append(" at index ")
                 .append(report.getIndex())
                 .append(", ")
@@ -138,9 +138,9 @@ final class ProjectionCommand {
                 .toString();
     }
 
-    private static JsonObject json(VerifyProjectionResponse report) {
+    private static JsonObject toJson(VerifyProjectionResponse report) {
         var json = new JsonObject();
-        json.addProperty("same", isSame(report));
+        json.addProperty("same", isConsistent(report));
         json.addProperty("index", report.getIndex());
         json.addProperty("rows", report.getRows());
         json.add("differences", Json.stringArray(report.getDifferencesList()));

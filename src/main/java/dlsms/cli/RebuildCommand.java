@@ -51,9 +51,10 @@ final class RebuildCommand implements Callable<Integer> {
     public Integer call() {
         var tool = new RebuildTool(data, Optional.ofNullable(peers), Optional.ofNullable(tls));
         if (!force) {
-            tool.findObstacle().ifPresent(why -> {
+            tool.findUnsafeReason().ifPresent(reason -> {
                 throw new FatalCondition(
-                        ExitCode.CLUSTER_REFUSED, "nothing was deleted: " + why + " (--force deletes the data anyway)");
+                        ExitCode.CLUSTER_REFUSED,
+                        "nothing was deleted: " + reason + " (--force deletes the data anyway)");
             });
         }
         if (!yes && !Confirmation.ask(output, "Delete log and state in " + data + "? Type yes: ")) {

@@ -35,12 +35,12 @@ final class RecoverCommand implements Callable<Integer> {
     public Integer call() {
         var tool = new RecoveryTool(data);
         if (survivors == null) {
-            output.printLine(tool.position());
+            output.printLine(tool.formatSurvivorEntry());
             tool.describeCluster().forEach(output::printLine);
         } else {
             RecoveryTool.Plan plan = tool.plan(survivors);
             plan.lines().forEach(output::printLine);
-            if (!plan.done()) {
+            if (!plan.isAlreadyDone()) {
                 confirmAndExecute(tool, plan);
             }
         }

@@ -78,7 +78,8 @@ final class ReportCommand implements Callable<Integer> {
         }
         try (LibraryClient client = cluster.openWithLongTimeout()) {
             BranchReport report = client.callLong(ReportServiceGrpc.getGetBranchReportMethod(), request.build());
-            output.print(() -> year.isEmpty() ? text(report) : yearText(report), () -> Json.of(report));
+            output.print(
+                    () -> year.isEmpty() ? formatReport(report) : formatAnnualReport(report), () -> Json.of(report));
             return ExitCode.OK.number();
         }
     }
@@ -92,7 +93,7 @@ final class ReportCommand implements Callable<Integer> {
         return LocalDate.parse(year + (year.contains("-") ? "-01" : "-01-01"));
     }
 
-    private static String yearText(BranchReport report) {
+    private static String formatAnnualReport(BranchReport report) {
         List<List<String>> rows = new ArrayList<>();
         report.getMonthsList()
                 .forEach(month -> rows.add(
@@ -101,7 +102,7 @@ final class ReportCommand implements Callable<Integer> {
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
                 + TextTable.of(YEAR_HEADER, rows, row -> row)
                 + "Occupancy is the mean share of seats in use while they were open (ISO 11620). Hours are seat hours."
-                + loansText(report);
+                + formatLoans(report);
     }
 
     private static List<String> row(String name, UseSummary use) {
@@ -117,13 +118,13 @@ final class ReportCommand implements Callable<Integer> {
                 Integer.toString(use.getNoShows()));
     }
 
-    static String text(BranchReport report) {
+    static String formatReport(BranchReport report) {
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
-                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + loansText(report);
+                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + formatLoans(report);
     }
 
     /** Formats the loan section of the report. Returns an empty string if the branch has no loans. */
-    private static String loansText(BranchReport report) {
+    private static String formatLoans(BranchReport report) {
         String seats = report.getAreasList().stream()
                 .filter(area -> area.getLentSeats() > 0)
                 .map(area -> "\nLent seats in %s: %d. Their %d seat hours so far don't count as open."

@@ -86,7 +86,7 @@ final class ReservationCommand {
     }
 
     /** The options for a reservation's start, end and weekly recurrence. */
-    static final class Times {
+    static final class PeriodOptions {
 
         @Option(names = "--from", paramLabel = "TIME", required = true, converter = TimeText.class)
         private Timestamp from;
@@ -104,7 +104,7 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "USER", description = USER_HELP) String user,
             @Parameters(paramLabel = "SEAT", arity = "1..*", description = "the seats' numbers") List<Integer> seats,
-            @Mixin Times times,
+            @Mixin PeriodOptions times,
             @Option(
                             names = "--room-answer",
                             paramLabel = "TEXT",
@@ -127,7 +127,7 @@ final class ReservationCommand {
     }
 
     private static BatchCreateReservationsRequest batchRequest(
-            String user, List<Integer> seats, Times times, String roomAnswer) {
+            String user, List<Integer> seats, PeriodOptions times, String roomAnswer) {
         var each = SeatTime.newBuilder().setStartTime(times.from).setEndTime(times.to);
         return BatchCreateReservationsRequest.newBuilder()
                 .setUser(userReference(user))
@@ -270,7 +270,7 @@ final class ReservationCommand {
                 ImportServiceGrpc.getImportReservationsMethod(),
                 options,
                 Optional.empty(),
-                TableFiles.request()
+                TableFiles.newDryRunRequest()
                         .setSkipConflicts(skipConflicts)
                         .setRemoveMissing(removeMissing || removeAllMissing) // an older node knows only this field
                         .setRemoveAllMissing(removeAllMissing));
@@ -292,7 +292,8 @@ final class ReservationCommand {
 
     static int print(Output output, List<Reservation> reservations) {
         output.print(
-                () -> table(HEADER, reservations, ReservationCommand::row), () -> Json.list(reservations, Json::of));
+                () -> formatTable(HEADER, reservations, ReservationCommand::row),
+                () -> Json.list(reservations, Json::of));
         return ExitCode.OK.number();
     }
 
@@ -300,12 +301,14 @@ final class ReservationCommand {
         List<String> header = new ArrayList<>(HEADER);
         header.addAll(List.of("MADE", "CHECKED IN"));
         output.print(
-                () -> table(header, List.of(reservation), ReservationCommand::detailedRow), () -> Json.of(reservation));
+                () -> formatTable(header, List.of(reservation), ReservationCommand::detailedRow),
+                () -> Json.of(reservation));
         return ExitCode.OK.number();
     }
 
     /** Formats a table, with a last column for room answers if there are any. */
-    private static String table(List<String> header, List<Reservation> all, Function<Reservation, List<String>> row) {
+    private static String formatTable(
+            List<String> header, List<Reservation> all, Function<Reservation, List<String>> row) {
         return all.stream().allMatch(each -> each.getRoomAnswer().isEmpty())
                 ? TextTable.of(header, all, row)
                 : TextTable.of(

@@ -57,8 +57,8 @@ final class RestoreCommand implements Callable<Integer> {
     public Integer call() {
         var options = new DataTools.RestoreOptions(
                 file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
-        String restored = DataTools.restore(options, Optional.ofNullable(erasuresFrom), renewSecrets);
-        restored.lines().forEach(output::printLine);
+        String report = DataTools.restore(options, Optional.ofNullable(erasuresFrom), renewSecrets);
+        report.lines().forEach(output::printLine);
         output.end();
         return ExitCode.OK.number();
     }

@@ -47,11 +47,11 @@ final class RetentionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var change = UpdateSettingsRequest.newBuilder();
-        days(retentionDays).ifPresent(days -> {
+        parseDays(retentionDays).ifPresent(days -> {
             change.getSettingsBuilder().setRetentionDays(days);
             change.getUpdateMaskBuilder().addPaths("retention_days");
         });
-        days(keepNames).ifPresent(days -> {
+        parseDays(keepNames).ifPresent(days -> {
             change.getSettingsBuilder().setKeepNamesDays(days);
             change.getUpdateMaskBuilder().addPaths("keep_names_days");
         });
@@ -64,7 +64,7 @@ final class RetentionCommand implements Callable<Integer> {
             if (showsNameRetention(settings)) {
                 json.addProperty("keep_names_days", settings.getKeepNamesDays());
             }
-            output.print(() -> text(settings), () -> json);
+            output.print(() -> format(settings), () -> json);
             return ExitCode.OK.number();
         }
     }
@@ -75,16 +75,16 @@ final class RetentionCommand implements Callable<Integer> {
         return settings.getKeepNamesDays() > 0 || !keepNames.isEmpty();
     }
 
-    private String text(Settings settings) {
-        return text(settings.getRetentionDays())
-                + (showsNameRetention(settings) ? "\nnames: " + text(settings.getKeepNamesDays()) : "");
+    private String format(Settings settings) {
+        return format(settings.getRetentionDays())
+                + (showsNameRetention(settings) ? "\nnames: " + format(settings.getKeepNamesDays()) : "");
     }
 
-    private static String text(int days) {
+    private static String format(int days) {
         return days == 0 ? FOREVER : days + " days";
     }
 
-    private static OptionalInt days(String argument) {
+    private static OptionalInt parseDays(String argument) {
         if (argument.isEmpty()) {
             return OptionalInt.empty();
         }

@@ -30,10 +30,10 @@ final class RulesCommand {
     @Command(name = "list", description = "Lists the booking rules of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            ListBookingRulesResponse found = client.call(
+            ListBookingRulesResponse response = client.call(
                     BookingRulesServiceGrpc.getListBookingRulesMethod(), ListBookingRulesRequest.getDefaultInstance());
             List<BookingRules> all = Stream.concat(
-                            found.getBookingRulesList().stream(), found.getWeekdayRulesList().stream())
+                            response.getBookingRulesList().stream(), response.getWeekdayRulesList().stream())
                     .toList();
             output.print(() -> TextTable.of(HEADER, all, RulesCommand::row), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
@@ -58,12 +58,12 @@ final class RulesCommand {
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules") Path file) {
         List<BookingRules> rules = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         try (LibraryClient client = cluster.open()) {
-            List<BookingRules> set = rules.stream()
+            List<BookingRules> savedRules = rules.stream()
                     .map(each -> client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), each))
                     .toList();
             output.print(
-                    () -> TextTable.of(HEADER, set, RulesCommand::row),
-                    () -> set.size() == 1 ? Json.of(set.getFirst()) : Json.list(set, Json::of));
+                    () -> TextTable.of(HEADER, savedRules, RulesCommand::row),
+                    () -> savedRules.size() == 1 ? Json.of(savedRules.getFirst()) : Json.list(savedRules, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -77,17 +77,17 @@ final class RulesCommand {
             @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)")
                     int days,
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules, as for 'rules set'") Path file) {
-        List<BookingRules> places = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
-        if (places.isEmpty()) {
+        List<BookingRules> ruleSets = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
+        if (ruleSets.isEmpty()) {
             throw new FatalCondition(ExitCode.USAGE, file + " has no rules");
         }
         var request = TryBookingRulesRequest.newBuilder()
-                .setBookingRules(places.getFirst())
-                .addAllMoreBookingRules(places.subList(1, places.size()))
+                .setBookingRules(ruleSets.getFirst())
+                .addAllMoreBookingRules(ruleSets.subList(1, ruleSets.size()))
                 .setDayCount(days);
         try (LibraryClient client = cluster.open()) {
             BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
-            output.print(() -> text(trial), () -> Json.of(trial));
+            output.print(() -> formatTrial(trial), () -> Json.of(trial));
             return ExitCode.OK.number();
         }
     }
@@ -108,7 +108,7 @@ final class RulesCommand {
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportBookingRulesMethod(), request));
     }
 
-    private static String text(BookingRulesTrial trial) {
+    private static String formatTrial(BookingRulesTrial trial) {
         return ("Of %,d reservations made since %s, %,d would have been refused."
                         + " Seats would have been free for %,d more hours.%s%s")
                 .formatted(
@@ -136,11 +136,11 @@ final class RulesCommand {
                 rules.getBranch().isEmpty() ? "all" : rules.getBranch(),
                 rules.getArea().isEmpty() ? "all" : rules.getArea(),
                 rules.getGroup().isEmpty() ? "all" : rules.getGroup(),
-                days(rules),
+                formatDays(rules),
                 values.isEmpty() ? "-" : values);
     }
 
-    private static String days(BookingRules rules) {
+    private static String formatDays(BookingRules rules) {
         String dates = rules.getFirstDay().isEmpty() ? "" : rules.getFirstDay() + " to " + rules.getLastDay();
         String weekdays = rules.getWeekdaysList().stream().map(Enum::name).collect(Collectors.joining(","));
         String days = (dates + " " + weekdays).strip();

@@ -51,7 +51,7 @@ final class SeatFilter {
             description = "end of the requested period")
     private Timestamp to;
 
-    ListSeatsRequest.Builder request() {
+    ListSeatsRequest.Builder toRequest() {
         var request =
                 ListSeatsRequest.newBuilder().setBranch(branch).setArea(area).setAvailableOnly(free);
         request.addAllFeatures(with).setRetired(retired);

@@ -29,7 +29,7 @@ final class SeatsCommand {
 
     @Command(name = "list", description = "Lists seats and shows whether they can be reserved. Times are UTC.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin SeatFilter filter, @Mixin PageReader pages) {
-        ListSeatsRequest.Builder request = filter.request().setPageSize(pages.pageSize());
+        ListSeatsRequest.Builder request = filter.toRequest().setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
             List<Seat> seats = pages.read(
                     token -> client.call(
@@ -50,10 +50,10 @@ final class SeatsCommand {
                 seat.getArea(),
                 seat.getFeaturesCount() == 0 ? "-" : String.join(",", seat.getFeaturesList()),
                 seat.getLent() ? "lent" : seat.getState().name().toLowerCase(Locale.ROOT),
-                available(seat));
+                formatAvailability(seat));
     }
 
-    private static String available(Seat seat) {
+    private static String formatAvailability(Seat seat) {
         if (!seat.getAvailable()) {
             return "no";
         }

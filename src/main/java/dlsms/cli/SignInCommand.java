@@ -52,12 +52,14 @@ final class SignInCommand {
             Map<NodeOption, String> options =
                     NodeCommand.matchedOptions(spec.commandLine().getParseResult());
             List<Report> reports = SignInSettings.test(options, variables.read(options));
-            output.print(() -> reports.stream().map(Test::text).collect(Collectors.joining("\n")), () -> json(reports));
+            output.print(
+                    () -> reports.stream().map(Test::formatReport).collect(Collectors.joining("\n")),
+                    () -> toJson(reports));
             boolean isOk = reports.stream().allMatch(each -> each.problems().isEmpty());
             return (isOk ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
         }
 
-        private static String text(Report report) {
+        private static String formatReport(Report report) {
             return Stream.of(
                             Stream.of(report.subject()),
                             report.problems().stream().map(each -> "  WRONG  " + each),
@@ -66,7 +68,7 @@ final class SignInCommand {
                     .collect(Collectors.joining("\n"));
         }
 
-        private static JsonArray json(List<Report> reports) {
+        private static JsonArray toJson(List<Report> reports) {
             var all = new JsonArray();
             for (Report each : reports) {
                 var entry = new JsonObject();

@@ -75,8 +75,8 @@ final class SpecialDayCommand implements Callable<Integer> {
                             times.stream().map(SpecialDayCommand::parseOpenTime).toList()));
         }
         try (LibraryClient client = cluster.open()) {
-            OpeningHours set = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
-            HoursCommand.print(output, set);
+            OpeningHours hours = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
+            HoursCommand.print(output, hours);
             return ExitCode.OK.number();
         }
     }

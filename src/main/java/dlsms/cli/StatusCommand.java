@@ -65,13 +65,14 @@ final class StatusCommand implements Callable<Integer> {
         output.print(() -> StatusTable.of(statuses, hash), () -> StatusJson.of(statuses));
         lostMajorityWarning(statuses).ifPresent(this::warn);
         differingSecretsWarning(statuses).ifPresent(this::warn);
-        if (answers(statuses).stream().anyMatch(status -> !status.getLeaderId().isEmpty())) {
-            messageProblems().forEach(this::warn);
+        if (successfulResponses(statuses).stream()
+                .anyMatch(status -> !status.getLeaderId().isEmpty())) {
+            fetchDeliveryProblems().forEach(this::warn);
         }
         return exitCodeOf(statuses).number();
     }
 
-    private List<String> messageProblems() {
+    private List<String> fetchDeliveryProblems() {
         try (LibraryClient client = cluster.open()) {
             ListWaitingMessagesResponse waiting = client.call(
                     MessageQueueServiceGrpc.getListWaitingMessagesMethod(),
@@ -82,12 +83,12 @@ final class StatusCommand implements Callable<Integer> {
                     .stream()
                     .filter(webhook -> !webhook.getProblem().isEmpty())
                     .map(webhook -> "webhook " + webhook.getName() + " is switched off: " + webhook.getProblem());
-            Stream<String> failed = waiting.getMessagesList().stream()
+            Stream<String> deliveryFailures = waiting.getMessagesList().stream()
                     .filter(message -> message.getAttempts() > 0)
                     .limit(1)
                     .map(first -> waiting.getTotal() + " messages to people wait, see 'dlsms message list': "
                             + first.getProblem());
-            return Stream.concat(failed, disabledWebhooks).toList();
+            return Stream.concat(deliveryFailures, disabledWebhooks).toList();
         } catch (ClusterError e) {
             return List.of(); // the node runs an older release, or no node is reachable
         }
@@ -112,7 +113,7 @@ final class StatusCommand implements Callable<Integer> {
      * nodes that report the loss may just be partitioned from that leader.
      */
     private static Optional<String> lostMajorityWarning(List<StatusResult> statuses) {
-        List<GetStatusResponse> answers = answers(statuses);
+        List<GetStatusResponse> answers = successfulResponses(statuses);
         boolean hasLeader =
                 answers.stream().anyMatch(status -> !status.getLeaderId().isEmpty());
         return answers.stream()
@@ -127,7 +128,7 @@ final class StatusCommand implements Callable<Integer> {
      * another.
      */
     private static Optional<String> differingSecretsWarning(List<StatusResult> statuses) {
-        String pairs = answers(statuses).stream()
+        String pairs = successfulResponses(statuses).stream()
                 .filter(status -> status.getTokenSecretsDifferCount() > 0)
                 .map(status -> status.getNodeId() + " from " + String.join(", ", status.getTokenSecretsDifferList()))
                 .collect(Collectors.joining("; "));
@@ -136,7 +137,7 @@ final class StatusCommand implements Callable<Integer> {
                 .map(text -> "token secrets differ, " + text + ": give all nodes the same --jwt-secret-file");
     }
 
-    private static List<GetStatusResponse> answers(List<StatusResult> statuses) {
+    private static List<GetStatusResponse> successfulResponses(List<StatusResult> statuses) {
         return statuses.stream()
                 .filter(StatusResult.Answered.class::isInstance)
                 .map(status -> ((StatusResult.Answered) status).status())
@@ -150,8 +151,8 @@ final class StatusCommand implements Callable<Integer> {
         if (statuses.stream().anyMatch(StatusResult.Answered.class::isInstance)) {
             return ExitCode.OK;
         }
-        boolean refused =
-                statuses.stream().anyMatch(status -> status instanceof StatusResult.Failed silent && silent.refused());
+        boolean refused = statuses.stream()
+                .anyMatch(status -> status instanceof StatusResult.Failed failure && failure.refused());
         return refused ? ExitCode.CLUSTER_REFUSED : ExitCode.CLUSTER_UNREACHABLE;
     }
 }

@@ -16,38 +16,38 @@ final class StatusJson {
     private StatusJson() {}
 
     static JsonArray of(List<StatusResult> statuses) {
-        return Json.list(statuses, StatusJson::object);
+        return Json.list(statuses, StatusJson::toJson);
     }
 
-    private static JsonObject object(StatusResult status) {
+    private static JsonObject toJson(StatusResult status) {
         return switch (status) {
-            case StatusResult.Answered answered -> answered(answered);
-            case StatusResult.Failed silent -> failed(silent);
+            case StatusResult.Answered answered -> responseJson(answered);
+            case StatusResult.Failed failure -> failureJson(failure);
         };
     }
 
-    static JsonObject failed(StatusResult.Failed silent) {
-        JsonObject json = node(silent.address(), silent.refused());
-        json.addProperty("error", silent.reason());
+    static JsonObject failureJson(StatusResult.Failed failure) {
+        JsonObject json = nodeJson(failure.address(), failure.refused());
+        json.addProperty("error", failure.reason());
         return json;
     }
 
-    private static JsonObject node(NodeAddress address, boolean reachable) {
+    private static JsonObject nodeJson(NodeAddress address, boolean reachable) {
         var json = new JsonObject();
         json.addProperty("address", address.toString());
         json.addProperty("reachable", reachable);
         return json;
     }
 
-    private static JsonObject node(NodeAddress address, GetStatusResponse status) {
-        JsonObject json = node(address, true);
+    private static JsonObject nodeJson(NodeAddress address, GetStatusResponse status) {
+        JsonObject json = nodeJson(address, true);
         json.addProperty("node", status.getNodeId());
         return json;
     }
 
-    private static JsonObject answered(StatusResult.Answered answered) {
+    private static JsonObject responseJson(StatusResult.Answered answered) {
         GetStatusResponse status = answered.status();
-        JsonObject json = node(answered.address(), status);
+        JsonObject json = nodeJson(answered.address(), status);
         json.addProperty("cluster", status.getClusterId());
         json.addProperty("role", status.getRole());
         json.addProperty("leader", status.getLeaderId());
@@ -58,19 +58,19 @@ final class StatusJson {
         json.addProperty("state_hash", status.getStateHash());
         json.addProperty("log_hash", status.getLogHash());
         json.addProperty("live_reservations", status.getLiveReservations());
-        addMachine(json, status);
-        addLevel(json, status);
-        json.add("voters", voters(status));
+        addServerFields(json, status);
+        addLevelFields(json, status);
+        json.add("voters", votersJson(status));
         json.add("token_secrets", Json.stringArray(status.getTokenSecretsList()));
         json.add("token_secrets_differ", Json.stringArray(status.getTokenSecretsDifferList()));
-        json.add("projection", projection(status));
-        json.add("members", Json.list(status.getMembersList(), StatusJson::member));
-        json.add("peers", Json.list(status.getPeersList(), StatusJson::peer));
+        json.add("projection", projectionJson(status));
+        json.add("members", Json.list(status.getMembersList(), StatusJson::memberJson));
+        json.add("peers", Json.list(status.getPeersList(), StatusJson::peerJson));
         return json;
     }
 
     /** Adds the disk, snapshot and clock fields. */
-    private static void addMachine(JsonObject json, GetStatusResponse status) {
+    private static void addServerFields(JsonObject json, GetStatusResponse status) {
         json.addProperty("syncs", status.getSyncs());
         json.addProperty("synced_entries", status.getSyncedEntries());
         json.addProperty("cpu_millis", status.getCpuMillis());
@@ -86,7 +86,7 @@ final class StatusJson {
         json.addProperty("outside", status.getOutside());
     }
 
-    private static void addLevel(JsonObject json, GetStatusResponse status) {
+    private static void addLevelFields(JsonObject json, GetStatusResponse status) {
         json.addProperty("level", status.getLevel());
         json.addProperty("level_known", status.getLevelKnown());
         json.addProperty("release", status.getRelease());
@@ -94,20 +94,20 @@ final class StatusJson {
     }
 
     /** Returns the JSON object that {@code upgrade} prints for a node. */
-    static JsonObject level(NodeAddress address, GetStatusResponse status) {
-        JsonObject json = node(address, status);
-        addLevel(json, status);
+    static JsonObject levelJson(NodeAddress address, GetStatusResponse status) {
+        JsonObject json = nodeJson(address, status);
+        addLevelFields(json, status);
         return json;
     }
 
     /** Returns the JSON object that {@code projection status} prints for a node. */
-    static JsonObject projection(NodeAddress address, GetStatusResponse status) {
-        JsonObject json = node(address, status);
-        json.add("projection", projection(status));
+    static JsonObject projectionJson(NodeAddress address, GetStatusResponse status) {
+        JsonObject json = nodeJson(address, status);
+        json.add("projection", projectionJson(status));
         return json;
     }
 
-    private static JsonElement voters(GetStatusResponse status) {
+    private static JsonElement votersJson(GetStatusResponse status) {
         if (!status.hasVoters()) {
             return JsonNull.INSTANCE;
         }
@@ -120,7 +120,7 @@ final class StatusJson {
         return json;
     }
 
-    private static JsonElement projection(GetStatusResponse status) {
+    private static JsonElement projectionJson(GetStatusResponse status) {
         if (!status.hasProjection()) {
             return JsonNull.INSTANCE;
         }
@@ -138,7 +138,7 @@ final class StatusJson {
         return json;
     }
 
-    static JsonObject member(Member member) {
+    static JsonObject memberJson(Member member) {
         var json = new JsonObject();
         json.addProperty("node", member.getId());
         json.addProperty("address", member.getAddress());
@@ -147,7 +147,7 @@ final class StatusJson {
         return json;
     }
 
-    private static JsonObject peer(PeerProgress peer) {
+    private static JsonObject peerJson(PeerProgress peer) {
         var json = new JsonObject();
         json.addProperty("node", peer.getNodeId());
         json.addProperty("match", peer.getMatchIndex());

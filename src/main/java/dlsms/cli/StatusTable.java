@@ -76,8 +76,8 @@ final class StatusTable {
                                             answered.status().getStateHash(),
                                             answered.status().getLogHash())
                                     : row(answered, showsRelease);
-                        case StatusResult.Failed silent ->
-                            List.of("-", silent.address().toString(), silent.reason());
+                        case StatusResult.Failed failure ->
+                            List.of("-", failure.address().toString(), failure.reason());
                     });
         }
         return TextTable.of(rows);
@@ -93,7 +93,7 @@ final class StatusTable {
         return List.of(
                 status.getNodeId(),
                 answered.address().toString(),
-                role(status),
+                formatRole(status),
                 Long.toString(status.getTerm()),
                 Long.toString(status.getBaseIndex()),
                 Long.toString(status.getLastIndex()),
@@ -101,17 +101,17 @@ final class StatusTable {
                 Long.toString(status.getAppliedIndex()),
                 status.getLeaderId().isEmpty() ? "-" : status.getLeaderId(),
                 status.getDiskHealth(),
-                clock(status),
-                postgres(status),
-                level(status),
-                peers(status));
+                formatClock(status),
+                formatProjection(status),
+                formatLevel(status),
+                formatPeers(status));
     }
 
     /**
      * Returns the clock offset in seconds, or the reason why the offset is unknown. Returns "-" for a node that runs
      * the first release.
      */
-    private static String clock(GetStatusResponse status) {
+    private static String formatClock(GetStatusResponse status) {
         if (status.getClocksAgree().isEmpty()) {
             return "-";
         }
@@ -123,7 +123,7 @@ final class StatusTable {
     }
 
     /** Returns the cluster's level. If the node supports a higher level, appends a slash and that level. */
-    private static String level(GetStatusResponse status) {
+    private static String formatLevel(GetStatusResponse status) {
         boolean canUpgrade = status.getLevelKnown() > status.getLevel();
         return status.getLevel()
                 + (canUpgrade ? "/" + status.getLevelKnown() : "")
@@ -131,19 +131,19 @@ final class StatusTable {
     }
 
     /** Returns the state of the PostgreSQL projection and, if known, its lag in entries and in seconds. */
-    private static String postgres(GetStatusResponse status) {
+    private static String formatProjection(GetStatusResponse status) {
         if (!status.hasProjection()) {
             return "-";
         }
         var projection = status.getProjection();
-        boolean lags = projection.hasIndex() || projection.getLagMillis() > 0;
+        boolean isLagKnown = projection.hasIndex() || projection.getLagMillis() > 0;
         return projection.getState()
                 + (projection.hasIndex() ? ":-" + projection.getLagEntries() : "")
-                + (lags ? "(" + ProjectionCommand.lagSeconds(projection) + "s)" : "");
+                + (isLagKnown ? "(" + ProjectionCommand.formatLagSeconds(projection) + "s)" : "");
     }
 
     /** Returns the node's Raft role, or {@code learner} or {@code returning} for a non-voting member. */
-    private static String role(GetStatusResponse status) {
+    private static String formatRole(GetStatusResponse status) {
         if (status.getOutside()) {
             return "outside";
         }
@@ -155,7 +155,7 @@ final class StatusTable {
                 .orElse(status.getRole());
     }
 
-    private static String peers(GetStatusResponse status) {
+    private static String formatPeers(GetStatusResponse status) {
         return status.getPeersList().stream()
                 .map(peer -> peer.getNodeId() + ":" + peer.getMatchIndex() + (peer.getActive() ? "" : "(silent)"))
                 .collect(Collectors.joining(" "));

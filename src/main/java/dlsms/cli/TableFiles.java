@@ -43,7 +43,7 @@ final class TableFiles {
     private static final List<String> PROBLEMS_HEADER = List.of("ROW", "COLUMN", "PROBLEM");
     private static final List<String> ROWS_HEADER = List.of("ROW", "", "WHO OR WHAT", "DETAILS");
 
-    private static final int LINES_MAX = 50;
+    private static final int PRINTED_ROWS_MAX = 50;
 
     /** No import id is printed in advance for files up to this size: they usually finish too fast to be interrupted. */
     private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
@@ -100,7 +100,7 @@ final class TableFiles {
         private Optional<Path> skipped = Optional.empty();
 
         private void addTo(ImportRequest.Builder request) {
-            skipped.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(format(path)));
+            skipped.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(formatOf(path)));
             request.setEncoding(encoding).putAllFixedValues(fixed);
             columns.forEach((title, name) ->
                     request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
@@ -119,38 +119,42 @@ final class TableFiles {
     }
 
     /** Returns an import request that only validates the file. */
-    static ImportRequest.Builder request() {
+    static ImportRequest.Builder newDryRunRequest() {
         return ImportRequest.newBuilder().setValidateOnly(true);
     }
 
-    int importTable(MethodDescriptor<ImportRequest, ImportReport> method, ImportOptions options, Optional<Path> codes) {
-        return importTable(method, options, codes, request());
+    int importTable(
+            MethodDescriptor<ImportRequest, ImportReport> method, ImportOptions options, Optional<Path> codesFile) {
+        return importTable(method, options, codesFile, newDryRunRequest());
     }
 
-    /** @param codes the output file for the one-time codes of new accounts; empty if the import creates no accounts */
+    /**
+     * @param codesFile the output file for the one-time codes of new accounts; empty if the import creates no accounts
+     */
     int importTable(
             MethodDescriptor<ImportRequest, ImportReport> method,
             ImportOptions options,
-            Optional<Path> codes,
+            Optional<Path> codesFile,
             ImportRequest.Builder request) {
-        if (codes.isPresent() && codes.equals(options.skipped)) {
+        if (codesFile.isPresent() && codesFile.equals(options.skipped)) {
             throw new FatalCondition(ExitCode.USAGE, "--codes and --skip-invalid need different files");
         }
         options.addTo(request.setFile(read(file)));
         try (LibraryClient client = cluster.openForImport()) {
             ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
-                options.skipped.ifPresent(path -> create(output, path, report.getSkippedCount(), "the skipped rows"));
-                codes.ifPresent(path -> createCodes(output, path, report.getAdded()));
-                ImportReport done =
+                options.skipped.ifPresent(
+                        path -> createPrivateFile(output, path, report.getSkippedCount(), "the skipped rows"));
+                codesFile.ifPresent(path -> createCodesFile(output, path, report.getAdded()));
+                ImportReport finalReport =
                         send(client, method, request.setValidateOnly(false).build());
-                codes.ifPresent(path -> writeCodes(path, done.getNewAccountsList()));
+                codesFile.ifPresent(path -> writeCodes(path, finalReport.getNewAccountsList()));
                 // The response to a retried import lacks the file of skipped rows, so use the file from the dry run.
-                ImportReport withFile = done.getSkippedRowsFile().isEmpty() ? report : done;
-                if (done.getSkippedCount() > 0) {
+                ImportReport withFile = finalReport.getSkippedRowsFile().isEmpty() ? report : finalReport;
+                if (finalReport.getSkippedCount() > 0) {
                     options.skipped.ifPresent(path -> writeSkipped(path, withFile));
                 }
-                return print(combinedReport(report, done), options);
+                return print(combinedReport(report, finalReport), options);
             }
             return print(report, options);
         }
@@ -181,7 +185,7 @@ final class TableFiles {
             while (true) {
                 Thread.sleep(PROGRESS_INTERVAL);
                 ImportStatusCommand.find(client, id)
-                        .ifPresent(found -> output.printNote(name + ": " + ImportStatusCommand.text(found)));
+                        .ifPresent(found -> output.printNote(name + ": " + ImportStatusCommand.formatStatus(found)));
             }
         } catch (InterruptedException | ClusterError ended) {
             Thread.currentThread().interrupt(); // the import itself reports any error
@@ -194,14 +198,14 @@ final class TableFiles {
      *
      * @param dryRun the report of the dry run before the import
      */
-    private static ImportReport combinedReport(ImportReport dryRun, ImportReport done) {
-        boolean isPartial = done.getAdded() + done.getChanged() < dryRun.getAdded() + dryRun.getChanged();
-        return done.getDone() && isPartial
+    private static ImportReport combinedReport(ImportReport dryRun, ImportReport finalReport) {
+        boolean isPartial = finalReport.getAdded() + finalReport.getChanged() < dryRun.getAdded() + dryRun.getChanged();
+        return finalReport.getDone() && isPartial
                 ? dryRun.toBuilder()
                         .setDone(true)
-                        .addAllNewAccounts(done.getNewAccountsList())
+                        .addAllNewAccounts(finalReport.getNewAccountsList())
                         .build()
-                : done;
+                : finalReport;
     }
 
     static ByteString read(Path file) {
@@ -220,16 +224,16 @@ final class TableFiles {
      * Creates the file for the one-time codes. Called before the import, because the codes would be lost if the file
      * later proved unwritable. The empty file of an interrupted import is reused.
      */
-    static void createCodes(Output output, Path path, int accounts) {
-        create(output, path, accounts, "the codes");
+    static void createCodesFile(Output output, Path path, int accounts) {
+        createPrivateFile(output, path, accounts, "the codes");
     }
 
-    private static void create(Output output, Path path, int rows, String content) {
+    private static void createPrivateFile(Output output, Path path, int rows, String content) {
         if (rows == 0) {
             return;
         }
         if (Files.isRegularFile(path) && Files.isWritable(path) && path.toFile().length() == 0) {
-            FilePermissions.restrict(output, path);
+            FilePermissions.restrictToOwner(output, path);
         } else {
             try {
                 Files.createFile(path, FilePermissions.OWNER_ONLY);
@@ -265,7 +269,7 @@ final class TableFiles {
 
     private int print(ImportReport report, ImportOptions options) {
         output.print(
-                () -> text(report),
+                () -> formatReport(report),
                 () -> Json.of(report.toBuilder().clearSkippedRowsFile().build()));
         if (options.skipped.isEmpty()
                 && report.getProblemCount() > 0
@@ -281,7 +285,7 @@ final class TableFiles {
         return report.getProblemCount() == 0 ? ExitCode.OK.number() : ExitCode.PROBLEMS_FOUND.number();
     }
 
-    private static String text(ImportReport report) {
+    private static String formatReport(ImportReport report) {
         String table = report.getProblemCount() > 0
                 ? TextTable.of(PROBLEMS_HEADER, truncate(report.getProblemsList()), TableFiles::row)
                 : TextTable.of(ROWS_HEADER, truncate(report.getRowsList()), TableFiles::row);
@@ -297,11 +301,12 @@ final class TableFiles {
                         report.getUnchanged(),
                         report.getMissing(),
                         report.getProblemCount(),
-                        outcome(report));
-        return table + "\n" + conflicts(report) + skipped(report) + sideEffects(report) + counts.strip();
+                        formatOutcome(report));
+        return table + "\n" + formatConflicts(report) + formatSkippedRows(report) + formatSideEffects(report)
+                + counts.strip();
     }
 
-    private static String skipped(ImportReport report) {
+    private static String formatSkippedRows(ImportReport report) {
         return report.getSkippedCount() == 0
                 ? ""
                 : TextTable.of(PROBLEMS_HEADER, truncate(report.getSkippedRowsList()), TableFiles::row) + "\n"
@@ -309,7 +314,7 @@ final class TableFiles {
                         + " skipped, so nothing counts as missing\n";
     }
 
-    private static String sideEffects(ImportReport report) {
+    private static String formatSideEffects(ImportReport report) {
         String outside = report.getMissingOutsidePeriod() == 0
                 ? ""
                 : report.getMissingOutsidePeriod()
@@ -325,7 +330,7 @@ final class TableFiles {
     }
 
     /** Lists every reported conflict, because staff must decide on each. */
-    private static String conflicts(ImportReport report) {
+    private static String formatConflicts(ImportReport report) {
         String anonymousNote = report.getNameless() == 0
                 ? ""
                 : report.getNameless() + " rows match no account and count without a name\n";
@@ -344,7 +349,7 @@ final class TableFiles {
                 + anonymousNote;
     }
 
-    private static String outcome(ImportReport report) {
+    private static String formatOutcome(ImportReport report) {
         if (report.getDone()) {
             return "done";
         }
@@ -352,7 +357,7 @@ final class TableFiles {
     }
 
     private static <T> List<T> truncate(List<T> all) {
-        return all.subList(0, Math.min(LINES_MAX, all.size()));
+        return all.subList(0, Math.min(PRINTED_ROWS_MAX, all.size()));
     }
 
     private static List<String> row(ImportProblem problem) {
@@ -371,7 +376,7 @@ final class TableFiles {
     }
 
     int exportTable(BiFunction<LibraryClient, ExportRequest, HttpBody> method) {
-        var request = ExportRequest.newBuilder().setFormat(format(file));
+        var request = ExportRequest.newBuilder().setFormat(formatOf(file));
         try (LibraryClient client = cluster.openForImport()) {
             write(output, file, method.apply(client, request.build()).getData().toByteArray());
             return ExitCode.OK.number();
@@ -386,7 +391,7 @@ final class TableFiles {
         write(output, file, SheetWriter.write(rows, !isCsv(file)));
     }
 
-    private static ExportRequest.Format format(Path file) {
+    private static ExportRequest.Format formatOf(Path file) {
         return isCsv(file) ? ExportRequest.Format.CSV : ExportRequest.Format.XLSX;
     }
 

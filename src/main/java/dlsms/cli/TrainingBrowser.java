@@ -22,7 +22,7 @@ final class TrainingBrowser {
     private static final String BRANCH_PATH = "/v1/branches/Main%20Library";
 
     /** The paths that apps and older pages request one by one, instead of calling the overview endpoint. */
-    private static final List<String> SEPARATE_READS = List.of(
+    private static final List<String> LEGACY_READ_PATHS = List.of(
             "/",
             "/v1/library",
             "/v1/sessions/current",
@@ -65,19 +65,21 @@ final class TrainingBrowser {
      */
     void visit(Instant start, Instant end) throws IOException {
         String overview = "/v1/users/me/overview?branch=Main%20Library&prefer_reserved=true";
-        try (Socket first = request("GET", overview, "X-Dlsms-Consistency: stale\r\n", "");
-                Socket live = request("GET", BRANCH_PATH + "/live?after_index=0", "", "")) {
-            first.getInputStream().readAllBytes();
+        try (Socket overviewSocket = request("GET", overview, "X-Dlsms-Consistency: stale\r\n", "");
+                Socket streamSocket = request("GET", BRANCH_PATH + "/live?after_index=0", "", "")) {
+            overviewSocket.getInputStream().readAllBytes();
             String body = """
                     {"preferences":[{"branch":"Main Library"}],"start_time":"%s","end_time":"%s"}""";
             JsonObject response = post("/v1/reservations:any", body.formatted(start, end));
             cancel(response.getAsJsonArray("reservations").get(0).getAsJsonObject());
-            live.getInputStream().skipNBytes(live.getInputStream().available());
+            streamSocket
+                    .getInputStream()
+                    .skipNBytes(streamSocket.getInputStream().available());
         }
     }
 
-    void readSeparately() throws IOException {
-        for (String path : SEPARATE_READS) {
+    void sendLegacyReads() throws IOException {
+        for (String path : LEGACY_READ_PATHS) {
             send("GET", path, "");
         }
     }

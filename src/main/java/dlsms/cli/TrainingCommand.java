@@ -49,8 +49,8 @@ import picocli.CommandLine.Parameters;
 @Command(hidden = true, description = "Runs a few nodes for a while, as a training run for the build.")
 final class TrainingCommand implements Callable<Integer> {
 
-    private static final int INITIAL_NODES = 3;
-    private static final int JOINING_NODE = INITIAL_NODES;
+    private static final int INITIAL_NODE_COUNT = 3;
+    private static final int JOINING_NODE_INDEX = INITIAL_NODE_COUNT;
     private static final String LOG_ENTRIES_MAX = "400"; // so that the fourth node needs a snapshot
     private static final int ROUNDS_MIN = 20; // per caller
     private static final Duration LOAD_DURATION = Duration.ofSeconds(8);
@@ -76,8 +76,9 @@ final class TrainingCommand implements Callable<Integer> {
         Main.disableDnsCache();
         NodeProcess.installHandlers();
         CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::haltOnTimeout);
-        Main.nodeCommandLine().parseArgs("--id", id(0), "--data", data(0).toString());
-        peerPorts = freePorts();
+        Main.nodeCommandLine()
+                .parseArgs("--id", nodeId(0), "--data", dataFolder(0).toString());
+        peerPorts = findFreePorts();
         run();
         return ExitCode.OK.number();
     }
@@ -87,17 +88,17 @@ final class TrainingCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(ExitCode.UNEXPECTED.number());
     }
 
-    private static List<Integer> freePorts() throws IOException {
+    private static List<Integer> findFreePorts() throws IOException {
         var ports = new ArrayList<Integer>();
-        var taken = new ArrayList<ServerSocket>();
+        var sockets = new ArrayList<ServerSocket>();
         try {
-            for (int node = 0; node <= JOINING_NODE; node++) {
+            for (int node = 0; node <= JOINING_NODE_INDEX; node++) {
                 var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                taken.add(socket);
+                sockets.add(socket);
                 ports.add(socket.getLocalPort());
             }
         } finally {
-            for (ServerSocket socket : taken) {
+            for (ServerSocket socket : sockets) {
                 socket.close();
             }
         }
@@ -106,7 +107,7 @@ final class TrainingCommand implements Callable<Integer> {
 
     private void run() throws Exception {
         // Start the founding nodes in parallel, because each waits for the others.
-        List<Server> servers = awaitAll(IntStream.range(0, INITIAL_NODES)
+        List<Server> servers = awaitAll(IntStream.range(0, INITIAL_NODE_COUNT)
                 .mapToObj(node -> threads.submit(() -> NodeProcess.start(config(node))))
                 .toList());
         try {
@@ -121,7 +122,7 @@ final class TrainingCommand implements Callable<Integer> {
             addAndRemoveNode(allAddresses);
             tool.get();
             servers.removeLast().close();
-            servers.add(NodeProcess.start(config(INITIAL_NODES - 1))); // restart with data, the usual case
+            servers.add(NodeProcess.start(config(INITIAL_NODE_COUNT - 1))); // restart with data, the usual case
         } finally {
             servers.reversed().forEach(Server::close);
         }
@@ -131,9 +132,9 @@ final class TrainingCommand implements Callable<Integer> {
      * Waits for all tasks and returns their results. Throws as soon as one task fails, because the remaining tasks
      * might wait for it forever.
      */
-    static <T> List<T> awaitAll(List<? extends Future<T>> running) throws Exception {
-        while (running.stream().anyMatch(each -> each.state() == Future.State.RUNNING)) {
-            for (Future<T> each : running) {
+    static <T> List<T> awaitAll(List<? extends Future<T>> tasks) throws Exception {
+        while (tasks.stream().anyMatch(each -> each.state() == Future.State.RUNNING)) {
+            for (Future<T> each : tasks) {
                 if (each.state() == Future.State.FAILED) {
                     throw new IllegalStateException("a part of the trial run has failed", each.exceptionNow());
                 }
@@ -141,7 +142,7 @@ final class TrainingCommand implements Callable<Integer> {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         var results = new ArrayList<T>();
-        for (Future<T> each : running) {
+        for (Future<T> each : tasks) {
             results.add(each.get());
         }
         return results;
@@ -150,17 +151,17 @@ final class TrainingCommand implements Callable<Integer> {
     private ServerConfig config(int node) {
         String peers = String.join(
                 ",",
-                IntStream.range(0, Math.max(INITIAL_NODES, node + 1))
+                IntStream.range(0, Math.max(INITIAL_NODE_COUNT, node + 1))
                         .mapToObj(this::peer)
                         .toList());
         return ServerConfig.read(
                 Map.of(
                         NodeOption.ID,
-                        id(node),
+                        nodeId(node),
                         NodeOption.PEERS,
                         peers,
                         NodeOption.DATA,
-                        data(node).toString(),
+                        dataFolder(node).toString(),
                         NodeOption.GRPC_PORT,
                         "0",
                         NodeOption.HTTP_PORT,
@@ -173,19 +174,19 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private String peer(int node) {
-        return id(node) + "@" + address(node);
+        return nodeId(node) + "@" + address(node);
     }
 
     private String address(int node) {
         return "127.0.0.1:" + peerPorts.get(node);
     }
 
-    private static String id(int node) {
+    private static String nodeId(int node) {
         return "n" + (node + 1);
     }
 
-    private Path data(int node) {
-        return folder.resolve(id(node));
+    private Path dataFolder(int node) {
+        return folder.resolve(nodeId(node));
     }
 
     /**
@@ -200,22 +201,25 @@ final class TrainingCommand implements Callable<Integer> {
                 .forEach(command::add);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:AOTCacheOutput=" + toolArchive));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-        command.addAll(List.of(ToolTrainingCommand.NAME, addresses, data(0).toString()));
+        command.addAll(
+                List.of(ToolTrainingCommand.NAME, addresses, dataFolder(0).toString()));
         return new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 
     /** Adds an empty node, which receives a snapshot, is promoted to voter and is then removed. */
     private void addAndRemoveNode(String addresses) {
-        var member = CreateMemberRequest.newBuilder().setId(id(JOINING_NODE)).setAddress(address(JOINING_NODE));
-        try (LibraryClient client = client(addresses)) {
+        var member = CreateMemberRequest.newBuilder()
+                .setId(nodeId(JOINING_NODE_INDEX))
+                .setAddress(address(JOINING_NODE_INDEX));
+        try (LibraryClient client = openClient(addresses)) {
             client.call(OperatorServiceGrpc.getCreateMemberMethod(), member.build());
-            Server joiningNode = NodeProcess.start(config(JOINING_NODE));
+            Server joiningNode = NodeProcess.start(config(JOINING_NODE_INDEX));
             try {
                 promote(client);
                 client.call(
                         OperatorServiceGrpc.getDeleteMemberMethod(),
                         DeleteMemberRequest.newBuilder()
-                                .setMember(id(JOINING_NODE))
+                                .setMember(nodeId(JOINING_NODE_INDEX))
                                 .build());
             } finally {
                 joiningNode.close();
@@ -226,8 +230,9 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private static void promote(LibraryClient client) {
-        var request =
-                PromoteMemberRequest.newBuilder().setMember(id(JOINING_NODE)).build();
+        var request = PromoteMemberRequest.newBuilder()
+                .setMember(nodeId(JOINING_NODE_INDEX))
+                .build();
         Instant until = Instant.now().plus(PROMOTION_TIMEOUT);
         while (true) {
             try {
@@ -242,7 +247,7 @@ final class TrainingCommand implements Callable<Integer> {
         }
     }
 
-    private LibraryClient client(String addresses) {
+    private LibraryClient openClient(String addresses) {
         var settings = ClientSettings.of(
                 Stream.of(addresses.split(",")).map(NodeAddress::parse).toList());
         return new LibraryClient(settings.withToken(this::token).withTimeout(CLIENT_TIMEOUT));
@@ -260,7 +265,7 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private void awaitSampleData(String address) {
-        try (LibraryClient client = client(address)) {
+        try (LibraryClient client = openClient(address)) {
             while (client.call(SeatServiceGrpc.getListBranchesMethod(), ListBranchesRequest.getDefaultInstance())
                             .getBranchesCount()
                     == 0) {
@@ -271,11 +276,11 @@ final class TrainingCommand implements Callable<Integer> {
 
     private void runLoad(List<Server> servers) throws Exception {
         List<TrainingLoad.Target> nodes = servers.stream()
-                .map(server -> target(server, client(grpcAddress(server))))
+                .map(server -> target(server, openClient(grpcAddress(server))))
                 .toList();
         try {
             awaitAll(new TrainingLoad(ROUNDS_MIN, LOAD_DURATION)
-                    .callers(nodes).stream().map(threads::submit).toList());
+                    .createCallers(nodes).stream().map(threads::submit).toList());
         } finally {
             nodes.forEach(node -> node.client().close());
         }

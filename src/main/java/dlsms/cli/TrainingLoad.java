@@ -39,7 +39,7 @@ final class TrainingLoad {
     private final long deadlineNanos;
     private final Instant firstHour =
             Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
-    private final AtomicInteger slots = new AtomicInteger();
+    private final AtomicInteger nextSlot = new AtomicInteger();
 
     /** A node that has the sample data, with an operator client that calls only this node. */
     record Target(NodeAddress address, LibraryClient client, int httpPort) {}
@@ -56,7 +56,7 @@ final class TrainingLoad {
     }
 
     /** Returns the callers, which should be run concurrently. Each returns its number of successful attempts. */
-    List<Callable<Integer>> callers(List<Target> nodes) {
+    List<Callable<Integer>> createCallers(List<Target> nodes) {
         var callers = new ArrayList<Callable<Integer>>();
         for (Target node : nodes) {
             for (int i = 0; i < BROWSERS_PER_NODE; i++) {
@@ -72,18 +72,18 @@ final class TrainingLoad {
     }
 
     private int repeat(Round round) {
-        int done = 0;
+        int successCount = 0;
         for (int number = 0; number < roundsMin || System.nanoTime() - deadlineNanos < 0; number++) {
-            int slot = slots.getAndIncrement();
+            int slot = nextSlot.getAndIncrement();
             Instant start = firstHour.plus(slot / SEAT_COUNT, ChronoUnit.HOURS);
             try {
                 round.run(number, slot % SEAT_COUNT + 1, start, start.plus(1, ChronoUnit.HOURS));
-                done += 1;
+                successCount += 1;
             } catch (ClusterError | IOException e) {
                 continue; // Some calls may fail on a busy machine, which does no harm.
             }
         }
-        return done;
+        return successCount;
     }
 
     private static Round browserRound(TrainingBrowser browser, int student) {
@@ -92,7 +92,7 @@ final class TrainingLoad {
                 browser.signIn(student);
             }
             if (number % LEGACY_VISIT_INTERVAL == 0) {
-                browser.readSeparately();
+                browser.sendLegacyReads();
                 browser.reserveAndCancel(seat, start, end);
             } else {
                 browser.visit(start.plus(1, ChronoUnit.DAYS), end.plus(1, ChronoUnit.DAYS)); // ahead of the others

@@ -36,10 +36,11 @@ final class UpgradeCommand {
      * @param rows the rows of the text output
      * @param json the JSON output
      */
-    private record NodeAnswers(List<GetStatusResponse> statuses, List<List<String>> rows, JsonArray json) {
+    private record NodeResponses(List<GetStatusResponse> statuses, List<List<String>> rows, JsonArray json) {
 
-        boolean reportsHold(boolean held) {
-            return statuses.stream().anyMatch(status -> status.getLevelKnown() > 0 && status.getUpgradeHeld() == held);
+        boolean reportsHold(boolean isHeld) {
+            return statuses.stream()
+                    .anyMatch(status -> status.getLevelKnown() > 0 && status.getUpgradeHeld() == isHeld);
         }
     }
 
@@ -47,12 +48,12 @@ final class UpgradeCommand {
      * Returns whether the cluster is already at the highest level that any node supports. If so, it is too late to hold
      * the upgrade.
      */
-    static boolean isRaised(List<GetStatusResponse> statuses) {
-        int newest = statuses.stream()
+    static boolean isAtHighestLevel(List<GetStatusResponse> statuses) {
+        int highestLevel = statuses.stream()
                 .mapToInt(GetStatusResponse::getLevelKnown)
                 .max()
                 .orElse(0);
-        return newest > 0 && statuses.stream().anyMatch(status -> status.getLevel() == newest);
+        return highestLevel > 0 && statuses.stream().anyMatch(status -> status.getLevel() == highestLevel);
     }
 
     @Command(name = "status", description = "Shows the cluster's level and the highest level that each node supports.")
@@ -77,28 +78,28 @@ final class UpgradeCommand {
         return setHold(cluster, output, false);
     }
 
-    private int setHold(ClusterOptions cluster, Output output, boolean held) {
+    private int setHold(ClusterOptions cluster, Output output, boolean isHeld) {
         try (LibraryClient client = cluster.open()) {
-            NodeAnswers before = queryAll(client);
+            NodeResponses before = queryAll(client);
             if (before.statuses.stream().noneMatch(status -> status.getLevelKnown() > 0)) {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "no node that was asked is upgraded yet: none would remember it");
             }
-            if (held && isRaised(before.statuses)) {
+            if (isHeld && isAtHighestLevel(before.statuses)) {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "too late: the cluster has the newest level of its nodes already");
             }
-            client.submit(OPERATION_PREFIX + (held ? "hold" : "release"));
-            print(output, awaitChange(client, cluster.timeout(), held));
+            client.submit(OPERATION_PREFIX + (isHeld ? "hold" : "release"));
+            print(output, awaitChange(client, cluster.timeout(), isHeld));
             return ExitCode.OK.number();
         }
     }
 
     /** Waits until a node reports the new hold state, because the nodes may not have applied the change yet. */
-    private static NodeAnswers awaitChange(LibraryClient client, Duration timeout, boolean held) {
+    private static NodeResponses awaitChange(LibraryClient client, Duration timeout, boolean isHeld) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        NodeAnswers answers = queryAll(client);
-        while (!answers.reportsHold(held)) {
+        NodeResponses answers = queryAll(client);
+        while (!answers.reportsHold(isHeld)) {
             if (System.nanoTime() - deadline >= 0) {
                 throw new FatalCondition(ExitCode.CLUSTER_UNREACHABLE, "it was recorded, but no node shows it yet");
             }
@@ -108,8 +109,8 @@ final class UpgradeCommand {
         return answers;
     }
 
-    private static NodeAnswers queryAll(LibraryClient client) {
-        var answers = new NodeAnswers(new ArrayList<>(), new ArrayList<>(), new JsonArray());
+    private static NodeResponses queryAll(LibraryClient client) {
+        var answers = new NodeResponses(new ArrayList<>(), new ArrayList<>(), new JsonArray());
         answers.rows.add(List.of("NODE", "ADDRESS", "LEVEL", "KNOWS", "UPGRADE"));
         Optional<ClusterError> lastError = Optional.empty();
         for (NodeAddress node : client.nodes()) {
@@ -117,11 +118,11 @@ final class UpgradeCommand {
                 GetStatusResponse status = client.status(node, false);
                 answers.statuses.add(status);
                 answers.rows.add(row(node, status));
-                answers.json.add(StatusJson.level(node, status));
+                answers.json.add(StatusJson.levelJson(node, status));
             } catch (ClusterError e) {
                 lastError = Optional.of(e);
                 answers.rows.add(List.of("-", node.toString(), e.unreachable() ? "unreachable" : "refused"));
-                answers.json.add(StatusJson.failed(StatusResult.Failed.of(node, e)));
+                answers.json.add(StatusJson.failureJson(StatusResult.Failed.of(node, e)));
             }
         }
         if (answers.statuses.isEmpty() && lastError.isPresent()) {
@@ -139,7 +140,7 @@ final class UpgradeCommand {
                 status.getUpgradeHeld() ? "held" : "-");
     }
 
-    private static void print(Output output, NodeAnswers answers) {
+    private static void print(Output output, NodeResponses answers) {
         output.print(() -> TextTable.of(answers.rows), () -> answers.json);
     }
 }

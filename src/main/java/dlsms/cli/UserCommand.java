@@ -292,14 +292,14 @@ final class UserCommand {
             @Mixin PageReader pages,
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         try (LibraryClient client = cluster.open()) {
-            int issuer = client.call(
+            int issuerId = client.call(
                             AccountServiceGrpc.getGetUserMethod(),
                             GetUserRequest.newBuilder()
                                     .setUser(ReservationCommand.userReference(user))
                                     .build())
                     .getId();
             var request = ListUsersRequest.newBuilder()
-                    .setKeyIssuer(Integer.toString(issuer))
+                    .setKeyIssuer(Integer.toString(issuerId))
                     .setPageSize(pages.pageSize());
             List<User> programs = pages.read(
                     token -> client.call(
@@ -309,10 +309,10 @@ final class UserCommand {
                     ListUsersResponse::getNextPageToken);
             List<List<String>> rows = programs.stream()
                     .flatMap(program -> program.getKeysList().stream()
-                            .filter(key -> key.getIssuerId() == issuer)
+                            .filter(key -> key.getIssuerId() == issuerId)
                             .map(key -> List.of(
                                     program.getStudentId(),
-                                    role(program),
+                                    formatRole(program),
                                     key.getKind(),
                                     TimeText.format(key.getCreateTime()),
                                     TimeText.format(key.getExpireTime()))))
@@ -370,8 +370,8 @@ final class UserCommand {
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         var request = SignOutEverywhereRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
-            User now = client.call(AccountServiceGrpc.getSignOutEverywhereMethod(), request.build());
-            return print(output, now);
+            User updatedUser = client.call(AccountServiceGrpc.getSignOutEverywhereMethod(), request.build());
+            return print(output, updatedUser);
         }
     }
 
@@ -385,13 +385,13 @@ final class UserCommand {
                 Integer.toString(user.getId()),
                 user.getStudentId(),
                 user.getName(),
-                role(user),
+                formatRole(user),
                 user.getGroup().isEmpty() ? "-" : user.getGroup(),
                 TimeText.format(user.getCreateTime()),
-                mayReserve(user));
+                formatMayReserve(user));
     }
 
-    private static String mayReserve(User user) {
+    private static String formatMayReserve(User user) {
         if (user.getBlocked()) {
             return "no, blocked";
         }
@@ -404,14 +404,14 @@ final class UserCommand {
                         .collect(Collectors.joining());
     }
 
-    static <T> T parseChoice(String text, Map<String, T> known) {
-        return Optional.ofNullable(known.get(text.toLowerCase(Locale.ROOT)))
+    static <T> T parseChoice(String text, Map<String, T> choices) {
+        return Optional.ofNullable(choices.get(text.toLowerCase(Locale.ROOT)))
                 .orElseThrow(() -> new FatalCondition(
                         ExitCode.USAGE,
-                        "'" + text + "' is none of " + String.join(", ", new TreeSet<>(known.keySet()))));
+                        "'" + text + "' is none of " + String.join(", ", new TreeSet<>(choices.keySet()))));
     }
 
-    private static String role(User user) {
+    private static String formatRole(User user) {
         String staffRoleName = user.getStaffRole().name().toLowerCase(Locale.ROOT);
         if (user.getStaffBranchesCount() == 0) {
             return user.getStaffOfAllBranches()

@@ -22,10 +22,10 @@ final class VerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        DataTools.VerificationResult verified = DataTools.verify(data);
-        verified.lines().forEach(output::printLine);
-        output.printLine(verified.isValid() ? "nothing is damaged in " + data : "DAMAGED: " + data);
+        DataTools.VerificationResult result = DataTools.verify(data);
+        result.lines().forEach(output::printLine);
+        output.printLine(result.isValid() ? "nothing is damaged in " + data : "DAMAGED: " + data);
         output.end();
-        return (verified.isValid() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
+        return (result.isValid() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
     }
 }

@@ -30,26 +30,27 @@ final class WaitCommand implements Callable<Integer> {
     public Integer call() {
         try (LibraryClient client = cluster.open()) {
             long deadline = System.nanoTime() + cluster.timeout().toNanos();
-            List<NodeAddress> missing = notServing(client);
-            while (!missing.isEmpty()) {
+            List<NodeAddress> unreadyNodes = findUnreadyNodes(client);
+            while (!unreadyNodes.isEmpty()) {
                 if (System.nanoTime() - deadline >= 0) {
-                    throw new FatalCondition(ExitCode.CLUSTER_UNREACHABLE, "not serving yet: " + list(missing));
+                    throw new FatalCondition(
+                            ExitCode.CLUSTER_UNREACHABLE, "not serving yet: " + joinAddresses(unreadyNodes));
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-                missing = notServing(client);
+                unreadyNodes = findUnreadyNodes(client);
             }
             var json = new JsonObject();
             json.add("serving", Json.list(client.nodes(), node -> new JsonPrimitive(node.toString())));
-            output.print(() -> "serving: " + list(client.nodes()), () -> json);
+            output.print(() -> "serving: " + joinAddresses(client.nodes()), () -> json);
             return ExitCode.OK.number();
         }
     }
 
-    private static List<NodeAddress> notServing(LibraryClient client) {
+    private static List<NodeAddress> findUnreadyNodes(LibraryClient client) {
         return client.nodes().stream().filter(node -> !client.serves(node)).toList();
     }
 
-    private static String list(List<NodeAddress> nodes) {
+    private static String joinAddresses(List<NodeAddress> nodes) {
         return nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
     }
 }

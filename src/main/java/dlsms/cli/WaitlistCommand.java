@@ -120,19 +120,19 @@ final class WaitlistCommand {
                 Integer.toString(entry.getUserId()),
                 entry.getBranch(),
                 number(entry.getSeatId()),
-                time(entry.hasDesiredTime(), entry.getDesiredTime()),
-                time(entry.hasDesiredEndTime(), entry.getDesiredEndTime()),
+                timeOrDash(entry.hasDesiredTime(), entry.getDesiredTime()),
+                timeOrDash(entry.hasDesiredEndTime(), entry.getDesiredEndTime()),
                 number(entry.getPlace()),
-                time(entry.hasNotifyTime(), entry.getNotifyTime()),
+                timeOrDash(entry.hasNotifyTime(), entry.getNotifyTime()),
                 number(entry.getOfferedSeatId()),
-                time(entry.hasOfferEndTime(), entry.getOfferEndTime()));
+                timeOrDash(entry.hasOfferEndTime(), entry.getOfferEndTime()));
     }
 
     private static String number(int number) {
         return number == 0 ? "-" : Integer.toString(number);
     }
 
-    private static String time(boolean present, Timestamp time) {
+    private static String timeOrDash(boolean present, Timestamp time) {
         return present ? TimeText.format(time) : "-";
     }
 }

@@ -64,7 +64,7 @@ final class WebhookCommand {
             @Parameters(paramLabel = "NAME", description = "up to 50 letters, digits and hyphens") String name,
             @Parameters(paramLabel = "URL", description = "the URL that receives the messages") String url,
             @Mixin AddOptions choices) {
-        var request = choices.request().setName(name).setUrl(url).build();
+        var request = choices.toRequest().setName(name).setUrl(url).build();
         try (LibraryClient client = cluster.open()) {
             Webhook added = client.call(MessageQueueServiceGrpc.getCreateWebhookMethod(), request);
             output.print(added::getSecret, () -> Json.of(added));
@@ -97,7 +97,7 @@ final class WebhookCommand {
                 description = "file with a bearer token that the receiver requires. An empty file removes the token")
         private Optional<String> token = Optional.empty();
 
-        CreateWebhookRequest.Builder request() {
+        CreateWebhookRequest.Builder toRequest() {
             var request = CreateWebhookRequest.newBuilder().addAllExtraKinds(kinds);
             ownActions.ifPresent(request::setOwnActions);
             token.ifPresent(request::setToken);
@@ -125,8 +125,8 @@ final class WebhookCommand {
             @Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
         var request = DeleteWebhookRequest.newBuilder().setWebhook(name).build();
         try (LibraryClient client = cluster.open()) {
-            var done = client.call(MessageQueueServiceGrpc.getDeleteWebhookMethod(), request);
-            output.print(() -> "removed " + name, () -> Json.of(done));
+            var response = client.call(MessageQueueServiceGrpc.getDeleteWebhookMethod(), request);
+            output.print(() -> "removed " + name, () -> Json.of(response));
             return ExitCode.OK.number();
         }
     }

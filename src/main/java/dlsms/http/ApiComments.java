@@ -35,18 +35,18 @@ final class ApiComments {
     }
 
     /** Returns the comment of the named element, or an empty string if it has none. */
-    String of(String fullName) {
+    String commentOf(String fullName) {
         return comments.getOrDefault(fullName, "");
     }
 
     private void add(FileDescriptorProto file) {
-        Map<List<Integer>, String> byPath = file.getSourceCodeInfo().getLocationList().stream()
+        Map<List<Integer>, String> commentsByPath = file.getSourceCodeInfo().getLocationList().stream()
                 .filter(Location::hasLeadingComments)
                 .collect(Collectors.toMap(Location::getPathList, ApiComments::text, (one, other) -> one));
-        var fileScope = new Scope(byPath, file.getPackage(), List.of());
+        var fileScope = new ProtoElement(commentsByPath, file.getPackage(), List.of());
         for (int i = 0; i < file.getServiceCount(); i++) {
             ServiceDescriptorProto service = file.getService(i);
-            Scope scope = fileScope.child(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
+            ProtoElement scope = fileScope.child(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
             for (int j = 0; j < service.getMethodCount(); j++) {
                 scope.child(
                         ServiceDescriptorProto.METHOD_FIELD_NUMBER,
@@ -62,8 +62,8 @@ final class ApiComments {
         }
     }
 
-    private void add(Scope parent, int fieldNumber, int index, DescriptorProto message) {
-        Scope scope = parent.child(fieldNumber, index, message.getName());
+    private void add(ProtoElement parent, int fieldNumber, int index, DescriptorProto message) {
+        ProtoElement scope = parent.child(fieldNumber, index, message.getName());
         for (int i = 0; i < message.getFieldCount(); i++) {
             scope.child(
                     DescriptorProto.FIELD_FIELD_NUMBER, i, message.getField(i).getName());
@@ -76,8 +76,8 @@ final class ApiComments {
         }
     }
 
-    private static void add(Scope parent, int fieldNumber, int index, EnumDescriptorProto type) {
-        Scope values = parent.child(fieldNumber, index, type.getName());
+    private static void add(ProtoElement parent, int fieldNumber, int index, EnumDescriptorProto type) {
+        ProtoElement values = parent.child(fieldNumber, index, type.getName());
         for (int i = 0; i < type.getValueCount(); i++) {
             values.child(
                     EnumDescriptorProto.VALUE_FIELD_NUMBER, i, type.getValue(i).getName());
@@ -89,23 +89,23 @@ final class ApiComments {
     }
 
     /** A named protobuf element, such as a service or message, that may contain other elements. */
-    private final class Scope {
+    private final class ProtoElement {
 
-        private final Map<List<Integer>, String> byPath;
+        private final Map<List<Integer>, String> commentsByPath;
         private final String name;
         private final List<Integer> path;
 
-        Scope(Map<List<Integer>, String> byPath, String name, List<Integer> path) {
-            this.byPath = byPath;
+        ProtoElement(Map<List<Integer>, String> commentsByPath, String name, List<Integer> path) {
+            this.commentsByPath = commentsByPath;
             this.name = name;
             this.path = path;
-            comments.put(name, byPath.getOrDefault(path, ""));
+            comments.put(name, commentsByPath.getOrDefault(path, ""));
         }
 
-        Scope child(int fieldNumber, int index, String childName) {
+        ProtoElement child(int fieldNumber, int index, String childName) {
             var childPath = new java.util.ArrayList<>(path);
             childPath.addAll(List.of(fieldNumber, index));
-            return new Scope(byPath, name + "." + childName, List.copyOf(childPath));
+            return new ProtoElement(commentsByPath, name + "." + childName, List.copyOf(childPath));
         }
     }
 }

@@ -35,39 +35,39 @@ final class ApiRoutes {
     private static final String JSON = "application/json";
 
     private final DirectCalls calls;
-    private final MethodCaller methods;
-    private final MethodCaller methodsForOldClients;
+    private final MethodCaller methodCaller;
+    private final MethodCaller oldClientCaller;
     private final OldClients oldClients;
     private final LocalTimeResolver timeResolver;
 
     ApiRoutes(DirectCalls calls, LocalTimeResolver timeResolver, OldClients oldClients) {
         this.calls = calls;
-        this.methods = new MethodCaller(calls);
-        this.methodsForOldClients = MethodCaller.of(calls, oldClients);
+        this.methodCaller = new MethodCaller(calls);
+        this.oldClientCaller = MethodCaller.of(calls, oldClients);
         this.oldClients = oldClients;
         this.timeResolver = timeResolver;
     }
 
-    List<Route> all() {
+    List<Route> createRoutes() {
         return HttpBinding.all().stream()
-                .map(binding -> new Route(binding, (context, path) -> call(binding, context, path)))
+                .map(binding -> new Route(binding, (context, pathParameters) -> call(binding, context, pathParameters)))
                 .toList();
     }
 
-    private void call(HttpBinding binding, RoutingContext context, Map<String, String> path) {
+    private void call(HttpBinding binding, RoutingContext context, Map<String, String> pathParameters) {
         if (!binding.body().isEmpty() && hasNonJsonBody(context)) {
             String text = "The body must be JSON, with Content-Type: " + JSON;
             Responses.sendProblem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
             return;
         }
         var hasLocalTime = new AtomicBoolean();
-        parseOrRefuse(binding, context, path, time -> {
+        parseOrRefuse(binding, context, pathParameters, time -> {
                     hasLocalTime.set(true);
-                    return Times.IN_UTC.apply(time);
+                    return Times.ASSUME_UTC.apply(time);
                 })
                 .ifPresent(request -> {
                     if (hasLocalTime.get()) {
-                        reparseInLocalZone(binding, context, path, request);
+                        reparseInLocalZone(binding, context, pathParameters, request);
                     } else {
                         call(binding, context, request);
                     }
@@ -79,13 +79,14 @@ final class ApiRoutes {
      * known only after the first parse.
      */
     private void reparseInLocalZone(
-            HttpBinding binding, RoutingContext context, Map<String, String> path, Message request) {
+            HttpBinding binding, RoutingContext context, Map<String, String> pathParameters, Message request) {
         Context eventLoop = context.vertx().getOrCreateContext();
-        timeResolver.forSubject(RequestSubjects.of(request))
+        timeResolver
+                .forSubject(RequestSubjects.of(request))
                 .thenAccept(result -> eventLoop.runOnContext(nothing -> {
                     switch (result) {
                         case Result.Ok<Function<LocalDateTime, Instant>>(var clock, var ignored) ->
-                            parseOrRefuse(binding, context, path, clock)
+                            parseOrRefuse(binding, context, pathParameters, clock)
                                     .ifPresent(reparsed -> call(binding, context, reparsed));
                         case Result.Failed<Function<LocalDateTime, Instant>>(Failure failure, var ignored) ->
                             Responses.sendProblem(context, Problem.of(failure));
@@ -97,23 +98,23 @@ final class ApiRoutes {
     private Optional<Message> parseOrRefuse(
             HttpBinding binding,
             RoutingContext context,
-            Map<String, String> path,
+            Map<String, String> pathParameters,
             Function<LocalDateTime, Instant> localTimeResolver) {
         try {
-            return Optional.of(buildRequest(binding, context, path, localTimeResolver));
+            return Optional.of(buildRequest(binding, context, pathParameters, localTimeResolver));
         } catch (BadInputException e) {
             Responses.sendProblem(context, ProblemJson.of(e));
             return Optional.empty();
         }
     }
 
-    private void call(HttpBinding binding, RoutingContext context, Message sent) {
-        Message request = AccountLinkCookie.addTokenTo(context, sent);
+    private void call(HttpBinding binding, RoutingContext context, Message originalRequest) {
+        Message request = AccountLinkCookie.addTokenTo(context, originalRequest);
         SessionCookie.prepare(context, request);
-        if (OldClients.isSenderOf(context.request())) {
+        if (OldClients.isFromOldClient(context.request())) {
             callForOldClient(binding, context, request);
         } else {
-            methods.call(binding, 200, context, () -> request);
+            methodCaller.call(binding, 200, context, () -> request);
         }
     }
 
@@ -125,23 +126,23 @@ final class ApiRoutes {
                     BookingRulesServiceGrpc.getListBookingRulesMethod().getFullMethodName(),
                     ListBookingRulesRequest.getDefaultInstance(),
                     context,
-                    list -> methodsForOldClients.call(
+                    list -> oldClientCaller.call(
                             binding,
                             200,
                             context,
                             () -> oldClients.withHiddenRules(rules, (ListBookingRulesResponse) list)),
                     problem -> Responses.sendProblem(context, problem));
         } else {
-            methodsForOldClients.call(binding, 200, context, () -> request);
+            oldClientCaller.call(binding, 200, context, () -> request);
         }
     }
 
     private Message buildRequest(
             HttpBinding binding,
             RoutingContext context,
-            Map<String, String> path,
+            Map<String, String> pathParameters,
             Function<LocalDateTime, Instant> localTimeResolver) {
-        Message.Builder message = methods.emptyRequest(binding);
+        Message.Builder message = methodCaller.emptyRequest(binding);
         var reader = new RequestReader(message, localTimeResolver);
         reader.readBody(context, binding);
         if (context.request().query() != null) {
@@ -152,15 +153,15 @@ final class ApiRoutes {
                 reader.readParameter(name, texts);
             }
         }
-        path.forEach((field, text) -> reader.readParameter(field, List.of(text)));
+        pathParameters.forEach((field, text) -> reader.readParameter(field, List.of(text)));
         binding.resumeField().ifPresent(field -> setResumePosition(context.request(), message, field));
         return message.build();
     }
 
     private static void setResumePosition(HttpServerRequest request, Message.Builder message, FieldDescriptor field) {
-        String last = request.getHeader(LAST_EVENT_ID);
-        if (last != null && !last.isEmpty()) {
-            message.setField(field, FieldValues.parse(field, LAST_EVENT_ID, last));
+        String lastEventId = request.getHeader(LAST_EVENT_ID);
+        if (lastEventId != null && !lastEventId.isEmpty()) {
+            message.setField(field, FieldValues.parse(field, LAST_EVENT_ID, lastEventId));
         }
     }
 

@@ -20,18 +20,19 @@ final class BodyPart {
 
     private static final int STORED_HEADER_BYTES = 5;
 
-    private final byte[] plain;
+    private final byte[] uncompressed;
     private final LazyValue<byte[]> deflated;
     private final LazyValue<byte[]> hash;
 
-    BodyPart(byte[] plain) {
-        this.plain = plain;
-        deflated = new LazyValue<>(() -> plain.length < COMPRESSION_BYTES_MIN ? storedBlock(plain) : compress(plain));
-        hash = new LazyValue<>(() -> Sha256.digest().digest(plain));
+    BodyPart(byte[] uncompressed) {
+        this.uncompressed = uncompressed;
+        deflated = new LazyValue<>(
+                () -> uncompressed.length < COMPRESSION_BYTES_MIN ? storedBlock(uncompressed) : compress(uncompressed));
+        hash = new LazyValue<>(() -> Sha256.digest().digest(uncompressed));
     }
 
-    byte[] plain() {
-        return plain;
+    byte[] uncompressed() {
+        return uncompressed;
     }
 
     /** Returns deflate blocks that end at a byte boundary. None is marked as the last. */
@@ -41,25 +42,25 @@ final class BodyPart {
 
     /** Returns the input for the ETag: the hash of a long part, or a short part itself. */
     byte[] fingerprint() {
-        return plain.length < COMPRESSION_BYTES_MIN ? plain : hash.get();
+        return uncompressed.length < COMPRESSION_BYTES_MIN ? uncompressed : hash.get();
     }
 
     /** Returns a block without compression (RFC 1951, 3.2.4). */
-    private static byte[] storedBlock(byte[] plain) {
-        return ByteBuffer.allocate(STORED_HEADER_BYTES + plain.length)
+    private static byte[] storedBlock(byte[] uncompressed) {
+        return ByteBuffer.allocate(STORED_HEADER_BYTES + uncompressed.length)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put((byte) 0)
-                .putShort((short) plain.length)
-                .putShort((short) ~plain.length)
-                .put(plain)
+                .putShort((short) uncompressed.length)
+                .putShort((short) ~uncompressed.length)
+                .put(uncompressed)
                 .array();
     }
 
     /** Like {@link #deflated}, but compresses at any length. */
-    static byte[] compress(byte[] plain) {
+    static byte[] compress(byte[] uncompressed) {
         try (var deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true)) {
-            deflater.setInput(plain);
-            byte[] bytes = new byte[plain.length / 8 + 512];
+            deflater.setInput(uncompressed);
+            byte[] bytes = new byte[uncompressed.length / 8 + 512];
             int size = deflater.deflate(bytes, 0, bytes.length, Deflater.SYNC_FLUSH);
             while (size == bytes.length) { // a full buffer means that more output may follow
                 bytes = Arrays.copyOf(bytes, 2 * bytes.length);

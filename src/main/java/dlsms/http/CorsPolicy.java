@@ -18,10 +18,10 @@ final class CorsPolicy {
     /** The only endpoint that returns no personal data. Any site may read its response, and proxies may cache it. */
     static final String FREE_SEATS_PATH = "/v1/free";
 
-    private final List<String> origins;
+    private final List<String> allowedOrigins;
 
-    CorsPolicy(List<String> origins) {
-        this.origins = origins;
+    CorsPolicy(List<String> allowedOrigins) {
+        this.allowedOrigins = allowedOrigins;
     }
 
     void handle(RoutingContext context) {
@@ -33,7 +33,7 @@ final class CorsPolicy {
         }
         HttpServerResponse response = context.response().putHeader("Vary", "Origin");
         String origin = request.getHeader("Origin");
-        if (origin == null || !origins.contains(origin)) {
+        if (origin == null || !allowedOrigins.contains(origin)) {
             context.next();
             return;
         }

@@ -35,8 +35,8 @@ final class ErrorPage {
 
     /** Enables HTML error pages for the request if it is a browser navigation. */
     void enableForBrowser(RoutingContext context) {
-        String accepted = context.request().getHeader(HttpHeaders.ACCEPT);
-        if (accepted != null && BROWSER_ACCEPT_HEADER.matcher(accepted).lookingAt()) {
+        String acceptHeader = context.request().getHeader(HttpHeaders.ACCEPT);
+        if (acceptHeader != null && BROWSER_ACCEPT_HEADER.matcher(acceptHeader).lookingAt()) {
             context.put(CONTEXT_KEY, this);
         }
     }
@@ -53,10 +53,10 @@ final class ErrorPage {
                 .choose(PageTemplates.preferredLanguages(context));
         String page = HTML.formatted(
                 Html.escape(language.tag()),
-                text(language, "language:direction"),
-                text(language, "app:name"),
-                text(language, status == 404 ? "app:not-found" : "app:not-shown"),
-                text(language, "app:start-page"),
+                escapedText(language, "language:direction"),
+                escapedText(language, "app:name"),
+                escapedText(language, status == 404 ? "app:not-found" : "app:not-shown"),
+                escapedText(language, "app:start-page"),
                 status,
                 Html.escape(detail));
         context.response()
@@ -65,7 +65,7 @@ final class ErrorPage {
         Responses.send(context, status, StaticPages.contentType("error.html"), ResponseBody.of(page));
     }
 
-    private static String text(Language language, String key) {
+    private static String escapedText(Language language, String key) {
         return Html.escape(language.texts().get(key).defaultForm());
     }
 }

@@ -25,7 +25,7 @@ final class FieldCache {
     private static final int FIELD_BYTES_MAX = 128 << 10;
 
     // Guarded by this.
-    private final LinkedHashMap<FieldValue, BodyPart> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<FieldValue, BodyPart> cachedParts = new LinkedHashMap<>(16, 0.75f, true);
     private int cachedBytes;
 
     /** A field with its values in the wire format. */
@@ -49,30 +49,30 @@ final class FieldCache {
     ResponseBody encode(Message message) {
         return message.getSerializedSize() < FIELD_BYTES_MIN
                 ? ResponseBody.of(message)
-                : new ResponseBody(parts(message));
+                : new ResponseBody(encodeParts(message));
     }
 
-    List<BodyPart> parts(Message message) {
+    List<BodyPart> encodeParts(Message message) {
         byte[] wire = message.toByteArray();
         var parts = new ArrayList<BodyPart>();
-        JsonBytes uncached = new JsonBytes().add('{');
+        JsonBytes uncachedJson = new JsonBytes().add('{');
         int from = 0;
         for (JsonPrinter.Field field : JsonPrinter.fields(message.getDescriptorForType())) {
-            int to = endOf(field, wire, from);
+            int to = findFieldEnd(field, wire, from);
             if (to - from < FIELD_BYTES_MIN || to - from > FIELD_BYTES_MAX) {
-                JsonPrinter.print(field, wire, from, to, uncached);
+                JsonPrinter.print(field, wire, from, to, uncachedJson);
             } else {
-                parts.add(new BodyPart(uncached.take()));
+                parts.add(new BodyPart(uncachedJson.takeBytes()));
                 parts.add(cachedPart(new FieldValue(field, Arrays.copyOfRange(wire, from, to))));
-                uncached.add(',');
+                uncachedJson.add(',');
             }
             from = to;
         }
-        parts.add(new BodyPart(uncached.close('}').take()));
+        parts.add(new BodyPart(uncachedJson.closeWith('}').takeBytes()));
         return parts;
     }
 
-    private static int endOf(JsonPrinter.Field field, byte[] wire, int from) {
+    private static int findFieldEnd(JsonPrinter.Field field, byte[] wire, int from) {
         CodedInputStream in = CodedInputStream.newInstance(wire, from, wire.length - from);
         int end = from;
         try {
@@ -87,16 +87,16 @@ final class FieldCache {
     }
 
     private synchronized BodyPart cachedPart(FieldValue content) {
-        BodyPart known = cached.get(content);
-        if (known != null) {
-            return known;
+        BodyPart existingPart = cachedParts.get(content);
+        if (existingPart != null) {
+            return existingPart;
         }
         JsonBytes json = JsonPrinter.print(content.field(), content.wire(), 0, content.wire().length, new JsonBytes());
-        var part = new BodyPart(json.dropComma().take());
-        cached.put(content, part);
-        cachedBytes += part.plain().length;
+        var part = new BodyPart(json.dropTrailingComma().takeBytes());
+        cachedParts.put(content, part);
+        cachedBytes += part.uncompressed().length;
         while (cachedBytes > CACHED_BYTES_MAX) {
-            cachedBytes -= cached.pollFirstEntry().getValue().plain().length;
+            cachedBytes -= cachedParts.pollFirstEntry().getValue().uncompressed().length;
         }
         return part;
     }

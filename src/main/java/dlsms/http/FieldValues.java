@@ -47,7 +47,7 @@ public final class FieldValues {
      * @throws BadInputException if the text is not valid for the field
      */
     public static Object parse(FieldDescriptor field, String name, String text) {
-        return parse(field, name, text, Times.IN_UTC);
+        return parse(field, name, text, Times.ASSUME_UTC);
     }
 
     /**
@@ -105,9 +105,9 @@ public final class FieldValues {
 
     static ByteString parseBytes(String name, String text) {
         try {
-            String standard =
+            String standardBase64 =
                     WHITESPACE.matcher(text).replaceAll("").replace('-', '+').replace('_', '/');
-            return ByteString.copyFrom(Base64.getDecoder().decode(standard));
+            return ByteString.copyFrom(Base64.getDecoder().decode(standardBase64));
         } catch (IllegalArgumentException e) {
             throw new BadInputException(name, name + " is not in Base64: " + abbreviate(text));
         }
@@ -126,11 +126,11 @@ public final class FieldValues {
         if (value != null && value.getNumber() != 0) {
             return value;
         }
-        String known = field.getEnumType().getValues().stream()
+        String allowedValues = field.getEnumType().getValues().stream()
                 .filter(each -> each.getNumber() != 0)
                 .map(EnumValueDescriptor::getName)
                 .collect(Collectors.joining(", "));
-        throw new BadInputException(name, name + " is one of " + known + ", not " + abbreviate(text));
+        throw new BadInputException(name, name + " is one of " + allowedValues + ", not " + abbreviate(text));
     }
 
     private static Object parseMessage(

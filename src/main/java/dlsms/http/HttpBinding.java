@@ -95,9 +95,9 @@ public record HttpBinding(
 
     /** Returns whether the method uses a request id to deduplicate retries. Cluster operations don't. */
     boolean takesRequestId() {
-        boolean changes =
+        boolean changesState =
                 rule().getEffect() == MethodRule.Effect.WRITES || rule().getEffect() == MethodRule.Effect.OPERATES;
-        return changes && verb != HttpMethod.GET && rule().getPermission() != MethodRule.Permission.OPERATE;
+        return changesState && verb != HttpMethod.GET && rule().getPermission() != MethodRule.Permission.OPERATE;
     }
 
     /** Returns whether a call may take longer than a minute. */

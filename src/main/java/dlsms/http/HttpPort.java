@@ -89,9 +89,9 @@ public final class HttpPort implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
 
     private final Vertx vertx = Vertx.vertx(options());
-    private final Map<String, Supplier<Page>> pages;
+    private final Map<String, Supplier<Page>> monitoringPages;
     private final Gate gate;
-    private final AtomicInteger randomPorts = new AtomicInteger();
+    private final AtomicInteger randomPortCounter = new AtomicInteger();
     private final int port;
 
     /** Connections that have not sent a request yet. */
@@ -106,10 +106,11 @@ public final class HttpPort implements AutoCloseable {
      *
      * @throws IOException if the port can't be opened
      */
-    public HttpPort(InetSocketAddress address, Map<String, Supplier<Page>> pages, Gate gate) throws IOException {
-        this.pages = pages;
+    public HttpPort(InetSocketAddress address, Map<String, Supplier<Page>> monitoringPages, Gate gate)
+            throws IOException {
+        this.monitoringPages = monitoringPages;
         this.gate = gate;
-        router = monitoringOnly("The node is still starting");
+        router = monitoringOnlyRouter("The node is still starting");
         port = listen(HttpServerOptions::new, address).getFirst().actualPort();
     }
 
@@ -174,9 +175,10 @@ public final class HttpPort implements AutoCloseable {
      * them.
      */
     private List<HttpServer> listen(Supplier<HttpServerOptions> options, InetSocketAddress address) throws IOException {
-        SocketAddress shared = address.getPort() == 0
+        SocketAddress sharedAddress = address.getPort() == 0
                 ? SocketAddress.sharedRandomPort(
-                        randomPorts.incrementAndGet(), address.getAddress().getHostAddress())
+                        randomPortCounter.incrementAndGet(),
+                        address.getAddress().getHostAddress())
                 : SocketAddress.inetSocketAddress(address);
         List<HttpServer> servers = Stream.generate(() -> createServer(options.get()))
                 .limit(EVENT_LOOP_COUNT)
@@ -186,7 +188,7 @@ public final class HttpPort implements AutoCloseable {
         await(vertx.deployVerticle(
                 () -> {
                     HttpServer next = rest.next();
-                    return context -> next.listen(shared);
+                    return context -> next.listen(sharedAddress);
                 },
                 new DeploymentOptions().setInstances(EVENT_LOOP_COUNT)));
         return servers;
@@ -210,23 +212,24 @@ public final class HttpPort implements AutoCloseable {
      *
      * @param extraRoutes creates the routes that other packages contribute
      * @param timeResolver converts times that have no zone
-     * @param origins the other sites whose pages may call the API with a token
-     * @param signIn adds the routes for signing in and out
+     * @param allowedOrigins the other sites whose pages may call the API with a token
+     * @param signInRoutes adds the routes for signing in and out
      */
     public void open(
             DirectCalls calls,
             Function<DirectCalls, List<Route>> extraRoutes,
             LocalTimeResolver timeResolver,
-            List<String> origins,
-            Consumer<Router> signIn,
+            List<String> allowedOrigins,
+            Consumer<Router> signInRoutes,
             Supplier<Translations> translations,
             OldClients oldClients) {
         errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
-                    new ApiRoutes(calls, timeResolver, oldClients).all().stream(), extraRoutes.apply(calls).stream());
-            Router apiRouter = apiRouter(routes.toList(), calls, origins, translations);
-            signIn.accept(apiRouter);
+                    new ApiRoutes(calls, timeResolver, oldClients).createRoutes().stream(),
+                    extraRoutes.apply(calls).stream());
+            Router apiRouter = newApiRouter(routes.toList(), calls, allowedOrigins, translations);
+            signInRoutes.accept(apiRouter);
             return apiRouter;
         });
     }
@@ -241,20 +244,20 @@ public final class HttpPort implements AutoCloseable {
         return router.get();
     }
 
-    private Router apiRouter(
-            List<Route> routes, DirectCalls calls, List<String> origins, Supplier<Translations> translations) {
-        Router apiRouter = router();
+    private Router newApiRouter(
+            List<Route> routes, DirectCalls calls, List<String> allowedOrigins, Supplier<Translations> translations) {
+        Router apiRouter = newBaseRouter();
         var table = new RouteTable(routes);
         var texts = new PageTexts(translations);
         var templates = new PageTemplates(translations);
         new PageBundles(translations, texts, templates).addTo(apiRouter);
         texts.addTo(apiRouter);
         new StaticPages(templates).addTo(apiRouter);
-        if (!origins.isEmpty()) {
-            handleCalls(apiRouter, new CorsPolicy(origins)::handle);
+        if (!allowedOrigins.isEmpty()) {
+            addApiHandler(apiRouter, new CorsPolicy(allowedOrigins)::handle);
         }
-        handleCalls(apiRouter, new RequestBodies(gate, calls, routes)::read);
-        handleCalls(apiRouter, context -> dispatchUnlessForged(context, table, calls));
+        addApiHandler(apiRouter, new RequestBodies(gate, calls, routes)::read);
+        addApiHandler(apiRouter, context -> dispatchUnlessForged(context, table, calls));
         apiRouter.errorHandler(404, context -> refuseUnrouted(context, table.allowedMethods(context.normalizedPath())));
         apiRouter.errorHandler(405, context -> refuseUnrouted(context, "GET, HEAD"));
         apiRouter.get("/v1/openapi.json").handler(new OpenApiPage()::handle);
@@ -264,7 +267,7 @@ public final class HttpPort implements AutoCloseable {
 
     // Adds a handler for API calls. The route matches every path, so it must be ordered before the path-specific
     // routes. Otherwise Vert.x would answer 404 instead of 405 for a wrong HTTP method on those paths.
-    private static void handleCalls(Router router, Handler<RoutingContext> handler) {
+    private static void addApiHandler(Router router, Handler<RoutingContext> handler) {
         router.route().order(StaticPages.ROUTE_ORDER).handler(context -> {
             String path = context.normalizedPath();
             int end = path.indexOf('/', 1);
@@ -276,15 +279,15 @@ public final class HttpPort implements AutoCloseable {
         });
     }
 
-    /** @param allowed the HTTP methods that the path supports; empty if the path is unknown */
-    private static void refuseUnrouted(RoutingContext context, String allowed) {
+    /** @param allowedMethods the HTTP methods that the path supports; empty if the path is unknown */
+    private static void refuseUnrouted(RoutingContext context, String allowedMethods) {
         // An unknown custom method (":name") matches other routes as part of an id, but should still get 404.
-        boolean isAction = context.request().method() == HttpMethod.POST
+        boolean isCustomMethod = context.request().method() == HttpMethod.POST
                 && CUSTOM_METHOD_PATH.matcher(context.request().path()).matches();
-        if (allowed.isEmpty() || isAction) {
+        if (allowedMethods.isEmpty() || isCustomMethod) {
             sendError(context, 404);
         } else {
-            context.response().putHeader("Allow", allowed);
+            context.response().putHeader("Allow", allowedMethods);
             sendError(context, 405);
         }
     }
@@ -293,20 +296,20 @@ public final class HttpPort implements AutoCloseable {
      * Answers all further API calls with 503, so that callers use another node. The monitoring pages stay available.
      */
     public void refuseNewCalls() {
-        router = monitoringOnly("The node is stopping");
+        router = monitoringOnlyRouter("The node is stopping");
     }
 
     /** Returns a router that serves only the monitoring pages and answers all other requests with 503. */
-    private Supplier<Router> monitoringOnly(String message) {
-        Router statusRouter = router();
+    private Supplier<Router> monitoringOnlyRouter(String message) {
+        Router statusRouter = newBaseRouter();
         statusRouter.route().handler(context -> Responses.sendProblem(context, 503, "NOT_READY", message));
         return () -> statusRouter;
     }
 
-    private Router router() {
+    private Router newBaseRouter() {
         Router next = Router.router(vertx);
         next.route().order(Integer.MIN_VALUE).handler(this::beginRequest);
-        pages.forEach((path, page) -> next.route(path)
+        monitoringPages.forEach((path, page) -> next.route(path)
                 .method(HttpMethod.GET)
                 .method(HttpMethod.HEAD)
                 .handler(context -> sendPage(context, page.get())));
@@ -338,13 +341,13 @@ public final class HttpPort implements AutoCloseable {
         Permit permit = gate.acquireConnection(RemoteAddress.of(connection.remoteAddress()));
         awaitingFirstRequest.add(connection);
         // A separate timer is needed, because the idle timeout misses clients that send headers one byte at a time.
-        long timer = vertx.setTimer(REQUEST_TIMEOUT_MILLIS, late -> {
+        long timerId = vertx.setTimer(REQUEST_TIMEOUT_MILLIS, late -> {
             if (awaitingFirstRequest.contains(connection)) {
                 connection.close();
             }
         });
         connection.closeHandler(closed -> {
-            vertx.cancelTimer(timer);
+            vertx.cancelTimer(timerId);
             awaitingFirstRequest.remove(connection);
             permit.release();
         });
@@ -381,7 +384,7 @@ public final class HttpPort implements AutoCloseable {
             calls.logRefusal(
                     "none",
                     problem,
-                    MethodCaller.caller(context, context.vertx().getOrCreateContext()));
+                    MethodCaller.callerOf(context, context.vertx().getOrCreateContext()));
             Responses.sendProblem(context, 403, problem.reason(), text);
         } else {
             routes.dispatch(context);

@@ -40,11 +40,11 @@ final class JsonBytes {
     }
 
     /** Ends an object or a list. The bracket replaces the comma after the last member. */
-    JsonBytes close(char bracket) {
-        return dropComma().add(bracket);
+    JsonBytes closeWith(char bracket) {
+        return dropTrailingComma().add(bracket);
     }
 
-    JsonBytes dropComma() {
+    JsonBytes dropTrailingComma() {
         if (bytes[size - 1] == ',') {
             size -= 1;
         }
@@ -59,18 +59,18 @@ final class JsonBytes {
     /** Adds a string. Characters that are special in HTML or JavaScript are escaped too. */
     void addEscaped(byte[] utf8, int from, int to) {
         add('"');
-        int copied = from;
+        int copiedUpTo = from;
         for (int at = from; at < to; at++) {
             int next = utf8[at] & 0xff;
             if (isSpecial(next)) {
-                add(utf8, copied, at).add(escape(next));
-                copied = at + 1;
+                add(utf8, copiedUpTo, at).add(escape(next));
+                copiedUpTo = at + 1;
             } else if (next == 0xe2 && utf8[at + 1] == (byte) 0x80 && (utf8[at + 2] & 0xfe) == 0xa8) {
-                add(utf8, copied, at).add(escape(0x2028 + (utf8[at + 2] & 1))); // the line and paragraph separators
-                copied = at + 3;
+                add(utf8, copiedUpTo, at).add(escape(0x2028 + (utf8[at + 2] & 1))); // the line and paragraph separators
+                copiedUpTo = at + 3;
             }
         }
-        add(utf8, copied, to).add('"');
+        add(utf8, copiedUpTo, to).add('"');
     }
 
     private static boolean isSpecial(int character) {
@@ -123,7 +123,7 @@ final class JsonBytes {
     }
 
     /** Returns the contents and clears the buffer. */
-    byte[] take() {
+    byte[] takeBytes() {
         byte[] text = Arrays.copyOf(bytes, size);
         size = 0;
         return text;

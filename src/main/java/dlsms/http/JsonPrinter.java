@@ -25,9 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class JsonPrinter {
 
-    private static final Map<Descriptor, List<Field>> FIELDS = new ConcurrentHashMap<>();
+    private static final Map<Descriptor, List<Field>> FIELDS_BY_TYPE = new ConcurrentHashMap<>();
 
-    private final byte[] wire;
+    private final byte[] wireBytes;
     private final int offset;
     private final CodedInputStream in;
     private final JsonBytes out;
@@ -42,7 +42,7 @@ final class JsonPrinter {
         private final FieldDescriptor.Type type;
         private final boolean isRepeated;
         private final byte[] key;
-        private final byte[] whenAbsent;
+        private final byte[] defaultJson;
 
         private Field(FieldDescriptor field) {
             descriptor = field;
@@ -51,7 +51,8 @@ final class JsonPrinter {
             isRepeated = field.isRepeated();
             String name = "\"" + field.getName() + "\":";
             key = name.getBytes(StandardCharsets.UTF_8);
-            whenAbsent = (field.hasPresence() ? "" : name + defaultValue(field) + ",").getBytes(StandardCharsets.UTF_8);
+            defaultJson =
+                    (field.hasPresence() ? "" : name + defaultValue(field) + ",").getBytes(StandardCharsets.UTF_8);
         }
 
         int number() {
@@ -71,28 +72,28 @@ final class JsonPrinter {
         }
     }
 
-    private JsonPrinter(byte[] wire, int from, int to, JsonBytes out) {
-        this.wire = wire;
+    private JsonPrinter(byte[] wireBytes, int from, int to, JsonBytes out) {
+        this.wireBytes = wireBytes;
         this.offset = from;
-        this.in = CodedInputStream.newInstance(wire, from, to - from);
+        this.in = CodedInputStream.newInstance(wireBytes, from, to - from);
         this.out = out;
     }
 
     static JsonBytes print(Message message, JsonBytes out) {
-        byte[] wire = message.toByteArray();
+        byte[] wireBytes = message.toByteArray();
         try {
-            new JsonPrinter(wire, 0, wire.length, out).printObject(message.getDescriptorForType());
+            new JsonPrinter(wireBytes, 0, wireBytes.length, out).printObject(message.getDescriptorForType());
             return out;
         } catch (IOException e) {
             throw parseFailure(e);
         }
     }
 
-    /** Prints one field and a comma. The range of {@code wire} holds all values of the field, and may be empty. */
-    static JsonBytes print(Field field, byte[] wire, int from, int to, JsonBytes out) {
+    /** Prints one field and a comma. The range of {@code wireBytes} holds all values of the field, and may be empty. */
+    static JsonBytes print(Field field, byte[] wireBytes, int from, int to, JsonBytes out) {
         try {
-            var printer = new JsonPrinter(wire, from, to, out);
-            printer.nextTag();
+            var printer = new JsonPrinter(wireBytes, from, to, out);
+            printer.readNextTag();
             printer.printField(field);
             return out;
         } catch (IOException e) {
@@ -106,7 +107,7 @@ final class JsonPrinter {
 
     /** Returns the fields of a message type, ordered by number. */
     static List<Field> fields(Descriptor type) {
-        return FIELDS.computeIfAbsent(
+        return FIELDS_BY_TYPE.computeIfAbsent(
                 type,
                 key -> key.getFields().stream()
                         .map(Field::new)
@@ -116,26 +117,26 @@ final class JsonPrinter {
 
     private void printObject(Descriptor type) throws IOException {
         out.add('{');
-        nextTag();
+        readNextTag();
         for (Field field : fields(type)) {
             printField(field);
         }
-        out.close('}');
+        out.closeWith('}');
     }
 
-    private void nextTag() throws IOException {
+    private void readNextTag() throws IOException {
         tag = in.readTag();
     }
 
     private void printField(Field field) throws IOException {
         if (WireFormat.getTagFieldNumber(tag) != field.number) {
-            out.add(field.whenAbsent);
+            out.add(field.defaultJson);
             return;
         }
         out.add(field.key);
         if (!field.isRepeated) {
             printValue(field);
-            nextTag();
+            readNextTag();
         } else if (field.descriptor.isMapField()) {
             printMap(field);
         } else {
@@ -147,29 +148,29 @@ final class JsonPrinter {
     private void printMap(Field field) throws IOException {
         List<Field> entry = fields(field.descriptor.getMessageType());
         out.add('{');
-        for (; WireFormat.getTagFieldNumber(tag) == field.number; nextTag()) {
+        for (; WireFormat.getTagFieldNumber(tag) == field.number; readNextTag()) {
             in.readRawVarint32(); // the length is not needed, because an entry always has both fields
-            nextTag();
+            readNextTag();
             printValue(entry.getFirst());
             out.add(':');
-            nextTag();
+            readNextTag();
             printValue(entry.getLast());
             out.add(',');
         }
-        out.close('}');
+        out.closeWith('}');
     }
 
     private void printList(Field field) throws IOException {
         boolean isPacked = field.descriptor.isPacked();
         out.add('[');
-        for (; WireFormat.getTagFieldNumber(tag) == field.number; nextTag()) {
+        for (; WireFormat.getTagFieldNumber(tag) == field.number; readNextTag()) {
             int packedEnd = isPacked ? in.readRawVarint32() + in.getTotalBytesRead() : 0;
             do {
                 printValue(field);
                 out.add(',');
             } while (in.getTotalBytesRead() < packedEnd);
         }
-        out.close(']');
+        out.closeWith(']');
     }
 
     private void printValue(Field field) throws IOException {
@@ -199,20 +200,20 @@ final class JsonPrinter {
     private void printString(int length) throws IOException {
         int from = offset + in.getTotalBytesRead();
         in.skipRawBytes(length);
-        out.addEscaped(wire, from, from + length);
+        out.addEscaped(wireBytes, from, from + length);
     }
 
     private void printEnum(Field field, int number) {
-        EnumValueDescriptor known = field.descriptor.getEnumType().findValueByNumber(number);
-        if (known == null) {
+        EnumValueDescriptor enumValue = field.descriptor.getEnumType().findValueByNumber(number);
+        if (enumValue == null) {
             out.add(Integer.toString(number));
         } else {
-            out.addQuoted(known.getName());
+            out.addQuoted(enumValue.getName());
         }
     }
 
     private void printMessage(Descriptor type) throws IOException {
-        int outer = in.pushLimit(in.readRawVarint32());
+        int outerLimit = in.pushLimit(in.readRawVarint32());
         switch (type.getFullName()) {
             case "google.protobuf.Timestamp" -> printTimestamp();
             case "google.protobuf.Duration" -> out.addQuoted(Durations.toString(Duration.parseFrom(in)));
@@ -220,11 +221,11 @@ final class JsonPrinter {
             default -> printObject(type);
         }
         in.skipRawBytes(in.getBytesUntilLimit()); // unknown fields
-        in.popLimit(outer);
+        in.popLimit(outerLimit);
     }
 
     private void printTimestamp() throws IOException {
-        nextTag();
+        readNextTag();
         out.addTime(readInteger(1), (int) readInteger(2));
     }
 
@@ -233,7 +234,7 @@ final class JsonPrinter {
             return 0;
         }
         long value = in.readInt64();
-        nextTag();
+        readNextTag();
         return value;
     }
 }

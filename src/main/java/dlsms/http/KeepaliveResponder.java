@@ -19,33 +19,33 @@ final class KeepaliveResponder implements DirectCalls.Responder {
     private final RoutingContext context;
     private final Context eventLoop;
     private final DirectCalls.Responder delegate;
-    private final Function<Message, Optional<ResponseBody>> encode;
-    private final long timer;
+    private final Function<Message, Optional<ResponseBody>> encoder;
+    private final long timerId;
     private volatile Optional<Message> message = Optional.empty();
 
     /**
      * Must be called on the event loop.
      *
      * @param delegate sends the response if the call ends before the first space is sent
-     * @param encode returns empty if the client could not read the message, which aborts the response too
+     * @param encoder returns empty if the client could not read the message, which aborts the response too
      */
     KeepaliveResponder(
             RoutingContext context,
             Context eventLoop,
             DirectCalls.Responder delegate,
-            Function<Message, Optional<ResponseBody>> encode,
+            Function<Message, Optional<ResponseBody>> encoder,
             long intervalMillis) {
         this.context = context;
         this.eventLoop = eventLoop;
         this.delegate = delegate;
-        this.encode = encode;
-        this.timer = context.vertx().setPeriodic(intervalMillis, now -> sendSpace());
+        this.encoder = encoder;
+        this.timerId = context.vertx().setPeriodic(intervalMillis, now -> sendSpace());
     }
 
     private void sendSpace() {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
-            context.vertx().cancelTimer(timer);
+            context.vertx().cancelTimer(timerId);
             return;
         }
         if (!response.headWritten()) {
@@ -66,18 +66,18 @@ final class KeepaliveResponder implements DirectCalls.Responder {
     }
 
     @Override
-    public void end(DirectCalls.Completion end) {
+    public void end(DirectCalls.Completion completion) {
         eventLoop.runOnContext(nothing -> {
-            context.vertx().cancelTimer(timer);
+            context.vertx().cancelTimer(timerId);
             HttpServerResponse response = context.response();
             if (!response.headWritten()) {
-                delegate.end(end);
-            } else if (end.problem().isPresent()) {
+                delegate.end(completion);
+            } else if (completion.problem().isPresent()) {
                 response.reset();
             } else if (!response.closed()) {
                 // The message may be too large to encode on the event loop.
                 Thread.startVirtualThread(() -> {
-                    Optional<Buffer> json = encode.apply(message.orElseThrow()).map(ResponseBody::plain);
+                    Optional<Buffer> json = encoder.apply(message.orElseThrow()).map(ResponseBody::plain);
                     eventLoop.runOnContext(encoded -> json.ifPresentOrElse(response::end, response::reset));
                 });
             }

@@ -34,8 +34,8 @@ public final class MethodCaller {
             "TermsService");
 
     private final DirectCalls calls;
-    private final Function<Message, Optional<ResponseBody>> encodeRead;
-    private final Function<Message, Optional<ResponseBody>> encodeWrite;
+    private final Function<Message, Optional<ResponseBody>> readEncoder;
+    private final Function<Message, Optional<ResponseBody>> writeEncoder;
     private final IdentityCache<Message, Optional<ResponseBody>> responseCache;
     private final IdentityCache<Message, StreamEvent> eventCache;
 
@@ -46,25 +46,26 @@ public final class MethodCaller {
 
     private MethodCaller(
             DirectCalls calls,
-            Function<Message, Optional<ResponseBody>> encodeRead,
-            Function<Message, Optional<ResponseBody>> encodeWrite,
-            Function<Message, StreamEvent> event) {
+            Function<Message, Optional<ResponseBody>> readEncoder,
+            Function<Message, Optional<ResponseBody>> writeEncoder,
+            Function<Message, StreamEvent> eventEncoder) {
         this.calls = calls;
-        this.encodeRead = encodeRead;
-        this.encodeWrite = encodeWrite;
-        this.responseCache = new IdentityCache<>(CACHE_SIZE, encodeRead);
-        this.eventCache = new IdentityCache<>(CACHE_SIZE, event);
+        this.readEncoder = readEncoder;
+        this.writeEncoder = writeEncoder;
+        this.responseCache = new IdentityCache<>(CACHE_SIZE, readEncoder);
+        this.eventCache = new IdentityCache<>(CACHE_SIZE, eventEncoder);
     }
 
     /**
      * Creates a caller with a custom response format.
      *
      * @param json encodes a response
-     * @param event encodes one event of a stream
+     * @param eventEncoder encodes one event of a stream
      */
-    public static MethodCaller of(DirectCalls calls, Function<Message, String> json, Function<Message, String> event) {
+    public static MethodCaller of(
+            DirectCalls calls, Function<Message, String> json, Function<Message, String> eventEncoder) {
         var encode = asOptional(message -> ResponseBody.of(json.apply(message)));
-        return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(event.apply(message)));
+        return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(eventEncoder.apply(message)));
     }
 
     /**
@@ -102,7 +103,7 @@ public final class MethodCaller {
      */
     public void call(HttpBinding binding, int status, RoutingContext context, Supplier<Message> request) {
         Context eventLoop = context.vertx().getOrCreateContext();
-        DirectCalls.Caller caller = caller(context, eventLoop);
+        DirectCalls.Caller caller = callerOf(context, eventLoop);
         if (!binding.isStreaming() && !binding.isLongRunning()) { // a late cookie could undo a sign-out
             SessionCookie.renew(context, token -> calls.renewedToken(binding.name(), token));
         }
@@ -111,14 +112,14 @@ public final class MethodCaller {
                 var stream = new StreamingResponder(context, eventLoop, eventCache);
                 stream.attach(calls.start(binding.name(), request, caller, stream));
             } else {
-                var encode = binding.verb() == HttpMethod.GET ? encodeRead : encodeWrite;
+                var encode = binding.verb() == HttpMethod.GET ? readEncoder : writeEncoder;
                 var unary = new UnaryResponder(
                         context, eventLoop, responseCache, encode, status, isNonPersonal(binding.name()));
-                var answer = binding.allowsKeepalivePadding()
+                var responder = binding.allowsKeepalivePadding()
                         ? new KeepaliveResponder(
-                                context, eventLoop, unary, encodeWrite, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
+                                context, eventLoop, unary, writeEncoder, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
                         : unary;
-                DirectCalls.Call call = calls.start(binding.name(), request, caller, answer);
+                DirectCalls.Call call = calls.start(binding.name(), request, caller, responder);
                 context.response().closeHandler(closed -> call.cancel());
             }
         } catch (BadInputException e) {
@@ -142,7 +143,7 @@ public final class MethodCaller {
             Consumer<Message> onResponse,
             Consumer<Problem> onProblem) {
         Context eventLoop = context.vertx().getOrCreateContext();
-        calls.start(method, request, caller(context, eventLoop), new DirectCalls.Responder() {
+        calls.start(method, request, callerOf(context, eventLoop), new DirectCalls.Responder() {
             @Override
             public boolean isReady() {
                 return true;
@@ -160,7 +161,7 @@ public final class MethodCaller {
         });
     }
 
-    static DirectCalls.Caller caller(RoutingContext context, Context eventLoop) {
+    static DirectCalls.Caller callerOf(RoutingContext context, Context eventLoop) {
         return new DirectCalls.Caller(
                 RemoteAddress.of(context.request()),
                 key -> metadata(context, key),

@@ -37,15 +37,15 @@ public final class OldClients {
     private static final OldClients ERROR_SCHEMAS = of(RELEASES.getLast());
 
     private final Supplier<Map<String, Map<String, Field>>> schemas;
-    private final LongAdder calls = new LongAdder();
+    private final LongAdder callCount = new LongAdder();
 
     /**
      * A field of a pinned schema. Its text format is documented in the schemas-*.txt resources.
      *
      * @param schema the schema of the field's objects, or empty if it has none
-     * @param values the enum values, or empty if the field is not an enum
+     * @param enumValues the enum values, or empty if the field is not an enum
      */
-    private record Field(String name, boolean isRequired, boolean isMap, String schema, List<String> values) {
+    private record Field(String name, boolean isRequired, boolean isMap, String schema, List<String> enumValues) {
 
         static Field parse(String text) {
             String[] parts = text.split("[:=]");
@@ -58,9 +58,10 @@ public final class OldClients {
         }
     }
 
-    /** @param pinned returns the text of the schemas, which is needed only once an old client calls */
-    OldClients(Supplier<String> pinned) {
-        schemas = new LazyValue<>(() -> pinned.get()
+    /** @param schemaSource returns the text of the schemas, which is needed only once an old client calls */
+    OldClients(Supplier<String> schemaSource) {
+        schemas = new LazyValue<>(() -> schemaSource
+                .get()
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" "))
@@ -93,43 +94,45 @@ public final class OldClients {
         }
     }
 
-    static boolean isSenderOf(HttpServerRequest request) {
+    static boolean isFromOldClient(HttpServerRequest request) {
         return USER_AGENT.equals(request.getHeader(HttpHeaders.USER_AGENT));
     }
 
     void countCall() {
-        calls.increment();
+        callCount.increment();
     }
 
     /** Returns the number of calls that old clients have made. */
-    public long calls() {
-        return calls.sum();
+    public long callCount() {
+        return callCount.sum();
     }
 
     /** Restricts an error's JSON to the pinned schema if the request is from an old client. */
     static String restrictProblem(HttpServerRequest request, String json) {
-        return isSenderOf(request) ? ERROR_SCHEMAS.restrict("Problem", json).orElse(json) : json;
+        return isFromOldClient(request)
+                ? ERROR_SCHEMAS.restrict("Problem", json).orElse(json)
+                : json;
     }
 
     /**
      * Adds the stored rules of the same scope that old clients can't see. Setting rules replaces all rules of a scope,
      * so a client that changes one rule would otherwise delete these.
      */
-    BookingRules withHiddenRules(BookingRules sent, ListBookingRulesResponse stored) {
-        Map<String, Field> visible = schemas.get().get("BookingRules");
-        var completed = sent.toBuilder();
-        stored.getBookingRulesList().stream()
-                .filter(rules -> scope(rules).equals(scope(sent)))
+    BookingRules withHiddenRules(BookingRules requestedRules, ListBookingRulesResponse storedRules) {
+        Map<String, Field> visibleFields = schemas.get().get("BookingRules");
+        var mergedRules = requestedRules.toBuilder();
+        storedRules.getBookingRulesList().stream()
+                .filter(rules -> scopeKey(rules).equals(scopeKey(requestedRules)))
                 .flatMap(rules -> rules.getAllFields().entrySet().stream())
-                .filter(rule -> !visible.containsKey(rule.getKey().getName()))
-                .filter(rule -> !sent.getAllFields().containsKey(rule.getKey()))
-                .forEach(rule -> completed.setField(rule.getKey(), rule.getValue()));
-        return completed.build();
+                .filter(rule -> !visibleFields.containsKey(rule.getKey().getName()))
+                .filter(rule -> !requestedRules.getAllFields().containsKey(rule.getKey()))
+                .forEach(rule -> mergedRules.setField(rule.getKey(), rule.getValue()));
+        return mergedRules.build();
     }
 
-    private static List<String> scope(BookingRules rules) {
+    private static List<String> scopeKey(BookingRules rules) {
         return Stream.of(rules.getBranch(), rules.getArea(), rules.getGroup(), rules.getFirstDay(), rules.getLastDay())
-                .map(TypedText::key)
+                .map(TypedText::comparisonKey)
                 .toList();
     }
 
@@ -150,33 +153,35 @@ public final class OldClients {
     // required, its enclosing object is omitted too, and so on upwards.
     private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
-        var known = new JsonObject();
+        var restrictedJson = new JsonObject();
         object.asMap()
                 .forEach((name, value) -> Optional.ofNullable(fields.get(name))
                         .flatMap(field -> field.isMap()
                                 ? restrictMap(field, value.getAsJsonObject())
                                 : restrictValue(field, value))
-                        .ifPresent(kept -> known.add(name, kept)));
-        boolean isComplete = fields.values().stream().allMatch(field -> !field.isRequired() || known.has(field.name()));
-        return isComplete ? Optional.of(known) : Optional.empty();
+                        .ifPresent(kept -> restrictedJson.add(name, kept)));
+        boolean isComplete =
+                fields.values().stream().allMatch(field -> !field.isRequired() || restrictedJson.has(field.name()));
+        return isComplete ? Optional.of(restrictedJson) : Optional.empty();
     }
 
     private Optional<JsonElement> restrictMap(Field field, JsonObject map) {
-        var known = new JsonObject();
-        map.asMap().forEach((key, value) -> restrictValue(field, value).ifPresent(kept -> known.add(key, kept)));
-        return Optional.of(known);
+        var restrictedJson = new JsonObject();
+        map.asMap()
+                .forEach((key, value) -> restrictValue(field, value).ifPresent(kept -> restrictedJson.add(key, kept)));
+        return Optional.of(restrictedJson);
     }
 
     private Optional<JsonElement> restrictValue(Field field, JsonElement value) {
         if (value instanceof JsonArray list) {
-            var known = new JsonArray();
-            list.forEach(element -> restrictValue(field, element).ifPresent(known::add));
-            return Optional.of(known);
+            var restrictedJson = new JsonArray();
+            list.forEach(element -> restrictValue(field, element).ifPresent(restrictedJson::add));
+            return Optional.of(restrictedJson);
         }
         if (!field.schema().isEmpty()) {
             return restrictObject(field.schema(), value.getAsJsonObject());
         }
-        boolean isKnown = field.values().isEmpty() || field.values().contains(value.getAsString());
+        boolean isKnown = field.enumValues().isEmpty() || field.enumValues().contains(value.getAsString());
         return isKnown ? Optional.of(value) : Optional.empty();
     }
 }

@@ -51,7 +51,7 @@ final class OpenApi {
         for (HttpBinding binding : bindings) {
             var service = binding.method().getService();
             if (services.add(service.getName())) {
-                tags.add(object("name", service.getName(), "description", comments.of(service.getFullName())));
+                tags.add(object("name", service.getName(), "description", comments.commentOf(service.getFullName())));
             }
             if (!paths.has(binding.path())) {
                 paths.add(binding.path(), new JsonObject());
@@ -67,7 +67,7 @@ final class OpenApi {
 
     private JsonObject components() {
         var components = new JsonObject();
-        components.add("schemas", schemas.all());
+        components.add("schemas", schemas.generateAll());
         components.add("responses", OpenApiProblems.all());
         var schemes = new JsonObject();
         schemes.add("token", object("type", "http", "scheme", "bearer"));
@@ -78,7 +78,7 @@ final class OpenApi {
 
     private JsonObject operation(HttpBinding binding) {
         var method = binding.method();
-        String comment = comments.of(method.getFullName());
+        String comment = comments.commentOf(method.getFullName());
         JsonObject operation = object("operationId", method.getName());
         operation.addProperty("summary", comment.replaceAll("(?<=[.]) .*", ""));
         operation.addProperty("description", comment);
@@ -87,7 +87,7 @@ final class OpenApi {
         operation.add("parameters", parameters(binding));
         if (!binding.body().isEmpty()) {
             var body = new JsonObject();
-            JsonObject schema = body(binding);
+            JsonObject schema = bodySchema(binding);
             body.addProperty("required", schema.has("required"));
             body.add("content", content(JSON, schema));
             operation.add("requestBody", body);
@@ -110,30 +110,30 @@ final class OpenApi {
 
     private JsonArray parameters(HttpBinding binding) {
         var parameters = new JsonArray();
-        List<String> inPath = binding.pathFields();
+        List<String> pathFields = binding.pathFields();
         for (FieldDescriptor field : binding.method().getInputType().getFields()) {
-            boolean isPath = inPath.contains(field.getName());
+            boolean isPath = pathFields.contains(field.getName());
             if (isPath || !binding.body().equals("*") && !binding.body().equals(field.getName())) {
                 JsonObject parameter = object("name", field.getName(), "in", isPath ? "path" : "query");
-                parameter.addProperty("description", comments.of(field.getFullName()));
+                parameter.addProperty("description", comments.commentOf(field.getFullName()));
                 parameter.addProperty("required", isPath || OpenApiSchemas.isRequired(field, usageOf(binding)));
-                parameter.add("schema", schemas.of(field, usageOf(binding)));
+                parameter.add("schema", schemas.fieldSchema(field, usageOf(binding)));
                 parameters.add(parameter);
             }
         }
         if (binding.takesRequestId()) {
-            parameters.add(header(
+            parameters.add(headerParameter(
                     MethodCaller.IDEMPOTENCY_KEY,
                     "Up to 64 characters of your choice, new for each action, best a UUID. Where the same request comes"
                             + " again with it, nothing is done twice: the answer is the first one."));
         }
         if (binding.resumeField().isPresent()) {
-            parameters.add(header(ApiRoutes.LAST_EVENT_ID, "The id of the last event, to go on after it."));
+            parameters.add(headerParameter(ApiRoutes.LAST_EVENT_ID, "The id of the last event, to go on after it."));
         }
         return parameters;
     }
 
-    private static JsonObject header(String name, String description) {
+    private static JsonObject headerParameter(String name, String description) {
         JsonObject header = object("name", name, "in", "header", "description", description);
         header.addProperty("required", false);
         header.add("schema", object("type", "string"));
@@ -144,11 +144,11 @@ final class OpenApi {
         return binding.verb() == HttpMethod.PATCH ? Usage.CHANGE : Usage.REQUEST;
     }
 
-    private JsonObject body(HttpBinding binding) {
+    private JsonObject bodySchema(HttpBinding binding) {
         var input = binding.method().getInputType();
         return binding.body().equals("*")
-                ? schemas.inline(input, usageOf(binding), binding.pathFields())
-                : schemas.of(input.findFieldByName(binding.body()), usageOf(binding));
+                ? schemas.inlineSchema(input, usageOf(binding), binding.pathFields())
+                : schemas.fieldSchema(input.findFieldByName(binding.body()), usageOf(binding));
     }
 
     private JsonObject responses(HttpBinding binding) {

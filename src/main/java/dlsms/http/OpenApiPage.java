@@ -29,7 +29,7 @@ final class OpenApiPage {
     /** Returns the document, generating it on the first call. */
     private synchronized CompletableFuture<ResponseBody> document() {
         CompletableFuture<ResponseBody> generated = document.orElseGet(() -> CompletableFuture.supplyAsync(
-                () -> ResponseBody.of(OpenApi.text()).precompute(), Threads.perTask("openapi")));
+                () -> ResponseBody.of(OpenApi.text()).precompute(), Threads.threadPerTaskExecutor("openapi")));
         document = Optional.of(generated);
         return generated;
     }

@@ -43,10 +43,10 @@ final class OpenApiSchemas {
     private record Schema(Descriptor message, Usage usage) {}
 
     private final ApiComments comments;
-    private final JsonObject generated = new JsonObject();
+    private final JsonObject generatedSchemas = new JsonObject();
     private final Set<Descriptor> responseTypes = new HashSet<>();
     private final Set<String> referencedNames = new TreeSet<>();
-    private final Queue<Schema> pending = new ArrayDeque<>();
+    private final Queue<Schema> pendingSchemas = new ArrayDeque<>();
 
     /** @param methods the API methods; the schemas of their response messages get no suffix */
     OpenApiSchemas(ApiComments comments, List<HttpBinding> methods) {
@@ -63,19 +63,20 @@ final class OpenApiSchemas {
     }
 
     /** Returns all schemas that have been referenced, directly or through other schemas. */
-    JsonObject all() {
-        while (!pending.isEmpty()) {
-            Schema next = pending.remove();
-            generated.add(name(next.message(), next.usage()), inline(next.message(), next.usage(), List.of()));
+    JsonObject generateAll() {
+        while (!pendingSchemas.isEmpty()) {
+            Schema next = pendingSchemas.remove();
+            generatedSchemas.add(
+                    name(next.message(), next.usage()), inlineSchema(next.message(), next.usage(), List.of()));
         }
-        generated.add("Problem", problemSchema());
-        return generated;
+        generatedSchemas.add("Problem", problemSchema());
+        return generatedSchemas;
     }
 
     JsonObject reference(Descriptor message, Usage usage) {
         String name = name(message, usage);
         if (referencedNames.add(name)) {
-            pending.add(new Schema(message, usage));
+            pendingSchemas.add(new Schema(message, usage));
         }
         return OpenApi.object("$ref", REF_PREFIX + name);
     }
@@ -92,9 +93,9 @@ final class OpenApiSchemas {
     }
 
     /** @param omittedFields the fields to omit, because they are passed in the path */
-    JsonObject inline(Descriptor message, Usage usage, List<String> omittedFields) {
+    JsonObject inlineSchema(Descriptor message, Usage usage, List<String> omittedFields) {
         JsonObject schema = OpenApi.object("type", "object");
-        String comment = comments.of(message.getFullName());
+        String comment = comments.commentOf(message.getFullName());
         if (!comment.isEmpty()) {
             schema.addProperty("description", comment);
         }
@@ -102,8 +103,8 @@ final class OpenApiSchemas {
         var required = new JsonArray();
         for (FieldDescriptor field : message.getFields()) {
             if (!omittedFields.contains(field.getName())) {
-                JsonObject property = of(field, usage);
-                property.addProperty("description", comments.of(field.getFullName()));
+                JsonObject property = fieldSchema(field, usage);
+                property.addProperty("description", comments.commentOf(field.getFullName()));
                 properties.add(field.getName(), property);
                 if (isRequired(field, usage)) {
                     required.add(field.getName());
@@ -128,17 +129,17 @@ final class OpenApiSchemas {
 
     /** Returns whether the field is mandatory in a request, or always present in a response. */
     static boolean isRequired(FieldDescriptor field, Usage usage) {
-        boolean isMarked = field.getOptions()
+        boolean isMarkedRequired = field.getOptions()
                 .getExtension(FieldBehaviorProto.fieldBehavior)
                 .contains(FieldBehavior.REQUIRED);
         return switch (usage) {
-            case ANSWER -> isMarked || !field.hasPresence();
-            case REQUEST -> isMarked;
+            case ANSWER -> isMarkedRequired || !field.hasPresence();
+            case REQUEST -> isMarkedRequired;
             case CHANGE -> false;
         };
     }
 
-    JsonObject of(FieldDescriptor field, Usage usage) {
+    JsonObject fieldSchema(FieldDescriptor field, Usage usage) {
         if (field.isMapField()) {
             JsonObject map = OpenApi.object("type", "object");
             map.add("additionalProperties", elementSchema(field.getMessageType().findFieldByName("value"), usage));
@@ -180,7 +181,8 @@ final class OpenApiSchemas {
                 "description",
                 type.getValues().stream()
                         .filter(value -> value.getNumber() != 0)
-                        .map(value -> value.getName() + ": " + comments.of(type.getFullName() + "." + value.getName()))
+                        .map(value ->
+                                value.getName() + ": " + comments.commentOf(type.getFullName() + "." + value.getName()))
                         .collect(Collectors.joining(" ")));
         return schema;
     }

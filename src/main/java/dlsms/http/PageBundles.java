@@ -48,7 +48,7 @@ final class PageBundles {
             "link.js");
 
     /** The sections of a language file that a page gets with one request. */
-    private static final Map<String, List<String>> GROUPS = Map.of(
+    private static final Map<String, List<String>> SECTIONS_BY_GROUP = Map.of(
             "student", List.of("student", "refusals", "account", "loans", "data"),
             "staff", List.of("student", "refusals", "account", "hall", "staff"),
             "other", List.of("student", "refusals", "account", "hall", "draw"));
@@ -62,12 +62,12 @@ final class PageBundles {
             FILES.forEach(name -> CONTENTS.put(name, ResponseBody.of(StaticPages.readResource("bundles/" + name))));
             var all = new StringBuilder(StaticPages.readResource("pages/manifest.webmanifest"));
             CONTENTS.values().forEach(content -> all.append(content.etag()));
-            all.append(new TreeMap<>(GROUPS));
+            all.append(new TreeMap<>(SECTIONS_BY_GROUP));
             Translations.bundled()
                     .names()
                     .keySet()
                     .forEach(tag -> all.append(StaticPages.readResource("languages/" + tag + ".json")));
-            PATH = PREFIX + version(all.toString());
+            PATH = PREFIX + versionHash(all.toString());
         }
     }
 
@@ -81,7 +81,7 @@ final class PageBundles {
         this.templates = templates;
     }
 
-    private static String version(String content) {
+    private static String versionHash(String content) {
         return Sha256.hex(content).substring(0, VERSION_CHARS);
     }
 
@@ -89,12 +89,12 @@ final class PageBundles {
         return Build.PATH;
     }
 
-    static String textsPath(Translations current) {
-        return Build.PATH + "/" + textsVersion(current);
+    static String textsPath(Translations currentTexts) {
+        return Build.PATH + "/" + textsVersion(currentTexts);
     }
 
-    private static String textsVersion(Translations current) {
-        return current.customTextsHash().substring(0, VERSION_CHARS);
+    private static String textsVersion(Translations currentTexts) {
+        return currentTexts.customTextsHash().substring(0, VERSION_CHARS);
     }
 
     void addTo(Router router) {
@@ -106,7 +106,8 @@ final class PageBundles {
         if (!path.startsWith(PREFIX)
                 || !StaticPages.READ_METHODS.contains(context.request().method())) {
             context.next();
-        } else if (!path.startsWith(Build.PATH + "/") || !send(context, path.substring(Build.PATH.length() + 1))) {
+        } else if (!path.startsWith(Build.PATH + "/")
+                || !sendIfExists(context, path.substring(Build.PATH.length() + 1))) {
             // During an upgrade another node may have this version, and nginx asks it next.
             context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             context.fail(404);
@@ -114,7 +115,7 @@ final class PageBundles {
     }
 
     /** Returns false if there is no such file. */
-    private boolean send(RoutingContext context, String name) {
+    private boolean sendIfExists(RoutingContext context, String name) {
         ResponseBody file = Build.CONTENTS.get(name);
         if (file != null) {
             Responses.sendCacheable(context, StaticPages.contentType(name), file, CACHE_FOREVER);
@@ -124,18 +125,21 @@ final class PageBundles {
         if (!parts.matches()) {
             return false;
         }
-        Translations current = translations.get();
+        Translations currentTexts = translations.get();
         Optional<ResponseBody> content =
-                translated(current, parts.group(2), parts.group(3).split(","));
+                translatedBundle(currentTexts, parts.group(2), parts.group(3).split(","));
         // If staff have changed texts since the address was made, send the current ones, but don't let them be cached.
-        String caching = parts.group(1).equals(textsVersion(current)) ? CACHE_FOREVER : "no-cache";
-        content.ifPresent(found -> Responses.sendCacheable(context, StaticPages.contentType(name), found, caching));
+        String cacheControl = parts.group(1).equals(textsVersion(currentTexts)) ? CACHE_FOREVER : "no-cache";
+        content.ifPresent(
+                found -> Responses.sendCacheable(context, StaticPages.contentType(name), found, cacheControl));
         return content.isPresent();
     }
 
-    private Optional<ResponseBody> translated(Translations current, String group, String[] preferred) {
+    private Optional<ResponseBody> translatedBundle(
+            Translations currentTexts, String group, String[] preferredLanguages) {
         return group.equals(MANIFEST)
-                ? Optional.of(templates.render(current, preferred, "/manifest.webmanifest"))
-                : Optional.ofNullable(GROUPS.get(group)).map(sections -> texts.sections(current, preferred, sections));
+                ? Optional.of(templates.render(currentTexts, preferredLanguages, "/manifest.webmanifest"))
+                : Optional.ofNullable(SECTIONS_BY_GROUP.get(group))
+                        .map(sections -> texts.sectionsModule(currentTexts, preferredLanguages, sections));
     }
 }

@@ -22,7 +22,7 @@ final class PageTemplates {
                     + StaticPages.INLINE_SCRIPT + "</script>";
 
     private final Supplier<Translations> translations;
-    private final TranslatedResponses responses = new TranslatedResponses();
+    private final TranslatedResponses responseCache = new TranslatedResponses();
 
     PageTemplates(Supplier<Translations> translations) {
         this.translations = translations;
@@ -44,18 +44,19 @@ final class PageTemplates {
                 .toArray(String[]::new);
     }
 
-    ResponseBody render(Translations current, String[] preferred, String file) {
-        Language language = current.choose(preferred);
-        return responses.get(current, language.tag() + file, () -> fill(file, current, language));
+    ResponseBody render(Translations currentTexts, String[] preferredLanguages, String file) {
+        Language language = currentTexts.choose(preferredLanguages);
+        return responseCache.get(
+                currentTexts, language.tag() + file, () -> fillPlaceholders(file, currentTexts, language));
     }
 
-    private static String fill(String file, Translations current, Language language) {
+    private static String fillPlaceholders(String file, Translations currentTexts, Language language) {
         String template = StaticPages.readResource("pages" + file).replace("{{page:not-started}}", NOT_STARTED_HTML);
         return PLACEHOLDER.matcher(template).replaceAll(found -> {
             String text = switch (found.group(1)) {
                 case "language:tag" -> language.tag();
                 case "page:files" -> PageBundles.filesPath();
-                case "page:texts" -> PageBundles.textsPath(current);
+                case "page:texts" -> PageBundles.textsPath(currentTexts);
                 default -> language.texts().get(found.group(1)).defaultForm();
             };
             return Matcher.quoteReplacement(file.endsWith(".html") ? Html.escape(text) : jsonEscaped(text));

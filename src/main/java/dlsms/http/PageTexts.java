@@ -28,7 +28,7 @@ final class PageTexts {
             Map<String, String> texts) {}
 
     private final Supplier<Translations> translations;
-    private final TranslatedResponses responses = new TranslatedResponses();
+    private final TranslatedResponses responseCache = new TranslatedResponses();
 
     PageTexts(Supplier<Translations> translations) {
         this.translations = translations;
@@ -45,40 +45,42 @@ final class PageTexts {
             context.next();
             return;
         }
-        Translations current = translations.get();
-        Language language = current.choose(path.group(1).split(","));
+        Translations currentTexts = translations.get();
+        Language language = currentTexts.choose(path.group(1).split(","));
         String section = path.group(2);
         if (!language.sections().containsKey(section)) {
             context.next();
             return;
         }
         context.response().putHeader("Access-Control-Allow-Origin", "*"); // for the widget on the library's website
-        ResponseBody module = responses.get(
-                current, language.tag() + "/" + section, () -> module(section(current, language, section)));
+        ResponseBody module = responseCache.get(
+                currentTexts,
+                language.tag() + "/" + section,
+                () -> toScriptModule(section(currentTexts, language, section)));
         Responses.sendCacheable(context, "text/javascript; charset=utf-8", module, "no-cache");
     }
 
     /** Returns a module that exports several sections by name. */
-    ResponseBody sections(Translations current, String[] preferred, List<String> names) {
-        Language language = current.choose(preferred);
-        return responses.get(current, language.tag() + names, () -> {
+    ResponseBody sectionsModule(Translations currentTexts, String[] preferredLanguages, List<String> names) {
+        Language language = currentTexts.choose(preferredLanguages);
+        return responseCache.get(currentTexts, language.tag() + names, () -> {
             var sections = new TreeMap<String, Section>();
-            names.forEach(name -> sections.put(name, section(current, language, name)));
-            return module(sections);
+            names.forEach(name -> sections.put(name, section(currentTexts, language, name)));
+            return toScriptModule(sections);
         });
     }
 
-    private static Section section(Translations current, Language language, String name) {
+    private static Section section(Translations currentTexts, Language language, String name) {
         return new Section(
                 language.tag(),
                 language.direction(),
                 language.formatLocale().toLanguageTag(),
-                current.names(),
+                currentTexts.names(),
                 language.englishPluralKeys(name),
                 language.section(name));
     }
 
-    private static String module(Object content) {
+    private static String toScriptModule(Object content) {
         return "export default " + JSON.toJson(content);
     }
 }

@@ -12,7 +12,7 @@ final class ProblemJson {
 
     private ProblemJson() {}
 
-    static int status(Problem problem) {
+    static int httpStatus(Problem problem) {
         return switch (problem.kind()) {
             case UNAUTHENTICATED -> 401;
             case PERMISSION -> 403;
@@ -31,12 +31,12 @@ final class ProblemJson {
     }
 
     /** Returns the JSON for an error that occurred before the request was routed to a method. */
-    static String json(int status, String reason, String text) {
+    static String toJson(int status, String reason, String text) {
         return object(status, reason, text).toString();
     }
 
-    static String json(Problem problem) {
-        JsonObject object = object(status(problem), problem.reason(), problem.text());
+    static String toJson(Problem problem) {
+        JsonObject object = object(httpStatus(problem), problem.reason(), problem.text());
         if (!problem.details().isEmpty()) {
             var details = new JsonObject();
             problem.isoDetails().forEach(details::addProperty);

@@ -21,7 +21,7 @@ final class QrCodeRoute {
     private static void handle(RoutingContext context) {
         String address = context.request().getParam("address", "");
         if (URL_PATTERN.matcher(address).matches()) {
-            Responses.sendCacheable(context, "image/svg+xml", ResponseBody.of(QrCodes.svg(address)), "max-age=86400");
+            Responses.sendCacheable(context, "image/svg+xml", ResponseBody.of(QrCodes.toSvg(address)), "max-age=86400");
         } else {
             Responses.sendProblem(
                     context, 400, "BAD_VALUE", "address is not that of a desk or a screen, such as https://HOST/s/7");

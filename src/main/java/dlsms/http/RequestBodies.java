@@ -86,10 +86,10 @@ final class RequestBodies {
     void read(RoutingContext context) {
         HttpServerRequest request = context.request();
         String path = context.normalizedPath();
-        Optional<String> upload = request.method() == HttpMethod.POST
+        Optional<String> uploadMethod = request.method() == HttpMethod.POST
                 ? Optional.ofNullable(uploadMethodsByPath.get(path))
                 : Optional.empty();
-        setTimeout(context, upload.isPresent() ? UPLOAD_TIMEOUT_MILLIS : HttpPort.REQUEST_TIMEOUT_MILLIS);
+        setTimeout(context, uploadMethod.isPresent() ? UPLOAD_TIMEOUT_MILLIS : HttpPort.REQUEST_TIMEOUT_MILLIS);
         if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             context.next();
             return;
@@ -103,17 +103,17 @@ final class RequestBodies {
         }
         Context eventLoop = context.vertx().getOrCreateContext();
         Optional<Problem> refusal =
-                upload.flatMap(method -> calls.checkAccess(method, MethodCaller.caller(context, eventLoop)));
+                uploadMethod.flatMap(method -> calls.checkAccess(method, MethodCaller.callerOf(context, eventLoop)));
         if (refusal.isPresent()) {
             Responses.sendProblem(context, refusal.get());
             return;
         }
-        Permit permit = upload.isPresent()
+        Permit permit = uploadMethod.isPresent()
                 ? gate.permits().acquireUpload()
                 : gate.acquireRead(
                         RemoteAddress.of(request), Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
         context.addEndHandler(ended -> permit.release());
-        new BodyReader(context, eventLoop, permit, upload.isPresent()).begin();
+        new BodyReader(context, eventLoop, permit, uploadMethod.isPresent()).begin();
     }
 
     /** Limits how long an incomplete request can occupy a connection. */
@@ -123,12 +123,12 @@ final class RequestBodies {
                 || request.headers().contains(HttpHeaderNames.CONTENT_LENGTH)
                 || request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
         if (mayHaveBody && !request.isEnded()) {
-            long timer = context.vertx().setTimer(millis, late -> {
+            long timerId = context.vertx().setTimer(millis, late -> {
                 if (!request.isEnded()) {
                     request.response().reset(); // closes the connection in HTTP/1, only the stream in HTTP/2
                 }
             });
-            context.addEndHandler(ended -> context.vertx().cancelTimer(timer));
+            context.addEndHandler(ended -> context.vertx().cancelTimer(timerId));
         }
     }
 
@@ -156,7 +156,7 @@ final class RequestBodies {
         private final int bytesMax;
         private final Deque<Buffer> chunks = new ArrayDeque<>();
         private long size;
-        private volatile boolean refused;
+        private volatile boolean isRefused;
 
         BodyReader(RoutingContext context, Context eventLoop, Permit permit, boolean isUpload) {
             this.context = context;
@@ -175,11 +175,11 @@ final class RequestBodies {
             context.request()
                     .handler(this::append)
                     .endHandler(all -> end())
-                    .exceptionHandler(error -> refused = true); // the caller has disconnected; send no response
+                    .exceptionHandler(error -> isRefused = true); // the caller has disconnected; send no response
         }
 
         private void append(Buffer data) {
-            if (refused) {
+            if (isRefused) {
                 return;
             }
             size += data.length();
@@ -198,7 +198,7 @@ final class RequestBodies {
         }
 
         private void end() {
-            if (refused) {
+            if (isRefused) {
                 return;
             }
             if (isUpload) {
@@ -248,7 +248,7 @@ final class RequestBodies {
             size = 0;
             try (var gzip = new GZIPInputStream(compressed.newInput())) {
                 for (byte[] data = gzip.readNBytes(CHUNK_BYTES);
-                        data.length > 0 && !refused;
+                        data.length > 0 && !isRefused;
                         data = gzip.readNBytes(CHUNK_BYTES)) {
                     append(Buffer.buffer(data));
                 }
@@ -256,7 +256,7 @@ final class RequestBodies {
                 String text = "The body has Content-Encoding: gzip, but it is not, or not all of it is there";
                 refuse(() -> Responses.sendProblem(context, 400, "BAD_REQUEST", text));
             }
-            return !refused;
+            return !isRefused;
         }
 
         private void refuseAsTooLarge() {
@@ -265,8 +265,8 @@ final class RequestBodies {
         }
 
         private void refuse(Runnable response) {
-            if (!refused) {
-                refused = true;
+            if (!isRefused) {
+                isRefused = true;
                 chunks.clear();
                 permit.release(); // at once, so that competing uploads are not refused too
                 eventLoop.runOnContext(nothing -> response.run());

@@ -29,7 +29,7 @@ import java.util.function.Function;
 public final class RequestReader {
 
     private final Message.Builder message;
-    private final boolean skipsUnknown;
+    private final boolean ignoresUnknownFields;
     private final Function<LocalDateTime, Instant> localTimeResolver;
 
     /** @param localTimeResolver converts a time that has no zone */
@@ -42,13 +42,13 @@ public final class RequestReader {
      * without a zone as UTC.
      */
     public static RequestReader lenient(Message.Builder message) {
-        return new RequestReader(message, true, Times.IN_UTC);
+        return new RequestReader(message, true, Times.ASSUME_UTC);
     }
 
     private RequestReader(
-            Message.Builder message, boolean skipsUnknown, Function<LocalDateTime, Instant> localTimeResolver) {
+            Message.Builder message, boolean ignoresUnknownFields, Function<LocalDateTime, Instant> localTimeResolver) {
         this.message = message;
-        this.skipsUnknown = skipsUnknown;
+        this.ignoresUnknownFields = ignoresUnknownFields;
         this.localTimeResolver = localTimeResolver;
     }
 
@@ -142,12 +142,12 @@ public final class RequestReader {
         while (json.hasNext()) {
             String key = json.nextName();
             String name = path.isEmpty() ? key : path + "." + key;
-            Optional<FieldDescriptor> known = findField(target.getDescriptorForType(), key);
-            if (known.isEmpty() && skipsUnknown) {
+            Optional<FieldDescriptor> knownField = findField(target.getDescriptorForType(), key);
+            if (knownField.isEmpty() && ignoresUnknownFields) {
                 json.skipValue();
                 continue;
             }
-            FieldDescriptor field = known.orElseThrow(() -> unknownField(name));
+            FieldDescriptor field = knownField.orElseThrow(() -> unknownField(name));
             if (!seen.add(field)) {
                 throw new BadInputException(name, name + " stands there twice");
             }
@@ -173,8 +173,8 @@ public final class RequestReader {
         if (json.peek() != JsonToken.BEGIN_OBJECT) {
             throw new BadInputException(name, name + " must be a JSON object");
         }
-        FieldDescriptor keys = field.getMessageType().findFieldByName("key");
-        FieldDescriptor values = field.getMessageType().findFieldByName("value");
+        FieldDescriptor keyField = field.getMessageType().findFieldByName("key");
+        FieldDescriptor valueField = field.getMessageType().findFieldByName("value");
         Set<String> seen = new HashSet<>();
         json.beginObject();
         while (json.hasNext()) {
@@ -184,8 +184,8 @@ public final class RequestReader {
                 throw new BadInputException(path, path + " occurs twice");
             }
             Message.Builder entry = target.newBuilderForField(field);
-            entry.setField(keys, FieldValues.parse(keys, path, key))
-                    .setField(values, readValue(json, entry, values, path));
+            entry.setField(keyField, FieldValues.parse(keyField, path, key))
+                    .setField(valueField, readValue(json, entry, valueField, path));
             target.addRepeatedField(field, entry.build());
         }
         json.endObject();

@@ -29,14 +29,14 @@ final class RequestSubjects {
      * element of a repeated field.
      */
     private static <T> Optional<T> find(Message message, String name, Class<T> type) {
-        Map<FieldDescriptor, Object> set = message.getAllFields();
-        return set.entrySet().stream()
+        Map<FieldDescriptor, Object> presentFields = message.getAllFields();
+        return presentFields.entrySet().stream()
                 .filter(each -> each.getKey().getName().equals(name))
                 .map(Map.Entry::getValue)
                 .filter(type::isInstance)
                 .map(type::cast)
                 .findFirst()
-                .or(() -> set.values().stream()
+                .or(() -> presentFields.values().stream()
                         .map(value -> value instanceof List<?> list ? list.getFirst() : value)
                         .filter(Message.class::isInstance)
                         .flatMap(part -> find((Message) part, name, type).stream())

@@ -18,7 +18,7 @@ final class ResponseBody {
     private static final byte[] LAST_BLOCK = {3, 0};
 
     private final List<BodyPart> parts;
-    private final LazyValue<Buffer> plain = new LazyValue<>(this::join);
+    private final LazyValue<Buffer> uncompressed = new LazyValue<>(this::joinParts);
     private final LazyValue<Buffer> gzip = new LazyValue<>(this::compress);
     private final LazyValue<String> etag = new LazyValue<>(this::hash);
 
@@ -28,7 +28,7 @@ final class ResponseBody {
 
     static ResponseBody of(Message message) {
         return new ResponseBody(
-                List.of(new BodyPart(JsonPrinter.print(message, new JsonBytes()).take())));
+                List.of(new BodyPart(JsonPrinter.print(message, new JsonBytes()).takeBytes())));
     }
 
     static ResponseBody of(String text) {
@@ -43,7 +43,7 @@ final class ResponseBody {
     }
 
     Buffer plain() {
-        return plain.get();
+        return uncompressed.get();
     }
 
     boolean isWorthCompressing() {
@@ -62,15 +62,15 @@ final class ResponseBody {
     private int size() {
         int size = 0;
         for (BodyPart part : parts) {
-            size += part.plain().length;
+            size += part.uncompressed().length;
         }
         return size;
     }
 
-    private Buffer join() {
+    private Buffer joinParts() {
         Buffer all = Buffer.buffer(size());
         for (BodyPart part : parts) {
-            all.appendBytes(part.plain());
+            all.appendBytes(part.uncompressed());
         }
         return all;
     }
@@ -80,7 +80,7 @@ final class ResponseBody {
         var checksum = new CRC32();
         for (BodyPart part : parts) {
             all.appendBytes(part.deflated());
-            checksum.update(part.plain());
+            checksum.update(part.uncompressed());
         }
         return all.appendBytes(LAST_BLOCK)
                 .appendIntLE((int) checksum.getValue())

@@ -24,7 +24,7 @@ public final class Responses {
 
     private static final int MILLIS_PER_SECOND = 1_000;
 
-    private static volatile DateHeader lastDate = new DateHeader(0, "");
+    private static volatile DateHeader cachedDateHeader = new DateHeader(0, "");
 
     private record DateHeader(long epochSecond, CharSequence text) {}
 
@@ -39,11 +39,11 @@ public final class Responses {
     /** Sets the Date header from this machine's clock. */
     static void setDate(HttpServerResponse response) {
         var now = new Date();
-        DateHeader date = lastDate;
+        DateHeader date = cachedDateHeader;
         if (date.epochSecond() != now.getTime() / MILLIS_PER_SECOND) {
             date = new DateHeader(
                     now.getTime() / MILLIS_PER_SECOND, HttpHeaders.createOptimized(DateFormatter.format(now)));
-            lastDate = date;
+            cachedDateHeader = date;
         }
         response.putHeader(HttpHeaders.DATE, date.text());
     }
@@ -56,12 +56,12 @@ public final class Responses {
         if (problem.kind() == Problem.Kind.UNAUTHENTICATED) {
             response.putHeader("WWW-Authenticate", "Bearer");
         }
-        sendError(context, ProblemJson.status(problem), ProblemJson.json(problem), problem.text());
+        sendError(context, ProblemJson.httpStatus(problem), ProblemJson.toJson(problem), problem.text());
     }
 
     /** Sends an error that occurred before the request was routed to a method. */
     static void sendProblem(RoutingContext context, int status, String reason, String text) {
-        sendError(context, status, ProblemJson.json(status, reason, text), text);
+        sendError(context, status, ProblemJson.toJson(status, reason, text), text);
     }
 
     private static void setRetryAfter(RoutingContext context, long seconds) {
@@ -77,13 +77,13 @@ public final class Responses {
         } else if (isV1(context.request())) {
             sendJson(context, status, ProblemJson.CONTENT_TYPE, OldClients.restrictProblem(context.request(), problem));
         } else {
-            sendJson(context, status, JSON, originalError(text));
+            sendJson(context, status, JSON, originalFormatError(text));
         }
     }
 
     /**
      * Returns whether the request is for the current API. On all other paths, clients expect errors in the format of
-     * {@link #originalError}.
+     * {@link #originalFormatError}.
      */
     static boolean isV1(HttpServerRequest request) {
         return request.path().startsWith("/v1/");
@@ -103,7 +103,7 @@ public final class Responses {
     }
 
     /** Returns an error in the original system's format. */
-    static String originalError(String text) {
+    static String originalFormatError(String text) {
         var error = new JsonObject();
         error.addProperty("error", text);
         return error.toString();
@@ -133,11 +133,11 @@ public final class Responses {
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
                 .putHeader("X-Content-Type-Options", "nosniff");
         response.headers().add(HttpHeaders.VARY, "Accept-Encoding");
-        boolean compress = content.isWorthCompressing() && acceptsGzip(context);
-        if (compress) {
+        boolean usesGzip = content.isWorthCompressing() && acceptsGzip(context);
+        if (usesGzip) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        Buffer body = compress ? content.gzip() : content.plain();
+        Buffer body = usesGzip ? content.gzip() : content.plain();
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length()));
         response.end(body);
     }
@@ -168,7 +168,7 @@ public final class Responses {
                         HttpHeaders.CONTENT_LENGTH,
                         Integer.toString(file.getData().size()))
                 .putHeader("X-Content-Type-Options", "nosniff");
-        sendFrom(0, file, response);
+        sendChunksFrom(0, file, response);
     }
 
     static boolean isPicture(HttpBody file) {
@@ -176,22 +176,23 @@ public final class Responses {
     }
 
     /** Sends the file one chunk at a time, so that a slow download does not hold a full copy in memory. */
-    private static void sendFrom(int start, HttpBody file, HttpServerResponse response) {
+    private static void sendChunksFrom(int start, HttpBody file, HttpServerResponse response) {
         int end = Math.min(start + CHUNK_BYTES, file.getData().size());
         Buffer chunk = Buffer.buffer(file.getData().substring(start, end).toByteArray());
         if (end == file.getData().size()) {
             response.end(chunk);
         } else {
             Context loop = Vertx.currentContext();
-            response.write(chunk).onSuccess(written -> loop.runOnContext(next -> sendFrom(end, file, response)));
+            response.write(chunk).onSuccess(written -> loop.runOnContext(next -> sendChunksFrom(end, file, response)));
         }
     }
 
     static boolean acceptsGzip(RoutingContext context) {
         return Optional.ofNullable(context.request().getHeader(HttpHeaders.ACCEPT_ENCODING))
-                .map(accepted -> accepted.toLowerCase(Locale.ROOT))
-                .filter(accepted -> accepted.contains("gzip"))
-                .filter(accepted -> !accepted.contains(";") || !accepted.matches(".*gzip *; *q=0(\\.0*)?( *,.*)?"))
+                .map(acceptEncoding -> acceptEncoding.toLowerCase(Locale.ROOT))
+                .filter(acceptEncoding -> acceptEncoding.contains("gzip"))
+                .filter(acceptEncoding ->
+                        !acceptEncoding.contains(";") || !acceptEncoding.matches(".*gzip *; *q=0(\\.0*)?( *,.*)?"))
                 .isPresent();
     }
 }

@@ -20,7 +20,7 @@ final class RouteTable {
 
     private static final String V1_PREFIX = "/v1/";
 
-    private final Map<String, List<Entry>> byCollection = new HashMap<>();
+    private final Map<String, List<Entry>> entriesByPrefix = new HashMap<>();
 
     /** @param suffix the text after the path's last field */
     private record Entry(Route route, HttpMethod verb, String suffix, Pattern pattern, List<String> fields) {}
@@ -30,8 +30,8 @@ final class RouteTable {
             HttpBinding binding = route.binding();
             String suffix = binding.path().substring(binding.path().lastIndexOf('}') + 1);
             Pattern pattern = Pattern.compile(binding.pattern());
-            byCollection
-                    .computeIfAbsent(collection(binding.path()), name -> new ArrayList<>())
+            entriesByPrefix
+                    .computeIfAbsent(pathPrefix(binding.path()), name -> new ArrayList<>())
                     .add(new Entry(route, binding.verb(), suffix, pattern, binding.pathFields()));
         }
     }
@@ -39,15 +39,15 @@ final class RouteTable {
     /** Calls the handler of the request's route, or the router's next handler if there is no such route. */
     void dispatch(RoutingContext context) {
         String path = context.normalizedPath();
-        HttpMethod sent = context.request().method();
-        HttpMethod verb = sent == HttpMethod.HEAD ? HttpMethod.GET : sent;
+        HttpMethod requestMethod = context.request().method();
+        HttpMethod verb = requestMethod == HttpMethod.HEAD ? HttpMethod.GET : requestMethod;
         for (Entry entry : candidates(path)) {
             if (entry.verb() == verb && path.contains(entry.suffix())) {
-                Matcher found = entry.pattern().matcher(path);
-                if (found.matches()) {
+                Matcher matcher = entry.pattern().matcher(path);
+                if (matcher.matches()) {
                     var values = new LinkedHashMap<String, String>();
                     for (String field : entry.fields()) {
-                        values.put(field, RFC3986.decodeURIComponent(found.group(values.size() + 1), false));
+                        values.put(field, RFC3986.decodeURIComponent(matcher.group(values.size() + 1), false));
                     }
                     entry.route().handler().accept(context, values);
                     return;
@@ -68,11 +68,11 @@ final class RouteTable {
     }
 
     private List<Entry> candidates(String path) {
-        return byCollection.getOrDefault(collection(path), List.of());
+        return entriesByPrefix.getOrDefault(pathPrefix(path), List.of());
     }
 
     /** Returns the beginning of a path, such as {@code /v1/seats} or {@code /seats}. It never contains a field. */
-    private static String collection(String path) {
+    private static String pathPrefix(String path) {
         int end = path.indexOf('/', path.startsWith(V1_PREFIX) ? V1_PREFIX.length() : 1);
         return end < 0 ? path : path.substring(0, end);
     }

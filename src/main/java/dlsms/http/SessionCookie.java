@@ -30,10 +30,10 @@ public final class SessionCookie {
      * The cookie that tells scripts that the session stays signed in. It holds no secret. Local storage would not do,
      * because Safari clears it after a week without a visit.
      */
-    private static final String STAY_COOKIE = "dlsms_stays";
+    private static final String STAY_SIGNED_IN_COOKIE = "dlsms_stays";
 
     /** The cookie that tells scripts after how many idle minutes the session ends. */
-    private static final String IDLE_COOKIE = "dlsms_idle";
+    private static final String IDLE_MINUTES_COOKIE = "dlsms_idle";
 
     /** The context key that marks a request whose response must move the token into the cookie. */
     private static final String USE_COOKIE_KEY = "dlsms.cookie";
@@ -89,12 +89,12 @@ public final class SessionCookie {
             context.response()
                     .addCookie(cookie(
                                     context,
-                                    IDLE_COOKIE,
+                                    IDLE_MINUTES_COOKIE,
                                     Integer.toString(session.getIdleMinutes()),
                                     UNTIL_BROWSER_CLOSES)
                             .setHttpOnly(false));
         } else {
-            delete(context, IDLE_COOKIE);
+            delete(context, IDLE_MINUTES_COOKIE);
         }
         return session.toBuilder().clearToken().build();
     }
@@ -126,15 +126,16 @@ public final class SessionCookie {
     }
 
     private static void setPersistent(RoutingContext context, String token) {
-        long seconds = Tokens.IDLE_TIMEOUT.toSeconds();
+        long maxAgeSeconds = Tokens.PERSISTENT_IDLE_TIMEOUT.toSeconds();
         context.response()
-                .addCookie(cookie(context, NAME, token, seconds))
-                .addCookie(cookie(context, STAY_COOKIE, "yes", seconds).setHttpOnly(false));
+                .addCookie(cookie(context, NAME, token, maxAgeSeconds))
+                .addCookie(cookie(context, STAY_SIGNED_IN_COOKIE, "yes", maxAgeSeconds)
+                        .setHttpOnly(false));
     }
 
-    private static void setNonPersistent(RoutingContext context, String token, long seconds) {
-        context.response().addCookie(cookie(context, NAME, token, seconds));
-        delete(context, STAY_COOKIE);
+    private static void setNonPersistent(RoutingContext context, String token, long maxAgeSeconds) {
+        context.response().addCookie(cookie(context, NAME, token, maxAgeSeconds));
+        delete(context, STAY_SIGNED_IN_COOKIE);
     }
 
     private static void delete(RoutingContext context, String name) {
@@ -143,7 +144,7 @@ public final class SessionCookie {
         }
     }
 
-    private static Cookie cookie(RoutingContext context, String name, String text, long seconds) {
-        return Responses.cookie(context, name, text).setPath("/").setMaxAge(seconds);
+    private static Cookie cookie(RoutingContext context, String name, String text, long maxAgeSeconds) {
+        return Responses.cookie(context, name, text).setPath("/").setMaxAge(maxAgeSeconds);
     }
 }

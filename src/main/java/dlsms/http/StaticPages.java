@@ -77,7 +77,7 @@ final class StaticPages {
     static final Set<HttpMethod> READ_METHODS = Set.of(HttpMethod.GET, HttpMethod.HEAD);
 
     private final Set<String> existingFiles = ConcurrentHashMap.newKeySet();
-    private final Map<String, ResponseBody> read = new ConcurrentHashMap<>();
+    private final Map<String, ResponseBody> fileCache = new ConcurrentHashMap<>();
 
     private final PageTemplates templates;
 
@@ -152,7 +152,7 @@ final class StaticPages {
                 .putHeader("Referrer-Policy", "same-origin");
         boolean isTemplate = file.endsWith(".html") || file.endsWith(".webmanifest");
         ResponseBody content =
-                isTemplate ? templates.render(context, file) : read.computeIfAbsent(file, StaticPages::read);
+                isTemplate ? templates.render(context, file) : fileCache.computeIfAbsent(file, StaticPages::loadFile);
         if (isTemplate) {
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
@@ -171,7 +171,7 @@ final class StaticPages {
         return file.substring(file.lastIndexOf('.') + 1);
     }
 
-    private static ResponseBody read(String file) {
+    private static ResponseBody loadFile(String file) {
         String text = readResource("pages" + sourcePath(file));
         if (!file.endsWith(".js") || sourcePath(file).startsWith("/lib/")) {
             return ResponseBody.of(text);

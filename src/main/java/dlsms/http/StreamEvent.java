@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 final class StreamEvent {
 
     /** Tells browsers to reconnect one second after losing the connection. */
-    private static final BodyPart RETRY = new BodyPart("retry: 1000\n\n".getBytes(StandardCharsets.UTF_8));
+    private static final BodyPart RETRY_DIRECTIVE = new BodyPart("retry: 1000\n\n".getBytes(StandardCharsets.UTF_8));
 
     /** A keepalive comment, which clients ignore. */
     static final StreamEvent KEEPALIVE = of(": keepalive\n\n");
@@ -32,14 +32,15 @@ final class StreamEvent {
     }
 
     private StreamEvent(byte[] event) {
-        plain = Encoding.of(Buffer.buffer(RETRY.plain()), event);
-        gzip = Encoding.of(Buffer.buffer(BodyPart.GZIP_HEADER).appendBytes(RETRY.deflated()), BodyPart.compress(event));
+        plain = Encoding.of(Buffer.buffer(RETRY_DIRECTIVE.uncompressed()), event);
+        gzip = Encoding.of(
+                Buffer.buffer(BodyPart.GZIP_HEADER).appendBytes(RETRY_DIRECTIVE.deflated()), BodyPart.compress(event));
     }
 
     /** Encodes a message as an event. Uses the message's {@code index} field, if there is one, as the event id. */
     static StreamEvent of(Message message) {
         JsonBytes text = JsonPrinter.print(message, new JsonBytes().add(eventPrefix(message)));
-        return new StreamEvent(text.add("\n\n").take());
+        return new StreamEvent(text.add("\n\n").takeBytes());
     }
 
     /** Encodes a message whose JSON has already been printed. */

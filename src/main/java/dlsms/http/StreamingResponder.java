@@ -21,22 +21,22 @@ final class StreamingResponder implements DirectCalls.Responder {
     private final RoutingContext context;
     private final HttpServerResponse response;
     private final Context eventLoop;
-    private final IdentityCache<Message, StreamEvent> events;
-    private final boolean compress;
-    private final AtomicInteger queuedMessages = new AtomicInteger();
+    private final IdentityCache<Message, StreamEvent> eventCache;
+    private final boolean usesGzip;
+    private final AtomicInteger queuedMessageCount = new AtomicInteger();
 
     /** True if {@link #isReady} returned false, so the sender must be notified when it can continue. */
     private volatile boolean isSenderWaiting;
 
     private Optional<DirectCalls.Call> call = Optional.empty();
-    private long keepaliveTimer;
+    private long keepaliveTimerId;
 
-    StreamingResponder(RoutingContext context, Context eventLoop, IdentityCache<Message, StreamEvent> events) {
+    StreamingResponder(RoutingContext context, Context eventLoop, IdentityCache<Message, StreamEvent> eventCache) {
         this.context = context;
         this.response = context.response();
         this.eventLoop = eventLoop;
-        this.events = events;
-        this.compress = Responses.acceptsGzip(context);
+        this.eventCache = eventCache;
+        this.usesGzip = Responses.acceptsGzip(context);
     }
 
     /** Attaches the call that produces this response. Must be called on the event loop. */
@@ -44,7 +44,7 @@ final class StreamingResponder implements DirectCalls.Responder {
         call = Optional.of(startedCall);
         response.drainHandler(nothing -> startedCall.onReady());
         response.closeHandler(closed -> {
-            context.vertx().cancelTimer(keepaliveTimer);
+            context.vertx().cancelTimer(keepaliveTimerId);
             startedCall.cancel();
         });
     }
@@ -61,17 +61,17 @@ final class StreamingResponder implements DirectCalls.Responder {
     // Returns whether another message can be sent. Also counts the messages that are still queued for the event loop,
     // which the response's write queue doesn't include yet.
     private boolean hasCapacity() {
-        return queuedMessages.get() == 0 && !response.writeQueueFull();
+        return queuedMessageCount.get() == 0 && !response.writeQueueFull();
     }
 
     @Override
     public void send(Message message) {
-        queuedMessages.incrementAndGet();
+        queuedMessageCount.incrementAndGet();
         if (message instanceof HttpBody body) {
             Buffer data = Buffer.buffer(body.getData().toByteArray());
             eventLoop.runOnContext(nothing -> write(data, body.getContentType()));
         } else {
-            StreamEvent.Encoding event = events.get(message).encoding(compress);
+            StreamEvent.Encoding event = eventCache.get(message).encoding(usesGzip);
             eventLoop.runOnContext(nothing -> write(
                     response.headWritten() ? event.withoutPreamble() : event.withPreamble(), "text/event-stream"));
         }
@@ -85,7 +85,7 @@ final class StreamingResponder implements DirectCalls.Responder {
             begin(type);
         }
         response.write(data);
-        queuedMessages.decrementAndGet();
+        queuedMessageCount.decrementAndGet();
         if (isSenderWaiting && hasCapacity()) {
             isSenderWaiting = false;
             call.ifPresent(DirectCalls.Call::onReady);
@@ -98,27 +98,27 @@ final class StreamingResponder implements DirectCalls.Responder {
             response.putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");
             return;
         }
-        if (compress) {
+        if (usesGzip) {
             response.putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
         }
-        keepaliveTimer = context.vertx().setPeriodic(KEEPALIVE_INTERVAL_MILLIS, timer -> {
+        keepaliveTimerId = context.vertx().setPeriodic(KEEPALIVE_INTERVAL_MILLIS, timer -> {
             if (!response.writeQueueFull()) {
-                response.write(StreamEvent.KEEPALIVE.encoding(compress).withoutPreamble());
+                response.write(StreamEvent.KEEPALIVE.encoding(usesGzip).withoutPreamble());
             }
         });
     }
 
     @Override
-    public void end(DirectCalls.Completion end) {
+    public void end(DirectCalls.Completion completion) {
         eventLoop.runOnContext(nothing -> {
-            context.vertx().cancelTimer(keepaliveTimer);
+            context.vertx().cancelTimer(keepaliveTimerId);
             if (response.ended() || response.closed()) {
                 return;
             }
             if (response.headWritten()) {
-                finish(end);
-            } else if (end.problem().isPresent()) {
-                Responses.sendProblem(context, end.problem().get());
+                finish(completion);
+            } else if (completion.problem().isPresent()) {
+                Responses.sendProblem(context, completion.problem().get());
             } else {
                 response.end();
             }
@@ -127,9 +127,9 @@ final class StreamingResponder implements DirectCalls.Responder {
 
     // Ends the stream. Aborts a failed file download, so that the file doesn't look complete. An event stream ends
     // normally, because its clients reconnect automatically.
-    private void finish(DirectCalls.Completion end) {
+    private void finish(DirectCalls.Completion completion) {
         boolean isFile = !"text/event-stream".equals(response.headers().get(HttpHeaders.CONTENT_TYPE));
-        if (isFile && end.problem().isPresent()) {
+        if (isFile && completion.problem().isPresent()) {
             response.reset();
         } else {
             response.end();

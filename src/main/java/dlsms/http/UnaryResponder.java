@@ -29,14 +29,14 @@ final class UnaryResponder implements DirectCalls.Responder {
     private final RoutingContext context;
     private final Context eventLoop;
     private final IdentityCache<Message, Optional<ResponseBody>> cache;
-    private final Function<Message, Optional<ResponseBody>> encode;
+    private final Function<Message, Optional<ResponseBody>> encoder;
     private final int status;
     private final boolean isCacheable;
     private Optional<Message> message = Optional.empty();
 
     /**
      * @param cache encodes and caches large messages
-     * @param encode encodes small messages; returns empty if the client could not read the message
+     * @param encoder encodes small messages; returns empty if the client could not read the message
      * @param status the HTTP status of a successful response
      * @param isCacheable whether browsers may keep the response, because it contains no personal data
      */
@@ -44,13 +44,13 @@ final class UnaryResponder implements DirectCalls.Responder {
             RoutingContext context,
             Context eventLoop,
             IdentityCache<Message, Optional<ResponseBody>> cache,
-            Function<Message, Optional<ResponseBody>> encode,
+            Function<Message, Optional<ResponseBody>> encoder,
             int status,
             boolean isCacheable) {
         this.context = context;
         this.eventLoop = eventLoop;
         this.cache = cache;
-        this.encode = encode;
+        this.encoder = encoder;
         this.status = status;
         this.isCacheable = isCacheable;
     }
@@ -66,19 +66,19 @@ final class UnaryResponder implements DirectCalls.Responder {
     }
 
     @Override
-    public void end(DirectCalls.Completion end) {
+    public void end(DirectCalls.Completion completion) {
         if (message.isPresent()
                 && !(message.get() instanceof HttpBody)
                 && message.get().getSerializedSize() > INLINE_ENCODING_BYTES_MAX) {
             // The response to a POST is for one caller, and the cache would keep it in memory.
             boolean isShared = context.request().method() != HttpMethod.POST;
             Thread.startVirtualThread(() -> {
-                Optional<ResponseBody> encoded = isShared ? cache.get(message.get()) : encode.apply(message.get());
-                encoded.ifPresent(ResponseBody::precompute);
-                eventLoop.runOnContext(nothing -> respond(end, encoded));
+                Optional<ResponseBody> body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
+                body.ifPresent(ResponseBody::precompute);
+                eventLoop.runOnContext(nothing -> respond(completion, body));
             });
         } else {
-            eventLoop.runOnContext(nothing -> respond(end));
+            eventLoop.runOnContext(nothing -> respond(completion));
         }
     }
 
@@ -101,34 +101,34 @@ final class UnaryResponder implements DirectCalls.Responder {
         }
     }
 
-    private void respond(DirectCalls.Completion end) {
-        if (end.problem().isPresent()) {
-            setHeaders(end);
-            Responses.sendProblem(context, end.problem().get());
+    private void respond(DirectCalls.Completion completion) {
+        if (completion.problem().isPresent()) {
+            setHeaders(completion);
+            Responses.sendProblem(context, completion.problem().get());
         } else if (message.orElseThrow() instanceof HttpBody file) {
-            setHeaders(end);
+            setHeaders(completion);
             Responses.sendFile(context, file);
         } else {
             Message result = message.orElseThrow();
             respond(
-                    end,
-                    encode.apply(
+                    completion,
+                    encoder.apply(
                             result instanceof Session session
                                     ? SessionCookie.moveTokenToCookie(context, session)
                                     : result));
         }
     }
 
-    private void respond(DirectCalls.Completion end, Optional<ResponseBody> encoded) {
-        setHeaders(end);
+    private void respond(DirectCalls.Completion completion, Optional<ResponseBody> body) {
+        setHeaders(completion);
         if (context.response().ended() || context.response().closed()) {
             return; // the caller has disconnected
         }
-        encoded.ifPresentOrElse(
+        body.ifPresentOrElse(
                 this::sendSuccess, () -> Responses.sendProblem(context, 406, "CLIENT_TOO_OLD", CLIENT_TOO_OLD_MESSAGE));
     }
 
-    private void sendSuccess(ResponseBody encoded) {
+    private void sendSuccess(ResponseBody body) {
         boolean isRead = context.request().method() == HttpMethod.GET
                 || context.request().method() == HttpMethod.HEAD;
         if (isRead) {
@@ -139,20 +139,20 @@ final class UnaryResponder implements DirectCalls.Responder {
             Responses.sendCacheable(
                     context,
                     JSON,
-                    encoded,
+                    body,
                     isPublic ? "public, max-age=10" : isCacheable ? "private, no-cache" : "no-store");
         } else {
             context.response().putHeader("Cache-Control", "no-store");
-            Responses.send(context, status, JSON, encoded);
+            Responses.send(context, status, JSON, body);
         }
     }
 
-    private void setHeaders(DirectCalls.Completion end) {
+    private void setHeaders(DirectCalls.Completion completion) {
         HttpServerResponse response = context.response();
-        if (!end.index().isEmpty()) {
-            response.putHeader("X-Dlsms-Index", end.index());
+        if (!completion.index().isEmpty()) {
+            response.putHeader("X-Dlsms-Index", completion.index());
         }
-        if (end.replayed()) {
+        if (completion.replayed()) {
             response.putHeader("Idempotency-Replayed", "true");
         }
     }

@@ -21,7 +21,7 @@ final class UploadBody {
 
     private final Buffer json = Buffer.buffer();
     private final StringBuilder chunk = new StringBuilder();
-    private final StringBuilder escape = new StringBuilder(); // the unfinished escape sequence in the file
+    private final StringBuilder pendingEscape = new StringBuilder(); // the unfinished escape sequence in the file
     private Optional<ByteString> file = Optional.empty();
     private State state = State.BETWEEN_STRINGS;
     private int depth;
@@ -85,11 +85,12 @@ final class UploadBody {
 
     // Encoders escape line breaks, and some also escape '/', '+' or '='.
     private void addToFile(char next) {
-        if (next == '\\' || !escape.isEmpty()) {
-            escape.append(next);
-            if (escape.length() > 1 && (escape.charAt(1) != 'u' || escape.length() == UNICODE_ESCAPE_CHARS)) {
-                addBase64(unescape(escape.toString()));
-                escape.setLength(0);
+        if (next == '\\' || !pendingEscape.isEmpty()) {
+            pendingEscape.append(next);
+            if (pendingEscape.length() > 1
+                    && (pendingEscape.charAt(1) != 'u' || pendingEscape.length() == UNICODE_ESCAPE_CHARS)) {
+                addBase64(unescape(pendingEscape.toString()));
+                pendingEscape.setLength(0);
             }
         } else if (next == '"') {
             decodeChunk();

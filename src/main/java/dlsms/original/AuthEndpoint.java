@@ -17,23 +17,23 @@ import java.util.concurrent.CompletableFuture;
 /** Implements the original system's {@code library.AuthService}. */
 final class AuthEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
 
-    private final SignInFlow logIns;
+    private final SignInFlow signInFlow;
 
-    AuthEndpoint(SignInFlow logIns) {
-        this.logIns = logIns;
+    AuthEndpoint(SignInFlow signInFlow) {
+        this.signInFlow = signInFlow;
     }
 
     @Override
     public void login(LoginRequest request, StreamObserver<LoginResponse> observer) {
         Replies.send(
                 observer,
-                context ->
-                        logIns.signIn(context.read(), context.origin(), request.getStudentId(), request.getPassword()),
-                signedIn -> LoginResponse.newBuilder()
-                        .setToken(signedIn.token())
-                        .setUserId(signedIn.user().id().value())
-                        .setStudentId(signedIn.user().studentId())
-                        .setName(signedIn.user().name())
+                context -> signInFlow.signIn(
+                        context.read(), context.origin(), request.getStudentId(), request.getPassword()),
+                session -> LoginResponse.newBuilder()
+                        .setToken(session.token())
+                        .setUserId(session.user().id().value())
+                        .setStudentId(session.user().studentId())
+                        .setName(session.user().name())
                         .build());
     }
 
@@ -42,12 +42,12 @@ final class AuthEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
                 observer,
-                context -> logIns.register(context.call(request.getRequestId()), context.origin(), registration),
-                signedIn -> RegisterResponse.newBuilder()
-                        .setToken(signedIn.token())
-                        .setUserId(signedIn.user().id().value())
-                        .setStudentId(signedIn.user().studentId())
-                        .setName(signedIn.user().name())
+                context -> signInFlow.register(context.call(request.getRequestId()), context.origin(), registration),
+                session -> RegisterResponse.newBuilder()
+                        .setToken(session.token())
+                        .setUserId(session.user().id().value())
+                        .setStudentId(session.user().studentId())
+                        .setName(session.user().name())
                         .build());
     }
 
@@ -55,11 +55,11 @@ final class AuthEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
     public void verify(VerifyRequest request, StreamObserver<VerifyResponse> observer) {
         Replies.send(
                 observer,
-                context -> CompletableFuture.completedFuture(Result.ok(logIns.verify(request.getToken()))),
-                found -> {
-                    var response = VerifyResponse.newBuilder().setValid(found.isPresent());
-                    found.ifPresent(valid ->
-                            response.setUserId(valid.actor().user().value()).setStudentId(valid.studentId()));
+                context -> CompletableFuture.completedFuture(Result.ok(signInFlow.verifyToken(request.getToken()))),
+                verifiedToken -> {
+                    var response = VerifyResponse.newBuilder().setValid(verifiedToken.isPresent());
+                    verifiedToken.ifPresent(claims ->
+                            response.setUserId(claims.actor().user().value()).setStudentId(claims.studentId()));
                     return response.build();
                 });
     }

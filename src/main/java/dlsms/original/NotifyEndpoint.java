@@ -43,7 +43,7 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
                         context.user(request.getUserId()),
                         new Waitlist.JoinRequest(seat, request.getBranch(), request.getDesiredTime())),
                 entry -> AddToWaitlistResponse.newBuilder()
-                        .setEntry(OriginalProtos.entry(entry))
+                        .setEntry(OriginalProtos.waitlistEntry(entry))
                         .build());
     }
 
@@ -54,7 +54,7 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
                 context -> waitlist.listForUser(context.read(), context.user(request.getUserId())),
                 entries -> {
                     var response = GetUserWaitlistResponse.newBuilder().setCount(entries.size());
-                    entries.forEach(entry -> response.addEntries(OriginalProtos.entry(entry)));
+                    entries.forEach(entry -> response.addEntries(OriginalProtos.waitlistEntry(entry)));
                     return response.build();
                 });
     }
@@ -66,9 +66,9 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
                 observer,
                 context ->
                         waitlist.leave(context.call(request.getRequestId()), new WaitlistId(request.getWaitlistId())),
-                left -> RemoveFromWaitlistResponse.newBuilder()
+                removedEntry -> RemoveFromWaitlistResponse.newBuilder()
                         .setMessage("Removed from waitlist")
-                        .setId(left.id().value())
+                        .setId(removedEntry.id().value())
                         .build());
     }
 
@@ -78,7 +78,8 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
                 observer,
                 context -> waitlist.notifyNext(
                         context.call(request.getRequestId()), new SeatId(request.getSeatId()), request.getMessage()),
-                notified -> notified.map(NotifyEndpoint::notifiedResponse)
+                notifiedUser -> notifiedUser
+                        .map(NotifyEndpoint::notifiedResponse)
                         .orElseGet(NotifyEndpoint::emptyWaitlistResponse));
     }
 
@@ -91,12 +92,12 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
                         .thenApply(result -> result.map(stream::attach)));
     }
 
-    private static NotifyUsersResponse notifiedResponse(Waitlist.NotifiedUser notified) {
+    private static NotifyUsersResponse notifiedResponse(Waitlist.NotifiedUser notifiedUser) {
         return NotifyUsersResponse.newBuilder()
                 .setNotified(true)
-                .setUserId(notified.user().value())
-                .setStudentId(notified.studentId())
-                .setMessage(notified.message())
+                .setUserId(notifiedUser.user().value())
+                .setStudentId(notifiedUser.studentId())
+                .setMessage(notifiedUser.message())
                 .build();
     }
 

@@ -10,17 +10,17 @@ import io.grpc.stub.StreamObserver;
 /** Implements the original system's {@code library.OperationService}. */
 final class OperationEndpoint extends OperationServiceGrpc.OperationServiceImplBase {
 
-    private final WriteProbe operations;
+    private final WriteProbe writeProbe;
 
-    OperationEndpoint(WriteProbe operations) {
-        this.operations = operations;
+    OperationEndpoint(WriteProbe writeProbe) {
+        this.writeProbe = writeProbe;
     }
 
     @Override
     public void submitOperation(OperationRequest request, StreamObserver<OperationResponse> observer) {
         Replies.send(
                 observer,
-                context -> operations.probe(
+                context -> writeProbe.probe(
                         context.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
                 answer -> {
                     var response = OperationResponse.newBuilder()

@@ -58,9 +58,9 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     private final Backups backups;
     private final Accounts accounts;
     private final Members members;
-    private final RetentionSettings retentions;
+    private final RetentionSettings retentionSettings;
     private final Projections projections;
-    private final StateTime time;
+    private final StateTime stateTime;
     private final TokenKeyFingerprints fingerprints;
 
     OperatorEndpoint(Seats seats, OperatorServices operatorServices, Backups backups, Access access) {
@@ -68,9 +68,9 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
         this.cluster = operatorServices.cluster();
         this.seats = seats;
         this.members = operatorServices.members();
-        this.retentions = operatorServices.retention();
+        this.retentionSettings = operatorServices.retention();
         this.projections = operatorServices.projections();
-        this.time = operatorServices.time();
+        this.stateTime = operatorServices.stateTime();
         this.backups = backups;
         this.accounts = access.accounts();
     }
@@ -81,7 +81,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
                 observer,
                 context -> cluster.status(context.read(), request.getWithStateHash()),
                 status -> OriginalProtos.status(status).toBuilder()
-                        .addAllTokenSecrets(fingerprints.local())
+                        .addAllTokenSecrets(fingerprints.localFingerprints())
                         .addAllTokenSecretsDiffer(fingerprints.mismatchedNodes())
                         .build());
     }
@@ -117,8 +117,8 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
         Replies.send(
                 observer,
                 context -> seats.add(context.call(request.getRequestId()), command),
-                added -> AddSeatResponse.newBuilder()
-                        .setSeat(OriginalProtos.seat(added))
+                addedSeat -> AddSeatResponse.newBuilder()
+                        .setSeat(OriginalProtos.seat(addedSeat))
                         .build());
     }
 
@@ -138,10 +138,10 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> observer) {
         Replies.send(
                 observer,
-                context -> time.setBack(context.call(request.getRequestId())),
-                back -> SetTimeBackResponse.newBuilder()
-                        .setTime(Times.format(back.now()))
-                        .setAheadMillis(back.ahead().toMillis())
+                context -> stateTime.setBack(context.call(request.getRequestId())),
+                result -> SetTimeBackResponse.newBuilder()
+                        .setTime(Times.format(result.now()))
+                        .setAheadMillis(result.ahead().toMillis())
                         .build());
     }
 
@@ -162,14 +162,14 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void changeMember(ChangeMemberRequest request, StreamObserver<ChangeMemberResponse> observer) {
-        Replies.send(observer, context -> change(context.read(), request), view -> {
+        Replies.send(observer, context -> applyMemberChange(context.read(), request), view -> {
             var response = ChangeMemberResponse.newBuilder();
             view.members().forEach(member -> response.addMembers(OriginalProtos.member(member)));
             return response.build();
         });
     }
 
-    private CompletableFuture<Result<Members.View>> change(Call call, ChangeMemberRequest request) {
+    private CompletableFuture<Result<Members.View>> applyMemberChange(Call call, ChangeMemberRequest request) {
         return switch (request.getChangeCase()) {
             case ADD ->
                 members.add(call, request.getAdd().getId(), request.getAdd().getAddress());
@@ -184,7 +184,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     public void getRetention(GetRetentionRequest request, StreamObserver<GetRetentionResponse> observer) {
         Replies.send(
                 observer,
-                context -> retentions.historyDays(context.read()),
+                context -> retentionSettings.historyDays(context.read()),
                 days -> GetRetentionResponse.newBuilder().setDays(days).build());
     }
 
@@ -192,7 +192,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
     public void setRetention(SetRetentionRequest request, StreamObserver<SetRetentionResponse> observer) {
         Replies.send(
                 observer,
-                context -> retentions.setHistoryDays(context.call(request.getRequestId()), request.getDays()),
+                context -> retentionSettings.setHistoryDays(context.call(request.getRequestId()), request.getDays()),
                 days -> SetRetentionResponse.newBuilder().setDays(days).build());
     }
 

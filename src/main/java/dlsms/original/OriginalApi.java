@@ -42,7 +42,7 @@ public final class OriginalApi {
      * Returns a {@code raft.RaftService} that offers only SubmitOperation, which the original system's clients call on
      * either port.
      */
-    public static BindableService probe(WriteProbe operations) {
-        return new RaftEndpoint(operations);
+    public static BindableService probe(WriteProbe writeProbe) {
+        return new RaftEndpoint(writeProbe);
     }
 }

@@ -25,7 +25,7 @@ final class OriginalJson {
     /** JSON names that differ from the protobuf field names. */
     private static final Map<String, String> JSON_NAMES = Map.of("entries", "waitlist");
 
-    private static final FormattingStyle SPACED = FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
+    private static final FormattingStyle SPACED_STYLE = FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
 
     private OriginalJson() {}
 
@@ -41,7 +41,7 @@ final class OriginalJson {
         FieldDescriptor type = event.getOneofFieldDescriptor(oneof);
         var text = new StringWriter();
         var writer = new JsonWriter(text);
-        writer.setFormattingStyle(SPACED);
+        writer.setFormattingStyle(SPACED_STYLE);
         write(writer, json -> {
             json.name("type").value(type.getName());
             writeFields(json, (Message) event.getField(type));
@@ -50,11 +50,11 @@ final class OriginalJson {
         return "id: " + id + "\ndata: " + text + "\n\n";
     }
 
-    private interface Content {
+    private interface FieldWriter {
         void writeTo(JsonWriter json) throws IOException;
     }
 
-    private static void write(JsonWriter json, Content content) {
+    private static void write(JsonWriter json, FieldWriter content) {
         try {
             json.beginObject();
             content.writeTo(json);
@@ -96,7 +96,7 @@ final class OriginalJson {
     private static void writeValue(JsonWriter json, String name, Object value) throws IOException {
         switch (value) {
             case String text
-            when isTime(name) ->
+            when isTimeField(name) ->
                 json.value(Times.parse(text).map(Instant::toString).orElse(null));
             case String text -> json.value(text);
             case Number number -> json.value(number);
@@ -105,7 +105,7 @@ final class OriginalJson {
         }
     }
 
-    private static boolean isTime(String name) {
+    private static boolean isTimeField(String name) {
         return name.endsWith("_time") || name.endsWith("_at") || name.equals("timestamp");
     }
 }

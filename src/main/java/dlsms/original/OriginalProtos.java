@@ -74,7 +74,7 @@ final class OriginalProtos {
                 .build();
     }
 
-    static ReservationDetail detail(Reservations.Detail detail) {
+    static ReservationDetail reservationDetail(Reservations.Detail detail) {
         Reservation reservation = reservation(detail.reservation());
         return ReservationDetail.newBuilder()
                 .setId(reservation.getId())
@@ -94,7 +94,7 @@ final class OriginalProtos {
                 .build();
     }
 
-    static WaitlistEntry entry(dlsms.core.model.WaitlistEntry entry) {
+    static WaitlistEntry waitlistEntry(dlsms.core.model.WaitlistEntry entry) {
         var message = WaitlistEntry.newBuilder()
                 .setId(entry.id().value())
                 .setUserId(entry.user().value())
@@ -115,7 +115,7 @@ final class OriginalProtos {
                 .setTerm(status.log().term())
                 .setLastIndex(status.log().lastIndex())
                 .setCommitIndex(status.log().commitIndex())
-                .setLogHash(hex(status.log().hash()))
+                .setLogHash(toHex(status.log().hash()))
                 .setAppliedIndex(status.state().appliedIndex())
                 .setLiveReservations(status.state().liveReservations())
                 .setSyncs(status.counters().syncs())
@@ -132,14 +132,14 @@ final class OriginalProtos {
                 .setStateAheadMillis(status.state().aheadMillis())
                 .setRetentionDays(status.state().retentionDays())
                 .setLevel(status.state().levels().cluster())
-                .setLevelKnown(status.state().levels().supported())
+                .setLevelKnown(status.state().levels().supportedLevel())
                 .setUpgradeHeld(status.state().levels().held())
                 .setVoters(voters(status.voters()))
                 .setOutside(status.members().stream().map(Members.Member::id).noneMatch(status.id()::equals));
         status.members().stream().map(OriginalProtos::member).forEach(message::addMembers);
         ReleaseName.NAME.ifPresent(message::setRelease);
-        status.state().hash().map(OriginalProtos::hex).ifPresent(message::setStateHash);
-        status.peers().stream().map(OriginalProtos::peer).forEach(message::addPeers);
+        status.state().hash().map(OriginalProtos::toHex).ifPresent(message::setStateHash);
+        status.peers().stream().map(OriginalProtos::peerProgress).forEach(message::addPeers);
         status.projection().map(ProjectionProtos::status).ifPresent(message::setProjection);
         return message.build();
     }
@@ -161,7 +161,7 @@ final class OriginalProtos {
                 .setTerm(line.term())
                 .setTime(Times.format(line.timestamp()))
                 .setText(line.text())
-                .setHash(hex(line.chainHash()))
+                .setHash(toHex(line.chainHash()))
                 .build();
     }
 
@@ -174,7 +174,7 @@ final class OriginalProtos {
                 .build();
     }
 
-    private static PeerProgress peer(NodeStatus.Peer peer) {
+    private static PeerProgress peerProgress(NodeStatus.Peer peer) {
         return PeerProgress.newBuilder()
                 .setNodeId(peer.id())
                 .setMatchIndex(peer.matchIndex())
@@ -184,7 +184,7 @@ final class OriginalProtos {
                 .build();
     }
 
-    private static String hex(long hash) {
+    private static String toHex(long hash) {
         return HexFormat.of().toHexDigits(hash);
     }
 }

@@ -21,18 +21,19 @@ import java.util.Optional;
 public final class OriginalRoutes {
 
     /** The routes in order of precedence: the first one whose path matches handles the request. */
-    private static final List<OriginalRoute> ALL = List.of(
+    private static final List<OriginalRoute> ROUTES = List.of(
             route("POST /auth/login", "AuthService/Login", 200)
-                    .requiring("student_id and password are required", "student_id", "password"),
+                    .withRequiredFields("student_id and password are required", "student_id", "password"),
             route("POST /auth/register", "AuthService/Register", 201)
-                    .requiring("student_id, password, and name are required", "student_id", "password", "name"),
+                    .withRequiredFields(
+                            "student_id, password, and name are required", "student_id", "password", "name"),
             route("GET /seats", "SeatService/GetSeats", 200).withDefault("available_only", "true"),
             route("GET /seats/{seat_id}", "SeatService/GetSeat", 200),
             route("GET /seats/{seat_id}/availability", "SeatService/CheckAvailability", 200)
-                    .requiring("start_time and end_time are required", "start_time", "end_time"),
+                    .withRequiredFields("start_time and end_time are required", "start_time", "end_time"),
             route("GET /branches", "SeatService/GetBranches", 200),
             route("POST /reservations", "ReservationService/CreateReservation", 201)
-                    .requiring(
+                    .withRequiredFields(
                             "user_id, seat_id, start_time, and end_time are required",
                             "seat_id",
                             "start_time",
@@ -47,17 +48,18 @@ public final class OriginalRoutes {
             route("DELETE /waitlist/{waitlist_id}", "NotifyService/RemoveFromWaitlist", 200),
             route("GET /notifications/stream", "NotifyService/WatchNotifications", 200));
 
-    private final MethodCaller methods;
+    private final MethodCaller methodCaller;
 
-    private OriginalRoutes(MethodCaller methods) {
-        this.methods = methods;
+    private OriginalRoutes(MethodCaller methodCaller) {
+        this.methodCaller = methodCaller;
     }
 
     public static List<Route> all(DirectCalls calls) {
         var routes =
                 new OriginalRoutes(MethodCaller.of(calls, OriginalJson::formatResponse, OriginalJson::formatEvent));
-        return ALL.stream()
-                .map(each -> new Route(each.binding(), (context, path) -> routes.call(each, context, path)))
+        return ROUTES.stream()
+                .map(each -> new Route(
+                        each.binding(), (context, pathParameters) -> routes.call(each, context, pathParameters)))
                 .toList();
     }
 
@@ -76,7 +78,7 @@ public final class OriginalRoutes {
             String missingFieldsMessage,
             Map<String, String> defaults) {
 
-        OriginalRoute requiring(String text, String... fields) {
+        OriginalRoute withRequiredFields(String text, String... fields) {
             return new OriginalRoute(binding, status, List.of(fields), text, defaults);
         }
 
@@ -104,45 +106,45 @@ public final class OriginalRoutes {
         return new OriginalRoute(binding, status, List.of(), "", Map.of());
     }
 
-    private void call(OriginalRoute route, RoutingContext context, Map<String, String> path) {
-        methods.call(route.binding(), route.status(), context, () -> request(route, context, path));
+    private void call(OriginalRoute route, RoutingContext context, Map<String, String> pathParameters) {
+        methodCaller.call(route.binding(), route.status(), context, () -> buildRequest(route, context, pathParameters));
     }
 
-    private Message request(OriginalRoute route, RoutingContext context, Map<String, String> path) {
-        Message.Builder request = methods.emptyRequest(route.binding());
-        route.defaults().forEach((name, value) -> set(request, name, value));
+    private Message buildRequest(OriginalRoute route, RoutingContext context, Map<String, String> pathParameters) {
+        Message.Builder request = methodCaller.emptyRequest(route.binding());
+        route.defaults().forEach((name, value) -> setField(request, name, value));
         RequestReader.lenient(request).readBody(context, route.binding());
         context.queryParams()
                 .names()
-                .forEach(name -> set(
+                .forEach(name -> setField(
                         request,
                         name,
                         FieldValues.restorePlusSign(name, context.queryParams().get(name))));
-        path.forEach((field, text) -> set(request, field, text));
-        set(
+        pathParameters.forEach((field, text) -> setField(request, field, text));
+        setField(
                 request,
                 "after_id",
                 Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                         .orElse(""));
         // Ignore any user_id in the request: the user is always the caller.
-        field(request, "user_id").ifPresent(request::clearField);
+        findField(request, "user_id").ifPresent(request::clearField);
         if (route.isMissingRequiredField(request)) {
             throw new BadInputException("", route.missingFieldsMessage());
         }
         return request.build();
     }
 
-    private static void set(Message.Builder request, String name, String text) {
+    private static void setField(Message.Builder request, String name, String text) {
         if (text.isEmpty()) {
             return;
         }
-        field(request, name).ifPresent(field -> {
+        findField(request, name).ifPresent(field -> {
             boolean isFlag = field.getJavaType() == FieldDescriptor.JavaType.BOOLEAN;
             request.setField(field, isFlag ? text.equals("true") : FieldValues.parse(field, name, text));
         });
     }
 
-    private static Optional<FieldDescriptor> field(Message.Builder request, String name) {
+    private static Optional<FieldDescriptor> findField(Message.Builder request, String name) {
         return Optional.ofNullable(request.getDescriptorForType().findFieldByName(name));
     }
 }

@@ -29,7 +29,7 @@ final class ProjectionProtos {
                 .setIndex(report.index())
                 .setRows(report.rows())
                 .addAllDifferences(report.differences())
-                .setMore(report.omittedDifferences())
+                .setMore(report.omittedDifferenceCount())
                 .build();
     }
 }

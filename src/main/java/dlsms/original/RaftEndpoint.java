@@ -17,29 +17,29 @@ import io.grpc.stub.StreamObserver;
  */
 final class RaftEndpoint implements BindableService {
 
-    private final WriteProbe operations;
+    private final WriteProbe writeProbe;
 
-    RaftEndpoint(WriteProbe operations) {
-        this.operations = operations;
+    RaftEndpoint(WriteProbe writeProbe) {
+        this.writeProbe = writeProbe;
     }
 
     @Override
     public ServerServiceDefinition bindService() {
-        var submit = RaftServiceGrpc.getSubmitOperationMethod();
+        var submitMethod = RaftServiceGrpc.getSubmitOperationMethod();
         var fullService = RaftServiceGrpc.getServiceDescriptor();
         var service = ServiceDescriptor.newBuilder(fullService.getName())
                 .setSchemaDescriptor(fullService.getSchemaDescriptor())
-                .addMethod(submit)
+                .addMethod(submitMethod)
                 .build();
         return ServerServiceDefinition.builder(service)
-                .addMethod(submit, ServerCalls.asyncUnaryCall(this::submitOperation))
+                .addMethod(submitMethod, ServerCalls.asyncUnaryCall(this::submitOperation))
                 .build();
     }
 
     private void submitOperation(OperationRequest request, StreamObserver<OperationResponse> observer) {
         Replies.send(
                 observer,
-                context -> operations.probe(
+                context -> writeProbe.probe(
                         context.call(request.getRequestId()), request.getOperation(), request.getSourceId()),
                 answer -> {
                     var response = OperationResponse.newBuilder()

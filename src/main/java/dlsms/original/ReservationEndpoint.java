@@ -44,8 +44,8 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
                         new SeatId(request.getSeatId()),
                         request.getStartTime(),
                         request.getEndTime()),
-                reserved -> CreateReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.reservation(reserved))
+                reservation -> CreateReservationResponse.newBuilder()
+                        .setReservation(OriginalProtos.reservation(reservation))
                         .build());
     }
 
@@ -54,8 +54,8 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
         Replies.send(
                 observer,
                 context -> reservations.get(context.read(), new ReservationId(request.getReservationId())),
-                found -> GetReservationResponse.newBuilder()
-                        .setReservation(OriginalProtos.detail(found))
+                details -> GetReservationResponse.newBuilder()
+                        .setReservation(OriginalProtos.reservationDetail(details))
                         .build());
     }
 
@@ -106,9 +106,9 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
                         context.user(request.getUserId()),
                         request.getStatus(),
                         request.getUpcomingOnly()),
-                found -> {
-                    var response = GetUserReservationsResponse.newBuilder().setCount(found.size());
-                    found.forEach(each -> response.addReservations(OriginalProtos.detail(each)));
+                details -> {
+                    var response = GetUserReservationsResponse.newBuilder().setCount(details.size());
+                    details.forEach(each -> response.addReservations(OriginalProtos.reservationDetail(each)));
                     return response.build();
                 });
     }
@@ -119,10 +119,11 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
         Replies.sendList(
                 observer,
                 context -> reservationList.newest(context.read(), request.getStatus(), limit, request.getOffset()),
-                found -> ListReservationsResponse.newBuilder()
-                        .addAllReservations(
-                                found.stream().map(OriginalProtos::detail).toList())
-                        .setCount(found.size())
+                details -> ListReservationsResponse.newBuilder()
+                        .addAllReservations(details.stream()
+                                .map(OriginalProtos::reservationDetail)
+                                .toList())
+                        .setCount(details.size())
                         .setLimit(limit)
                         .setOffset(request.getOffset())
                         .build());

@@ -25,7 +25,7 @@ import java.util.Optional;
 /** Implements the original system's {@code library.SeatService}. */
 final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
 
-    private static final int UPCOMING_MAX = 5;
+    private static final int UPCOMING_RESERVATIONS_MAX = 5;
 
     /** The number of seat lists to cache. */
     private static final int CACHE_SIZE = 16;
@@ -42,13 +42,13 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
     public void getSeats(GetSeatsRequest request, StreamObserver<GetSeatsResponse> observer) {
         Replies.sendList(
                 observer,
-                context -> seats.find(context.read(), filter(request), request.getStartTime(), request.getEndTime()),
+                context -> seats.find(context.read(), toFilter(request), request.getStartTime(), request.getEndTime()),
                 responseCache::get);
     }
 
-    private static GetSeatsResponse toResponse(List<Seats.SeatView> found) {
-        var response = GetSeatsResponse.newBuilder().setCount(found.size());
-        found.forEach(view -> response.addSeats(OriginalProtos.seat(view)));
+    private static GetSeatsResponse toResponse(List<Seats.SeatView> result) {
+        var response = GetSeatsResponse.newBuilder().setCount(result.size());
+        result.forEach(view -> response.addSeats(OriginalProtos.seat(view)));
         return response.build();
     }
 
@@ -59,7 +59,7 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
                 context -> seats.get(context.read(), new SeatId(request.getSeatId())),
                 view -> GetSeatResponse.newBuilder()
                         .setSeat(OriginalProtos.seat(view))
-                        .addAllUpcomingReservations(upcoming(view))
+                        .addAllUpcomingReservations(upcomingReservations(view))
                         .build());
     }
 
@@ -70,7 +70,7 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
                 observer,
                 context -> seats.availability(
                         context.read(), new SeatId(request.getSeatId()), request.getStartTime(), request.getEndTime()),
-                SeatEndpoint::availability);
+                SeatEndpoint::toAvailabilityResponse);
     }
 
     @Override
@@ -82,7 +82,7 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
         });
     }
 
-    private static Seats.Filter filter(GetSeatsRequest request) {
+    private static Seats.Filter toFilter(GetSeatsRequest request) {
         return new Seats.Filter(
                 request.getBranch(),
                 request.getArea(),
@@ -93,22 +93,23 @@ final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
                 false);
     }
 
-    private static CheckAvailabilityResponse availability(Seats.Availability found) {
+    private static CheckAvailabilityResponse toAvailabilityResponse(Seats.Availability result) {
         return CheckAvailabilityResponse.newBuilder()
-                .setSeatId(found.seat().value())
-                .setAvailable(found.available())
-                .setStartTime(found.window().map(Slot::start).map(Times::format).orElse(""))
-                .setEndTime(found.window().map(Slot::end).map(Times::format).orElse(""))
-                .addAllConflicts(found.conflicts().stream()
+                .setSeatId(result.seat().value())
+                .setAvailable(result.available())
+                .setStartTime(
+                        result.window().map(Slot::start).map(Times::format).orElse(""))
+                .setEndTime(result.window().map(Slot::end).map(Times::format).orElse(""))
+                .addAllConflicts(result.conflicts().stream()
                         .map(each -> OriginalProtos.takenTime(each.slot(), each.status()))
                         .toList())
                 .build();
     }
 
-    private static List<TakenTime> upcoming(Seats.SeatView view) {
+    private static List<TakenTime> upcomingReservations(Seats.SeatView view) {
         return view.times().orElseThrow().taken().stream()
                 .filter(taken -> taken.reason().isReservation())
-                .limit(UPCOMING_MAX)
+                .limit(UPCOMING_RESERVATIONS_MAX)
                 .map(taken -> OriginalProtos.takenTime(
                         taken.slot(),
                         taken.reason() == SeatTimes.Reason.PRESENT

@@ -1,7 +1,7 @@
 package dlsms.sample;
 
 import dlsms.sample.Visit.Outcome;
-import dlsms.sample.Visit.Place;
+import dlsms.sample.Visit.SampleSeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,9 +27,9 @@ final class DayPlan {
     static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
 
     /** How far in advance a simulated user may reserve. */
-    static final Duration AHEAD_MAX = Duration.ofHours(30);
+    static final Duration BOOKING_LEAD_TIME_MAX = Duration.ofHours(30);
 
-    private static final Duration STEP = Duration.ofMinutes(15);
+    private static final Duration TIME_STEP = Duration.ofMinutes(15);
     private static final int STAY_STEPS_MIN = 3;
 
     /** The demand for each hour of the day, in percent of the peak. */
@@ -43,19 +43,19 @@ final class DayPlan {
     private final LocalDate day;
     private final Random random;
     private final double demandFactor;
-    private final List<Integer> people;
+    private final List<Integer> studentIndexes;
     private final List<Visit> visits = new ArrayList<>();
 
     /** The schedule of one seat. Each seat's day starts at a different time of night, so that stays overlap. */
     private final class SeatTimeline {
 
-        private final Place place;
+        private final SampleSeat place;
         private final Instant until;
         private final Instant from;
         private Instant takenUntil;
         private Instant bookableFrom = Instant.MIN; // until then, a no-show or cancellation blocks the seat
 
-        SeatTimeline(Place place) {
+        SeatTimeline(SampleSeat place) {
             int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
             this.place = place;
             this.from = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
@@ -68,12 +68,13 @@ final class DayPlan {
         this.day = day;
         this.random = new Random(day.toEpochDay() * 0x9E3779B97F4A7C15L);
         this.demandFactor = .92 + .14 * random.nextDouble();
-        this.people = IntStream.range(0, SampleStudents.REGULAR_COUNT).boxed().collect(Collectors.toList());
-        Collections.shuffle(people, random);
+        this.studentIndexes =
+                IntStream.range(0, SampleStudents.REGULAR_VISITOR_COUNT).boxed().collect(Collectors.toList());
+        Collections.shuffle(studentIndexes, random);
     }
 
     /** Returns the visits of the days from {@code first} to {@code last}. Some visits end the next morning. */
-    static Stream<Visit> visits(List<Place> places, LocalDate first, LocalDate last) {
+    static Stream<Visit> planVisits(List<SampleSeat> places, LocalDate first, LocalDate last) {
         return first.datesUntil(last.plusDays(1)).flatMap(day -> {
             var plan = new DayPlan(day);
             Rooms.ALL.forEach(room -> plan.planRoom(room, places));
@@ -81,35 +82,35 @@ final class DayPlan {
         });
     }
 
-    static LocalDate day(Instant moment) {
+    static LocalDate toLocalDate(Instant moment) {
         return LocalDate.ofInstant(moment, ZONE);
     }
 
     /** Plans the visits of one room, adding enough visitors every 15 minutes to meet the demand. */
-    private void planRoom(Room room, List<Place> places) {
+    private void planRoom(Room room, List<SampleSeat> places) {
         List<SeatTimeline> timelines = places.stream()
                 .filter(place -> place.room() == room && !place.desk().isClosed())
                 .filter(place -> !isLeftFree(place))
                 .map(SeatTimeline::new)
                 .toList();
         Instant end = day.plusDays(1).atTime(6, 0).atZone(ZONE).toInstant();
-        for (Instant time = day.atStartOfDay(ZONE).toInstant(); time.isBefore(end); time = time.plus(STEP)) {
+        for (Instant time = day.atStartOfDay(ZONE).toInstant(); time.isBefore(end); time = time.plus(TIME_STEP)) {
             Instant now = time;
-            List<SeatTimeline> today = timelines.stream()
+            List<SeatTimeline> activeTimelines = timelines.stream()
                     .filter(timeline -> !now.isBefore(timeline.from) && now.isBefore(timeline.until))
                     .toList();
-            List<SeatTimeline> free = today.stream()
+            List<SeatTimeline> freeTimelines = activeTimelines.stream()
                     .filter(timeline -> !timeline.takenUntil.isAfter(now))
                     .collect(Collectors.toList());
-            Collections.shuffle(free, random);
+            Collections.shuffle(freeTimelines, random);
             if (random.nextInt(3) == 0) { // prefer window seats
-                free.sort(
+                freeTimelines.sort(
                         Comparator.comparing(timeline -> !timeline.place.desk().isAtWindow()));
             }
-            long wanted = Math.round(demand(room, now) * today.size() + (random.nextDouble() - .5) * .9);
-            free.stream()
-                    .filter(timeline -> stepsLeft(timeline, now, STAY_STEPS_MIN) == STAY_STEPS_MIN)
-                    .limit(Math.max(0, wanted - (today.size() - free.size())))
+            long target = Math.round(demand(room, now) * activeTimelines.size() + (random.nextDouble() - .5) * .9);
+            freeTimelines.stream()
+                    .filter(timeline -> countAvailableSteps(timeline, now, STAY_STEPS_MIN) == STAY_STEPS_MIN)
+                    .limit(Math.max(0, target - (activeTimelines.size() - freeTimelines.size())))
                     .forEach(timeline -> addVisit(timeline, now));
         }
     }
@@ -118,9 +119,9 @@ final class DayPlan {
      * Returns whether a seat gets no visitors today. A different set of seats in the first room stays free each day, so
      * that a real user finds a seat even at noon.
      */
-    private boolean isLeftFree(Place place) {
+    private boolean isLeftFree(SampleSeat place) {
         int number = Integer.parseInt(place.desk().label().substring(1));
-        return place.room() == Rooms.FIRST && (number + day.toEpochDay()) % 7 == 0;
+        return place.room() == Rooms.FIRST_ROOM && (number + day.toEpochDay()) % 7 == 0;
     }
 
     private double demand(Room room, Instant moment) {
@@ -128,13 +129,14 @@ final class DayPlan {
         int hour = time.getHour();
         double percent = DEMAND_BY_HOUR[hour]
                 + (DEMAND_BY_HOUR[(hour + 1) % 24] - DEMAND_BY_HOUR[hour]) * time.getMinute() / 60.0;
-        double ofPeak = percent / 100 * DEMAND_BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * demandFactor;
-        return room.occupancy().peak() * ofPeak;
+        double fractionOfPeak =
+                percent / 100 * DEMAND_BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * demandFactor;
+        return room.occupancy().peak() * fractionOfPeak;
     }
 
     /** Returns the number of 15-minute steps for which a visitor can stay, up to {@code max}. */
-    private int stepsLeft(SeatTimeline timeline, Instant start, int max) {
-        return (int) Stream.iterate(start, time -> time.plus(STEP))
+    private int countAvailableSteps(SeatTimeline timeline, Instant start, int max) {
+        return (int) Stream.iterate(start, time -> time.plus(TIME_STEP))
                 .limit(max)
                 .takeWhile(time -> time.isBefore(timeline.until)
                         && timeline.place.room().building().isOpen(LocalDateTime.ofInstant(time, ZONE)))
@@ -142,30 +144,38 @@ final class DayPlan {
     }
 
     private void addVisit(SeatTimeline timeline, Instant start) {
-        Instant end = start.plus(STEP.multipliedBy(stepsLeft(timeline, start, 6 + 2 * random.nextInt(8))));
-        String studentId = SampleStudents.studentId(people.get(visits.size() % people.size()));
-        Instant booked = bookingTime(timeline, start);
+        Instant end =
+                start.plus(TIME_STEP.multipliedBy(countAvailableSteps(timeline, start, 6 + 2 * random.nextInt(8))));
+        String studentId = SampleStudents.studentId(studentIndexes.get(visits.size() % studentIndexes.size()));
+        Instant bookedAt = pickBookingTime(timeline, start);
         // No-shows and cancellations are more likely for reservations made well in advance and for group rooms.
-        int roll = Duration.between(booked, start).toHours() < 1
+        int roll = Duration.between(bookedAt, start).toHours() < 1
                 ? 100
                 : random.nextInt(timeline.place.desk().capacity() > 1 ? 60 : 100);
         if (roll < 10) {
-            Instant released = start.plus(STEP);
-            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.NO_SHOW, booked, released));
-            timeline.takenUntil = released.plus(STEP);
-            timeline.bookableFrom = released.plusSeconds(60);
+            Instant releasedAt = start.plus(TIME_STEP);
+            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.NO_SHOW, bookedAt, releasedAt));
+            timeline.takenUntil = releasedAt.plus(TIME_STEP);
+            timeline.bookableFrom = releasedAt.plusSeconds(60);
         } else if (roll < 21) {
-            Instant cancelled = start.minusSeconds(
-                    random.nextLong(600, Duration.between(booked, start).toSeconds()));
-            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.CANCELLED, booked, cancelled));
-            timeline.bookableFrom = cancelled.plusSeconds(60);
+            Instant cancelledAt = start.minusSeconds(
+                    random.nextLong(600, Duration.between(bookedAt, start).toSeconds()));
+            visits.add(new Visit(studentId, timeline.place, start, end, Outcome.CANCELLED, bookedAt, cancelledAt));
+            timeline.bookableFrom = cancelledAt.plusSeconds(60);
         } else {
             Instant arrival = start.plusSeconds(random.nextInt(30, 600));
-            Instant begins = booked.equals(start) ? arrival.truncatedTo(ChronoUnit.MINUTES) : start;
+            Instant walkInStart = bookedAt.equals(start) ? arrival.truncatedTo(ChronoUnit.MINUTES) : start;
             visits.add(
-                    booked.equals(start)
-                            ? new Visit(studentId, timeline.place, begins, end, Outcome.COMPLETED, begins, begins)
-                            : new Visit(studentId, timeline.place, start, end, Outcome.COMPLETED, booked, arrival));
+                    bookedAt.equals(start)
+                            ? new Visit(
+                                    studentId,
+                                    timeline.place,
+                                    walkInStart,
+                                    end,
+                                    Outcome.COMPLETED,
+                                    walkInStart,
+                                    walkInStart)
+                            : new Visit(studentId, timeline.place, start, end, Outcome.COMPLETED, bookedAt, arrival));
             timeline.takenUntil = end;
         }
     }
@@ -174,13 +184,13 @@ final class DayPlan {
      * Picks the time at which a reservation is made. Some users just sit down, some reserve on their way, and most
      * reserve hours in advance.
      */
-    private Instant bookingTime(SeatTimeline timeline, Instant start) {
+    private Instant pickBookingTime(SeatTimeline timeline, Instant start) {
         int roll = random.nextInt(100);
         if (roll < 15 && timeline.place.desk().capacity() == 1) {
             return start;
         }
-        Instant wanted = start.minusSeconds(
-                roll < 30 ? random.nextLong(600, 10_800) : random.nextLong(10_800, AHEAD_MAX.toSeconds()));
-        return wanted.isBefore(timeline.bookableFrom) ? timeline.bookableFrom : wanted;
+        Instant target = start.minusSeconds(
+                roll < 30 ? random.nextLong(600, 10_800) : random.nextLong(10_800, BOOKING_LEAD_TIME_MAX.toSeconds()));
+        return target.isBefore(timeline.bookableFrom) ? timeline.bookableFrom : target;
     }
 }

@@ -37,9 +37,9 @@ final class DemoActivity {
     private final StudentActions actions;
     private final Agenda agenda;
     private final Random random = new Random();
-    private final List<HeldReservation> seated = new ArrayList<>();
+    private final List<HeldReservation> activeReservations = new ArrayList<>();
     private int nextPersonIndex;
-    private int ticks;
+    private int tickCount;
 
     DemoActivity(StudentActions actions, Agenda agenda) {
         this.actions = actions;
@@ -51,15 +51,15 @@ final class DemoActivity {
         agenda.schedule(now, () -> tick(now.plus(FAST_PHASE_DURATION)));
     }
 
-    void seated(HeldReservation reservation) {
-        seated.add(reservation);
+    void recordSeated(HeldReservation reservation) {
+        activeReservations.add(reservation);
     }
 
     /** Returns a simulated user who has no planned visits and currently no seat in this room. */
-    String nextPerson() {
-        return Stream.generate(() -> SampleStudents.studentId(SampleStudents.REGULAR_COUNT
-                        + nextPersonIndex++ % (SampleStudents.TOTAL_COUNT - SampleStudents.REGULAR_COUNT)))
-                .filter(studentId -> seated.stream()
+    String nextIdleStudent() {
+        return Stream.generate(() -> SampleStudents.studentId(SampleStudents.REGULAR_VISITOR_COUNT
+                        + nextPersonIndex++ % (SampleStudents.TOTAL_COUNT - SampleStudents.REGULAR_VISITOR_COUNT)))
+                .filter(studentId -> activeReservations.stream()
                         .noneMatch(reservation -> reservation.studentId().equals(studentId)))
                 .findFirst()
                 .orElseThrow();
@@ -67,17 +67,18 @@ final class DemoActivity {
 
     private void tick(Instant fastUntil) {
         Instant now = now();
-        seated.removeIf(reservation -> !reservation.end().isAfter(now));
-        nextToLeave(now).ifPresent(reservation -> {
-            seated.remove(reservation);
-            if (ticks % 4 == 0) {
+        activeReservations.removeIf(reservation -> !reservation.end().isAfter(now));
+        pickReservationToEnd(now).ifPresent(reservation -> {
+            activeReservations.remove(reservation);
+            if (tickCount % 4 == 0) {
                 handOver(reservation, now);
             } else {
                 actions.checkOut(reservation);
-                agenda.schedule(now.plusSeconds(random.nextInt(12, 40)), () -> takeOver(nextPerson(), reservation));
+                agenda.schedule(
+                        now.plusSeconds(random.nextInt(12, 40)), () -> takeOver(nextIdleStudent(), reservation));
             }
         });
-        ticks += 1;
+        tickCount += 1;
         agenda.schedule(
                 now.plusSeconds(now.isBefore(fastUntil) ? FAST_INTERVAL_SECONDS : SLOW_INTERVAL_SECONDS),
                 () -> tick(fastUntil));
@@ -87,16 +88,16 @@ final class DemoActivity {
      * Picks the next simulated user to leave. Prefers a seat that a real user is waiting for, so that the real user
      * gets an offer.
      */
-    private Optional<HeldReservation> nextToLeave(Instant now) {
-        Set<Integer> wanted = actions.waitlist().stream()
+    private Optional<HeldReservation> pickReservationToEnd(Instant now) {
+        Set<Integer> waitlistedSeatIds = actions.listWaitlist().stream()
                 .filter(entry -> !SampleStudents.isSimulated(entry.getStudentId()) && !entry.hasNotifyTime())
                 .map(WaitlistEntry::getSeatId)
                 .collect(Collectors.toSet());
-        Collections.shuffle(seated, random);
-        return seated.stream()
-                .filter(reservation -> wanted.contains(reservation.seat()))
+        Collections.shuffle(activeReservations, random);
+        return activeReservations.stream()
+                .filter(reservation -> waitlistedSeatIds.contains(reservation.seatId()))
                 .findFirst()
-                .or(() -> seated.stream()
+                .or(() -> activeReservations.stream()
                         .filter(reservation -> reservation.end().isAfter(now.plus(REMAINING_STAY_MIN)))
                         .findFirst());
     }
@@ -106,21 +107,22 @@ final class DemoActivity {
      * seat shortly afterwards.
      */
     private void handOver(HeldReservation reservation, Instant now) {
-        String waiter = nextPerson();
+        String waitingStudentId = nextIdleStudent();
         Optional<WaitlistEntry> entry =
-                actions.joinWaitlist(waiter, reservation.seat(), now.plusSeconds(5), reservation.end());
+                actions.joinWaitlist(waitingStudentId, reservation.seatId(), now.plusSeconds(5), reservation.end());
         agenda.schedule(now.plusSeconds(6), () -> actions.checkOut(reservation));
         agenda.schedule(now.plusSeconds(random.nextInt(40, 60)), () -> {
-            takeOver(waiter, reservation);
+            takeOver(waitingStudentId, reservation);
             entry.ifPresent(actions::leaveWaitlist);
         });
     }
 
-    private void takeOver(String studentId, HeldReservation vacated) {
-        actions.sitDown(studentId, vacated.seat(), vacated.end()).ifPresent(seated::add);
+    private void takeOver(String studentId, HeldReservation endedReservation) {
+        actions.sitDown(studentId, endedReservation.seatId(), endedReservation.end())
+                .ifPresent(activeReservations::add);
     }
 
     private Instant now() {
-        return actions.calls().now();
+        return actions.client().now();
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** The sample branches' existing reservations in a period, used to find out what an earlier run has already done. */
 final class ExistingReservations {
 
-    private final Map<Integer, List<Entry>> bySeat = new HashMap<>();
+    private final Map<Integer, List<Entry>> entriesBySeat = new HashMap<>();
 
     /**
      * The fields of a reservation that this class needs. Four weeks of complete reservations would use too much memory.
@@ -25,8 +25,8 @@ final class ExistingReservations {
         for (Room.Building building : Rooms.BUILDINGS) {
             var request = ListBranchReservationsRequest.newBuilder()
                     .setBranch(building.name().english())
-                    .setStartTime(SampleClient.timestamp(from))
-                    .setEndTime(SampleClient.timestamp(until))
+                    .setStartTime(SampleClient.toTimestamp(from))
+                    .setEndTime(SampleClient.toTimestamp(until))
                     .setOver(true);
             do {
                 var page = client.call(ReservationServiceGrpc.getListBranchReservationsMethod(), request.build());
@@ -36,14 +36,15 @@ final class ExistingReservations {
         }
     }
 
-    private void add(Reservation found) {
-        bySeat.computeIfAbsent(found.getSeatId(), seat -> new ArrayList<>())
+    private void add(Reservation reservation) {
+        entriesBySeat
+                .computeIfAbsent(reservation.getSeatId(), seat -> new ArrayList<>())
                 .add(new Entry(
-                        found.getId(),
-                        found.getStudentId(),
-                        SampleClient.instant(found.getStartTime()),
-                        SampleClient.instant(found.getEndTime()),
-                        found.getStatus()));
+                        reservation.getId(),
+                        reservation.getStudentId(),
+                        SampleClient.toInstant(reservation.getStartTime()),
+                        SampleClient.toInstant(reservation.getEndTime()),
+                        reservation.getStatus()));
     }
 
     /**
@@ -51,7 +52,7 @@ final class ExistingReservations {
      * running.
      */
     Optional<Entry> find(Visit visit) {
-        return overlapping(visit)
+        return findOverlapping(visit)
                 .filter(entry -> entry.studentId().equals(visit.studentId()))
                 .filter(entry -> !visit.showsUp() || entry.status() != Reservation.Status.NO_SHOW)
                 .findFirst();
@@ -60,28 +61,28 @@ final class ExistingReservations {
     /**
      * Finds the reservation of a simulated user who took over the visit's seat for the remaining time and checked in.
      */
-    Optional<Entry> successor(Visit visit) {
-        return overlapping(visit)
+    Optional<Entry> findSuccessor(Visit visit) {
+        return findOverlapping(visit)
                 .filter(entry -> entry.status() == Reservation.Status.CHECKED_IN
                         && SampleStudents.isSimulated(entry.studentId()))
                 .findFirst();
     }
 
     /** Returns whether the visit's reservation exists but has been anonymized, because staff erased its user. */
-    boolean hasAnonymized(Visit visit) {
-        return overlapping(visit)
+    boolean isStoredAnonymized(Visit visit) {
+        return findOverlapping(visit)
                 .anyMatch(entry -> !SampleStudents.isSimulated(entry.studentId())
                         && entry.start().equals(visit.start()));
     }
 
-    boolean isTaken(Visit visit) {
-        return overlapping(visit)
+    boolean isSeatTaken(Visit visit) {
+        return findOverlapping(visit)
                 .anyMatch(entry ->
                         entry.status() != Reservation.Status.NO_SHOW && entry.status() != Reservation.Status.CANCELLED);
     }
 
-    private Stream<Entry> overlapping(Visit visit) {
-        return bySeat.getOrDefault(visit.place().seat(), List.of()).stream()
+    private Stream<Entry> findOverlapping(Visit visit) {
+        return entriesBySeat.getOrDefault(visit.place().seat(), List.of()).stream()
                 .filter(entry ->
                         entry.start().isBefore(visit.end()) && entry.end().isAfter(visit.start()));
     }

@@ -41,17 +41,17 @@ final class FloorPlan {
 
     private final Room room;
     private final List<String> lines;
-    private final Optional<URL> picture;
+    private final Optional<URL> pictureUrl;
 
     FloorPlan(Room room) {
         this.room = room;
         this.lines = room.plan().lines().toList();
         String file = room.area().toLowerCase(Locale.ROOT).replace(' ', '-') + ".svg";
-        this.picture = Optional.ofNullable(FloorPlan.class.getResource(file));
+        this.pictureUrl = Optional.ofNullable(FloorPlan.class.getResource(file));
     }
 
     Optional<ByteString> picture() {
-        return picture.map(file -> {
+        return pictureUrl.map(file -> {
             try (InputStream content = file.openStream()) {
                 return ByteString.readFrom(content);
             } catch (IOException e) {
@@ -76,7 +76,7 @@ final class FloorPlan {
         }
     }
 
-    List<Desk> desks() {
+    List<Desk> parseDesks() {
         List<Desk> desks = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
             for (MatchResult seat :
@@ -84,7 +84,11 @@ final class FloorPlan {
                 String label = room.prefix() + (desks.size() + 1);
                 int column = seat.start();
                 desks.add(new Desk(
-                        label, seat.group().charAt(0), scaleX(x(column)), scaleY(y(line)), isAtWindow(column, line)));
+                        label,
+                        seat.group().charAt(0),
+                        scaleX(columnToX(column)),
+                        scaleY(lineToY(line)),
+                        isAtWindow(column, line)));
             }
         }
         return desks;
@@ -98,39 +102,39 @@ final class FloorPlan {
                                 && (Math.abs(step) == 2 || charAt(column + step / 2, line) == '='));
     }
 
-    AreaPlan shapes() {
+    AreaPlan parseShapes() {
         List<PlanShape> shapes = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
-            for (MatchResult found :
+            for (MatchResult match :
                     SHAPE_PATTERN.matcher(lines.get(line)).results().toList()) {
-                boolean isContinuation = found.group().equals("!") && charAt(found.start(), line - 1) == '!';
-                if (picture.isPresent() ? found.group().startsWith("=") : !isContinuation) {
-                    shapes.add(shape(found.group(), found.start(), line).build());
+                boolean isContinuation = match.group().equals("!") && charAt(match.start(), line - 1) == '!';
+                if (pictureUrl.isPresent() ? match.group().startsWith("=") : !isContinuation) {
+                    shapes.add(parseShape(match.group(), match.start(), line).build());
                 }
             }
         }
         return AreaPlan.newBuilder().addAllShapes(shapes).build();
     }
 
-    private PlanShape.Builder shape(String text, int column, int line) {
-        int left = x(column) - COLUMN_WIDTH * 3 / 4;
+    private PlanShape.Builder parseShape(String text, int column, int line) {
+        int left = columnToX(column) - COLUMN_WIDTH * 3 / 4;
         int width = text.length() * COLUMN_WIDTH + COLUMN_WIDTH / 2;
         return switch (text.charAt(0)) {
-            case '[' -> walls(column, line);
-            case '~' -> box(PlanShape.Kind.WALL, left, y(line) - WINDOW_DEPTH / 2, width, WINDOW_DEPTH);
+            case '[' -> parseWalls(column, line);
+            case '~' -> createBox(PlanShape.Kind.WALL, left, lineToY(line) - WINDOW_DEPTH / 2, width, WINDOW_DEPTH);
             case '!' -> {
                 long length = IntStream.iterate(line, next -> charAt(column, next) == '!', next -> next + 1)
                         .count();
-                yield box(
+                yield createBox(
                         PlanShape.Kind.WALL,
-                        x(column) - WINDOW_DEPTH / 2,
-                        y(line) - LINE_HEIGHT / 2,
+                        columnToX(column) - WINDOW_DEPTH / 2,
+                        lineToY(line) - LINE_HEIGHT / 2,
                         WINDOW_DEPTH,
                         (int) length * LINE_HEIGHT);
             }
-            case '=' -> box(PlanShape.Kind.TABLE, left, y(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH);
+            case '=' -> createBox(PlanShape.Kind.TABLE, left, lineToY(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH);
             default ->
-                box(PlanShape.Kind.LABEL, left, y(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH)
+                createBox(PlanShape.Kind.LABEL, left, lineToY(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH)
                         .setText(text.charAt(0) + text.substring(1).toLowerCase(Locale.ROOT));
         };
     }
@@ -139,17 +143,22 @@ final class FloorPlan {
      * Returns the walls that start at an opening corner. A single corner in the first line is paired with the drawing's
      * last closing corner; any other is paired with the nearest closing corner.
      */
-    private PlanShape.Builder walls(int column, int line) {
+    private PlanShape.Builder parseWalls(int column, int line) {
         boolean isOutline = line == 0 && lines.getFirst().lastIndexOf('[') == 0;
         int bottom = isOutline ? lines.size() - 1 : line + 1;
         while (lines.get(bottom).indexOf(']', column + 1) < 0) {
             bottom += 1;
         }
         int right = lines.get(bottom).indexOf(']', column + 1);
-        return box(PlanShape.Kind.WALL, x(column), y(line), x(right) - x(column), y(bottom) - y(line));
+        return createBox(
+                PlanShape.Kind.WALL,
+                columnToX(column),
+                lineToY(line),
+                columnToX(right) - columnToX(column),
+                lineToY(bottom) - lineToY(line));
     }
 
-    private PlanShape.Builder box(PlanShape.Kind kind, int x, int y, int width, int height) {
+    private PlanShape.Builder createBox(PlanShape.Kind kind, int x, int y, int width, int height) {
         return PlanShape.newBuilder()
                 .setKind(kind)
                 .setX(scaleX(x))
@@ -159,11 +168,11 @@ final class FloorPlan {
     }
 
     private int scaleX(int length) {
-        return picture.isPresent() ? length * 10_000 / PICTURE_WIDTH : length;
+        return pictureUrl.isPresent() ? length * 10_000 / PICTURE_WIDTH : length;
     }
 
     private int scaleY(int length) {
-        return picture.isPresent() ? length * 10_000 / PICTURE_HEIGHT : length;
+        return pictureUrl.isPresent() ? length * 10_000 / PICTURE_HEIGHT : length;
     }
 
     private char charAt(int column, int line) {
@@ -174,11 +183,11 @@ final class FloorPlan {
         return isInBounds ? lines.get(line).charAt(column) : ' ';
     }
 
-    private static int x(int column) {
+    private static int columnToX(int column) {
         return (column + 2) * COLUMN_WIDTH;
     }
 
-    private static int y(int line) {
+    private static int lineToY(int line) {
         return (line + 1) * LINE_HEIGHT;
     }
 }

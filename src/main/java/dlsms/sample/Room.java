@@ -23,17 +23,17 @@ record Room(Building building, Name name, String floor, String prefix, Occupancy
             return closes - opens == 24;
         }
 
-        int opens(boolean weekend) {
-            return weekend && !isAlwaysOpen() ? opens + 2 : opens;
+        int openingHour(boolean isWeekend) {
+            return isWeekend && !isAlwaysOpen() ? opens + 2 : opens;
         }
 
-        int closes(boolean weekend) {
-            return weekend && !isAlwaysOpen() ? closes - 2 : closes;
+        int closingHour(boolean isWeekend) {
+            return isWeekend && !isAlwaysOpen() ? closes - 2 : closes;
         }
 
         boolean isOpen(LocalDateTime time) {
-            boolean weekend = List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY).contains(time.getDayOfWeek());
-            return time.getHour() >= opens(weekend) && time.getHour() < closes(weekend);
+            boolean isWeekend = List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY).contains(time.getDayOfWeek());
+            return time.getHour() >= openingHour(isWeekend) && time.getHour() < closingHour(isWeekend);
         }
     }
 

@@ -10,21 +10,21 @@ import java.util.Map;
 final class Rooms {
 
     /** The branch that the pages show first, because it is first in alphabetical order. */
-    static final Building CITY =
+    static final Building CITY_CAMPUS =
             new Building(new Name("City Campus", Map.of("de", "Campus Innenstadt", "zh", "市中心校区")), 8, 24);
 
     /** This branch never closes, so that the sample can be tried at night. */
-    static final Building LAW =
+    static final Building LAW_LIBRARY =
             new Building(new Name("Law Library", Map.of("de", "Rechtsbibliothek", "zh", "法学图书馆")), 0, 24);
 
-    static final List<Building> BUILDINGS = List.of(CITY, LAW);
+    static final List<Building> BUILDINGS = List.of(CITY_CAMPUS, LAW_LIBRARY);
 
     /**
      * The area that the pages show first. The student page starts with the area of the branch's first seat, and the
      * staff page with the first area in alphabetical order.
      */
-    static final Room FIRST = new Room(
-            CITY,
+    static final Room FIRST_ROOM = new Room(
+            CITY_CAMPUS,
             new Name("Great Reading Room", Map.of("de", "Großer Lesesaal", "zh", "大阅览室")),
             "1",
             "R",
@@ -49,8 +49,8 @@ final class Rooms {
                                 ]
             """);
 
-    private static final Room SILENT = new Room(
-            CITY,
+    private static final Room SILENT_STUDY = new Room(
+            CITY_CAMPUS,
             new Name("Silent Study", Map.of("de", "Stiller Bereich", "zh", "静音自习区")),
             "2",
             "S",
@@ -72,8 +72,8 @@ final class Rooms {
             """);
 
     /** An area in which one user can reserve several seats for a group. */
-    static final Room COMMONS = new Room(
-            CITY,
+    static final Room LEARNING_COMMONS = new Room(
+            CITY_CAMPUS,
             new Name("Learning Commons", Map.of("de", "Lernlandschaft", "zh", "学习共享空间")),
             "0",
             "L",
@@ -93,8 +93,8 @@ final class Rooms {
                                         ]
             """);
 
-    private static final Room COMPUTERS = new Room(
-            CITY,
+    private static final Room MEDIA_LAB = new Room(
+            CITY_CAMPUS,
             new Name("Media Lab", Map.of("de", "Medienlabor", "zh", "多媒体室")),
             "2",
             "M",
@@ -116,8 +116,8 @@ final class Rooms {
                                 ]
             """);
 
-    private static final Room GROUPS = new Room(
-            CITY,
+    private static final Room GROUP_ROOMS = new Room(
+            CITY_CAMPUS,
             new Name("Group Rooms", Map.of("de", "Gruppenräume", "zh", "研讨室")),
             "3",
             "G",
@@ -138,8 +138,8 @@ final class Rooms {
               = =
             """);
 
-    private static final Room LAW_HALL = new Room(
-            LAW,
+    private static final Room LAW_READING_ROOM = new Room(
+            LAW_LIBRARY,
             new Name("Law Reading Room", Map.of("de", "Juristischer Lesesaal", "zh", "法学阅览室")),
             "1",
             "J",
@@ -160,7 +160,12 @@ final class Rooms {
             """);
 
     private static final Room GALLERY = new Room(
-            LAW, new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")), "2", "E", new Occupancy(.55, true), """
+            LAW_LIBRARY,
+            new Name("Gallery", Map.of("de", "Galerie", "zh", "楼廊")),
+            "2",
+            "E",
+            new Occupancy(.55, true),
+            """
             [ ~~~~~~~~~~~~~~~~~
               = = = = = = = = =
               p p p p p p p p p
@@ -175,7 +180,8 @@ final class Rooms {
                                 ]
             """);
 
-    static final List<Room> ALL = List.of(FIRST, SILENT, COMMONS, COMPUTERS, GROUPS, LAW_HALL, GALLERY);
+    static final List<Room> ALL =
+            List.of(FIRST_ROOM, SILENT_STUDY, LEARNING_COMMONS, MEDIA_LAB, GROUP_ROOMS, LAW_READING_ROOM, GALLERY);
 
     private Rooms() {}
 }

@@ -37,17 +37,19 @@ final class SampleClient implements AutoCloseable {
 
     private final LibraryClient client;
     private final Supplier<Instant> clock;
-    private final Map<String, String> sessions = new HashMap<>(); // tokens by student ID
+    private final Map<String, String> sessionTokens = new HashMap<>(); // tokens by student ID
     private Optional<String> appKey = Optional.empty();
-    private Optional<String> session = Optional.empty(); // the token of the current call
-    private Instant nextSignIn;
+    private Optional<String> currentToken = Optional.empty(); // the token of the current call
+    private Instant nextSignInAt;
 
-    /** @param operator the operator's client settings, whose token is used until the campus app has an API key */
-    SampleClient(ClientSettings operator, Supplier<Instant> clock) {
+    /**
+     * @param operatorSettings the operator's client settings, whose token is used until the campus app has an API key
+     */
+    SampleClient(ClientSettings operatorSettings, Supplier<Instant> clock) {
         this.client = new LibraryClient(
-                operator.withToken(() -> session.or(() -> appKey).or(operator.token())));
+                operatorSettings.withToken(() -> currentToken.or(() -> appKey).or(operatorSettings.token())));
         this.clock = clock;
-        this.nextSignIn = clock.get().plus(SIGN_IN_INTERVAL);
+        this.nextSignInAt = clock.get().plus(SIGN_IN_INTERVAL);
     }
 
     Instant now() {
@@ -95,25 +97,25 @@ final class SampleClient implements AutoCloseable {
      */
     <Q, A> Optional<A> callAs(String studentId, MethodDescriptor<Q, A> method, Function<String, Q> request) {
         signInIfDue(studentId);
-        session = Optional.ofNullable(sessions.get(studentId));
+        currentToken = Optional.ofNullable(sessionTokens.get(studentId));
         try {
-            return tryCall(method, request.apply(session.isPresent() ? "me" : "student:" + studentId));
+            return tryCall(method, request.apply(currentToken.isPresent() ? "me" : "student:" + studentId));
         } catch (ClusterError e) {
-            if (!e.code().equals("UNAUTHENTICATED") || sessions.remove(studentId) == null) {
+            if (!e.code().equals("UNAUTHENTICATED") || sessionTokens.remove(studentId) == null) {
                 throw e;
             }
         } finally {
-            session = Optional.empty();
+            currentToken = Optional.empty();
         }
         return tryCall(method, request.apply("student:" + studentId));
     }
 
     private void signInIfDue(String studentId) {
-        if (sessions.containsKey(studentId) || now().isBefore(nextSignIn)) {
+        if (sessionTokens.containsKey(studentId) || now().isBefore(nextSignInAt)) {
             return;
         }
-        nextSignIn = now().plus(SIGN_IN_INTERVAL);
-        var redeem = RedeemCodeRequest.newBuilder()
+        nextSignInAt = now().plus(SIGN_IN_INTERVAL);
+        var redeemRequest = RedeemCodeRequest.newBuilder()
                 .setStudentId(studentId)
                 .setPassword(UUID.randomUUID().toString());
         tryCall(
@@ -123,15 +125,15 @@ final class SampleClient implements AutoCloseable {
                                 .build())
                 .flatMap(code -> tryCall(
                         AccountServiceGrpc.getRedeemCodeMethod(),
-                        redeem.setCode(code.getCode()).build()))
-                .ifPresent(newSession -> sessions.put(studentId, newSession.getToken()));
+                        redeemRequest.setCode(code.getCode()).build()))
+                .ifPresent(newSession -> sessionTokens.put(studentId, newSession.getToken()));
     }
 
-    static Timestamp timestamp(Instant moment) {
+    static Timestamp toTimestamp(Instant moment) {
         return Timestamp.newBuilder().setSeconds(moment.getEpochSecond()).build();
     }
 
-    static Instant instant(Timestamp moment) {
+    static Instant toInstant(Timestamp moment) {
         return Instant.ofEpochSecond(moment.getSeconds(), moment.getNanos());
     }
 

@@ -1,6 +1,6 @@
 package dlsms.sample;
 
-import dlsms.sample.Visit.Place;
+import dlsms.sample.Visit.SampleSeat;
 import dlsms.wire.v1.ImportProblem;
 import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportServiceGrpc;
@@ -17,20 +17,21 @@ final class SampleHistory {
     private static final String HEADER = "student_id,number,start,end,status,created,checked_in\n";
 
     /** The number of the first data row. Row 1 is the header. */
-    private static final int FIRST_ROW = 2;
+    private static final int FIRST_DATA_ROW = 2;
 
     private SampleHistory() {}
 
     /** @return the number of reservations that were added */
-    static int importMissing(SampleClient client, List<Place> places, int days, Instant now) {
-        LocalDate first = DayPlan.day(now).minusDays(days);
-        var booked =
-                new ExistingReservations(client, first.atStartOfDay(DayPlan.ZONE).toInstant(), now);
-        List<String> rows = DayPlan.visits(places, first, DayPlan.day(now))
+    static int importMissing(SampleClient client, List<SampleSeat> places, int days, Instant now) {
+        LocalDate firstDay = DayPlan.toLocalDate(now).minusDays(days);
+        var existingReservations = new ExistingReservations(
+                client, firstDay.atStartOfDay(DayPlan.ZONE).toInstant(), now);
+        List<String> rows = DayPlan.planVisits(places, firstDay, DayPlan.toLocalDate(now))
                 .filter(visit -> !visit.end().isAfter(now))
-                .filter(visit -> booked.find(visit).isEmpty() && !(visit.showsUp() && booked.isTaken(visit)))
-                .filter(visit -> !booked.hasAnonymized(visit))
-                .map(SampleHistory::row)
+                .filter(visit -> existingReservations.find(visit).isEmpty()
+                        && !(visit.showsUp() && existingReservations.isSeatTaken(visit)))
+                .filter(visit -> !existingReservations.isStoredAnonymized(visit))
+                .map(SampleHistory::toCsvRow)
                 .toList();
         ImportReport report = upload(client, rows);
         if (report.getDone()) {
@@ -42,7 +43,7 @@ final class SampleHistory {
         report = upload(
                 client,
                 IntStream.range(0, rows.size())
-                        .filter(at -> !refusedRows.contains(at + FIRST_ROW))
+                        .filter(index -> !refusedRows.contains(index + FIRST_DATA_ROW))
                         .mapToObj(rows::get)
                         .toList());
         return report.getDone() ? report.getAdded() : 0;
@@ -52,7 +53,7 @@ final class SampleHistory {
         return client.upload(ImportServiceGrpc.getImportReservationsMethod(), HEADER + String.join("\n", rows));
     }
 
-    private static String row(Visit visit) {
+    private static String toCsvRow(Visit visit) {
         return String.join(
                 ",",
                 visit.studentId(),
@@ -61,6 +62,6 @@ final class SampleHistory {
                 visit.end().toString(),
                 visit.outcome().name(),
                 visit.bookedAt().toString(),
-                visit.showsUp() ? visit.decidedAt().toString() : "");
+                visit.showsUp() ? visit.outcomeAt().toString() : "");
     }
 }

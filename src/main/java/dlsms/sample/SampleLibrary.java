@@ -2,7 +2,7 @@ package dlsms.sample;
 
 import dlsms.client.ClientSettings;
 import dlsms.client.ClusterError;
-import dlsms.sample.Visit.Place;
+import dlsms.sample.Visit.SampleSeat;
 import dlsms.wire.v1.ListOpeningHoursRequest;
 import dlsms.wire.v1.ListSeatsRequest;
 import dlsms.wire.v1.OpeningHoursServiceGrpc;
@@ -34,12 +34,12 @@ public final class SampleLibrary implements AutoCloseable {
     private final SampleClient client;
     private final SampleSetup setup;
     private final int historyDays;
-    private Optional<VisitorSimulation> visitors = Optional.empty();
-    private Instant lastRun = Instant.EPOCH;
+    private Optional<VisitorSimulation> runningSimulation = Optional.empty();
+    private Instant lastRunAt = Instant.EPOCH;
 
-    /** @param operator client settings with a token that has staff rights */
-    public SampleLibrary(ClientSettings operator, Supplier<Instant> clock, int historyDays) {
-        this.client = new SampleClient(operator, clock);
+    /** @param operatorSettings client settings with a token that has staff rights */
+    public SampleLibrary(ClientSettings operatorSettings, Supplier<Instant> clock, int historyDays) {
+        this.client = new SampleClient(operatorSettings, clock);
         this.setup = new SampleSetup(client);
         this.historyDays = historyDays;
     }
@@ -61,9 +61,9 @@ public final class SampleLibrary implements AutoCloseable {
         if (!setup.isDone()) {
             setup.run(staffPassword);
         }
-        var lending = new SampleLoans(client);
-        if (!lending.isDone()) {
-            lending.run();
+        var loans = new SampleLoans(client);
+        if (!loans.isDone()) {
+            loans.run();
         }
     }
 
@@ -76,45 +76,45 @@ public final class SampleLibrary implements AutoCloseable {
      */
     public Optional<String> tick(Runnable onSeated) {
         Optional<String> message = Optional.empty();
-        if (visitors.isEmpty() || client.now().isAfter(lastRun.plus(CATCH_UP_MAX))) {
-            message = Optional.of("imported " + begin(onSeated) + " past reservations");
+        if (runningSimulation.isEmpty() || client.now().isAfter(lastRunAt.plus(CATCH_UP_MAX))) {
+            message = Optional.of("imported " + startSimulation(onSeated) + " past reservations");
         }
-        VisitorSimulation simulation = visitors.orElseThrow();
-        visitors = Optional.empty(); // if runUntil fails, an action is lost, so the next call restarts
-        lastRun = client.now();
-        simulation.runUntil(lastRun);
-        visitors = Optional.of(simulation);
+        VisitorSimulation simulation = runningSimulation.orElseThrow();
+        runningSimulation = Optional.empty(); // if runUntil fails, an action is lost, so the next call restarts
+        lastRunAt = client.now();
+        simulation.runUntil(lastRunAt);
+        runningSimulation = Optional.of(simulation);
         return message;
     }
 
     /** @return the number of past reservations that were imported */
-    private int begin(Runnable onSeated) {
+    private int startSimulation(Runnable onSeated) {
         client.renewAppKey();
-        List<Place> places = places();
+        List<SampleSeat> places = loadPlaces();
         Instant startTime = client.now();
         var simulation = new VisitorSimulation(client, places);
         simulation.begin();
         onSeated.run();
-        int imported = SampleHistory.importMissing(client, places, historyDays, startTime);
-        visitors = Optional.of(simulation);
-        return imported;
+        int importedCount = SampleHistory.importMissing(client, places, historyDays, startTime);
+        runningSimulation = Optional.of(simulation);
+        return importedCount;
     }
 
     /** Finds the sample seats by their labels. Seats that staff have renamed or removed get no visitors. */
-    private List<Place> places() {
-        var all = client.call(
+    private List<SampleSeat> loadPlaces() {
+        var response = client.call(
                 SeatServiceGrpc.getListSeatsMethod(),
                 ListSeatsRequest.newBuilder().setBranch("-").build());
-        Map<List<String>, Integer> numbers = all.getSeatsList().stream()
+        Map<List<String>, Integer> seatIds = response.getSeatsList().stream()
                 .collect(Collectors.toMap(
                         seat -> List.of(seat.getBranch(), seat.getArea(), seat.getLabel()), Seat::getId, Math::min));
         return Rooms.ALL.stream()
                 .flatMap(room -> new FloorPlan(room)
-                        .desks().stream()
-                                .map(desk -> new Place(
+                        .parseDesks().stream()
+                                .map(desk -> new SampleSeat(
                                         room,
                                         desk,
-                                        numbers.getOrDefault(List.of(room.branch(), room.area(), desk.label()), 0))))
+                                        seatIds.getOrDefault(List.of(room.branch(), room.area(), desk.label()), 0))))
                 .toList();
     }
 

@@ -19,9 +19,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Adds lockers, carrels, some loans and an open allocation to the sample library. Each step is idempotent. */
-record SampleLoans(SampleClient calls) {
+record SampleLoans(SampleClient client) {
 
-    private static final String BRANCH = Rooms.FIRST.branch();
+    private static final String BRANCH = Rooms.FIRST_ROOM.branch();
     private static final String LOCKER_AREA = "Entrance Hall";
     private static final String CARREL_AREA = "Gallery";
 
@@ -33,16 +33,16 @@ record SampleLoans(SampleClient calls) {
     private static final Duration DRAND_PERIOD = Duration.ofSeconds(30);
 
     /** The number of lockers that are lent from the start. The remaining lockers are allocated by a draw. */
-    private static final int LOCKERS_LENT = 8;
+    private static final int LENT_LOCKER_COUNT = 8;
 
-    private static final int CARRELS_LENT = 3;
+    private static final int LENT_CARREL_COUNT = 3;
 
     /**
      * Returns whether the setup's final step has created the allocation. A completed setup is not repeated, so later
      * changes by staff are kept.
      */
     boolean isDone() {
-        return calls.tryCall(
+        return client.tryCall(
                         AllocationServiceGrpc.getListAllocationsMethod(), ListAllocationsRequest.getDefaultInstance())
                 .filter(answer -> answer.getAllocationsCount() > 0)
                 .isPresent();
@@ -55,10 +55,10 @@ record SampleLoans(SampleClient calls) {
     void run() {
         List<LoanPlace> lockers = addPlaces(LoanPlace.Kind.LOCKER, LOCKER_AREA, "L01-L32");
         List<LoanPlace> carrels = addPlaces(LoanPlace.Kind.CARREL, CARREL_AREA, "C1-C4");
-        lockers.stream().limit(LOCKERS_LENT).forEach(this::lend);
-        carrels.stream().limit(CARRELS_LENT).forEach(this::lend);
+        lockers.stream().limit(LENT_LOCKER_COUNT).forEach(this::lend);
+        carrels.stream().limit(LENT_CARREL_COUNT).forEach(this::lend);
         createAllocation(
-                lockers.stream().skip(LOCKERS_LENT).map(LoanPlace::getId).toList());
+                lockers.stream().skip(LENT_LOCKER_COUNT).map(LoanPlace::getId).toList());
     }
 
     private List<LoanPlace> addPlaces(LoanPlace.Kind kind, String area, String labels) {
@@ -67,10 +67,10 @@ record SampleLoans(SampleClient calls) {
                 .setKind(kind)
                 .setArea(area)
                 .setLabels(labels);
-        var list = ListLoanPlacesRequest.newBuilder().setBranch(BRANCH);
-        return calls
+        var listRequest = ListLoanPlacesRequest.newBuilder().setBranch(BRANCH);
+        return client
                 .tryCall(LoanServiceGrpc.getAddLoanPlacesMethod(), request.build())
-                .flatMap(added -> calls.tryCall(LoanServiceGrpc.getListLoanPlacesMethod(), list.build()))
+                .flatMap(added -> client.tryCall(LoanServiceGrpc.getListLoanPlacesMethod(), listRequest.build()))
                 .stream()
                 .flatMap(answer -> answer.getPlacesList().stream())
                 .filter(place -> place.getArea().equals(area))
@@ -84,49 +84,49 @@ record SampleLoans(SampleClient calls) {
     private void lend(LoanPlace place) {
         var request = CreateLoanRequest.newBuilder()
                 .setPlaceId(place.getId())
-                .setUser("student:" + SampleStudents.studentId(place.getId() % SampleStudents.REGULAR_COUNT))
-                .setFirstDay(day(-1))
-                .setLastDay(day(10 + 20 * (place.getId() % 7)))
+                .setUser("student:" + SampleStudents.studentId(place.getId() % SampleStudents.REGULAR_VISITOR_COUNT))
+                .setFirstDay(formatDayFromToday(-1))
+                .setLastDay(formatDayFromToday(10 + 20 * (place.getId() % 7)))
                 .setExtensionDays(30);
-        var key = HandOverKeyRequest.newBuilder().setKey(place.getLabel());
-        calls.tryCall(LoanServiceGrpc.getCreateLoanMethod(), request.build())
+        var keyRequest = HandOverKeyRequest.newBuilder().setKey(place.getLabel());
+        client.tryCall(LoanServiceGrpc.getCreateLoanMethod(), request.build())
                 .filter(loan -> loan.getId() % 4 != 0)
-                .ifPresent(loan -> calls.tryCall(
+                .ifPresent(loan -> client.tryCall(
                         LoanServiceGrpc.getHandOverKeyMethod(),
-                        key.setLoanId(loan.getId()).build()));
+                        keyRequest.setLoanId(loan.getId()).build()));
     }
 
     private void createAllocation(List<Integer> lockers) {
-        Instant applyUntil = calls.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(14));
+        Instant applyUntil = client.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(14));
         var terms = AllocationTerms.newBuilder()
                 .setTitle("Lockers for the next term")
                 .setNote("You get the key at the desk in the entrance hall.")
                 .setBranch(BRANCH)
-                .setFirstDay(day(28))
-                .setLastDay(day(208))
-                .setApplyUntilTime(SampleClient.timestamp(applyUntil))
+                .setFirstDay(formatDayFromToday(28))
+                .setLastDay(formatDayFromToday(208))
+                .setApplyUntilTime(SampleClient.toTimestamp(applyUntil))
                 .setUnconfirmedAccounts(true)
                 .addWeights(
                         AllocationTerms.Weight.newBuilder().setGroup("doctoral").setWeight(2))
-                .setNumber(drand(applyUntil.plus(Duration.ofDays(1))))
-                .setSubstitute(drand(applyUntil.plus(Duration.ofDays(4))))
+                .setNumber(drandSourceAt(applyUntil.plus(Duration.ofDays(1))))
+                .setSubstitute(drandSourceAt(applyUntil.plus(Duration.ofDays(4))))
                 .setExtensionDays(30);
         var request = CreateAllocationRequest.newBuilder().setTerms(terms).addAllPlaceIds(lockers);
-        calls.tryCall(AllocationServiceGrpc.getCreateAllocationMethod(), request.build());
+        client.tryCall(AllocationServiceGrpc.getCreateAllocationMethod(), request.build());
     }
 
     /** @param time a full hour, which always coincides with a drand round */
-    private static NumberSource drand(Instant time) {
+    private static NumberSource drandSourceAt(Instant time) {
         long round = Duration.between(DRAND_GENESIS, time).dividedBy(DRAND_PERIOD) + 1;
         return NumberSource.newBuilder()
                 .setName("drand #" + round)
                 .setUrl(DRAND_URL + round)
-                .setTime(SampleClient.timestamp(time))
+                .setTime(SampleClient.toTimestamp(time))
                 .build();
     }
 
-    private String day(int daysAhead) {
-        return LocalDate.ofInstant(calls.now(), ZoneOffset.UTC)
+    private String formatDayFromToday(int daysAhead) {
+        return LocalDate.ofInstant(client.now(), ZoneOffset.UTC)
                 .plusDays(daysAhead)
                 .toString();
     }

@@ -51,12 +51,12 @@ final class SampleSetup {
         requireImported(client.upload(ImportServiceGrpc.getImportSeatsMethod(), seatsCsv()));
         Rooms.ALL.forEach(this::configure);
         Rooms.BUILDINGS.forEach(this::configure);
-        var forGroups = BookingRules.newBuilder()
-                .setBranch(Rooms.COMMONS.branch())
-                .setArea(Rooms.COMMONS.area())
+        var groupRules = BookingRules.newBuilder()
+                .setBranch(Rooms.LEARNING_COMMONS.branch())
+                .setArea(Rooms.LEARNING_COMMONS.area())
                 .setSeatsAtATimeMax(4);
-        client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
-        requireImported(client.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hoursCsv(Rooms.CITY)));
+        client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), groupRules.build());
+        requireImported(client.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hoursCsv(Rooms.CITY_CAMPUS)));
         client.call(
                 LibraryServiceGrpc.getUpdateLibraryMethod(),
                 UpdateLibraryRequest.newBuilder()
@@ -67,7 +67,7 @@ final class SampleSetup {
         client.tryCall(
                 AccountServiceGrpc.getCreateUserMethod(),
                 librarian.setPassword(staffPassword).build());
-        requireImported(client.upload(ImportServiceGrpc.getImportUsersMethod(), SampleStudents.csv()));
+        requireImported(client.upload(ImportServiceGrpc.getImportUsersMethod(), SampleStudents.toCsv()));
     }
 
     private static void requireImported(ImportReport report) {
@@ -81,12 +81,12 @@ final class SampleSetup {
         String header = "branch,area,label,plan_x,plan_y,people,note,"
                 + "power,monitor,accessible,standing,window,quiet,group_room,closed\n";
         return Rooms.ALL.stream()
-                .flatMap(room -> new FloorPlan(room).desks().stream().map(desk -> row(room, desk)))
+                .flatMap(room -> new FloorPlan(room).parseDesks().stream().map(desk -> toCsvRow(room, desk)))
                 .collect(Collectors.joining("\n", header, "\n"));
     }
 
-    private static String row(Room room, Desk desk) {
-        boolean isRoom = desk.capacity() > 1;
+    private static String toCsvRow(Room room, Desk desk) {
+        boolean isGroupRoom = desk.capacity() > 1;
         String note = desk.isClosed() ? "Closed until the new screen is fitted." : "";
         return Stream.<Object>of(
                         room.branch(),
@@ -102,7 +102,7 @@ final class SampleSetup {
                         desk.kind() == 's',
                         desk.isAtWindow(),
                         room.occupancy().isQuiet(),
-                        isRoom,
+                        isGroupRoom,
                         desk.isClosed())
                 .map(String::valueOf)
                 .collect(Collectors.joining(","));
@@ -111,8 +111,8 @@ final class SampleSetup {
     private static String hoursCsv(Building building) {
         String branch = building.name().english();
         return "branch,day,opens,closes\n"
-                + branch + ",Mo-Fr," + building.opens(false) + ":00," + building.closes(false) + ":00\n"
-                + branch + ",Sa-Su," + building.opens(true) + ":00," + building.closes(true) + ":00\n";
+                + branch + ",Mo-Fr," + building.openingHour(false) + ":00," + building.closingHour(false) + ":00\n"
+                + branch + ",Sa-Su," + building.openingHour(true) + ":00," + building.closingHour(true) + ":00\n";
     }
 
     private void configure(Building building) {
@@ -137,7 +137,7 @@ final class SampleSetup {
                 .setArea(room.area())
                 .putAllNames(room.name().translations())
                 .setFloor(room.floor())
-                .setPlan(plan.shapes());
+                .setPlan(plan.parseShapes());
         client.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
         plan.picture()
                 .ifPresent(file -> client.call(

@@ -8,10 +8,13 @@ import java.util.stream.IntStream;
 final class SampleStudents {
 
     /** The number of students who have planned visits, at most one per day. */
-    static final int REGULAR_COUNT = 1_400;
+    static final int REGULAR_VISITOR_COUNT = 1_400;
 
-    /** The total number of students. Students beyond {@link #REGULAR_COUNT} take seats that have just become free. */
-    static final int TOTAL_COUNT = REGULAR_COUNT + 150;
+    /**
+     * The total number of students. Students beyond {@link #REGULAR_VISITOR_COUNT} take seats that have just become
+     * free.
+     */
+    static final int TOTAL_COUNT = REGULAR_VISITOR_COUNT + 150;
 
     private static final int FIRST_ID = 2_400_001;
 
@@ -28,8 +31,8 @@ final class SampleStudents {
 
     private SampleStudents() {}
 
-    static String studentId(int person) {
-        return "S" + (FIRST_ID + person);
+    static String studentId(int studentIndex) {
+        return "S" + (FIRST_ID + studentIndex);
     }
 
     static boolean isSimulated(String studentId) {
@@ -41,20 +44,20 @@ final class SampleStudents {
     /**
      * Returns a student's name. The names are unique, because the lengths of the two name lists are different primes.
      */
-    private static String name(int person) {
-        return GIVEN_NAMES.get(person * 11 % GIVEN_NAMES.size()) + " "
-                + FAMILY_NAMES.get(person * 17 % FAMILY_NAMES.size());
+    private static String name(int studentIndex) {
+        return GIVEN_NAMES.get(studentIndex * 11 % GIVEN_NAMES.size()) + " "
+                + FAMILY_NAMES.get(studentIndex * 17 % FAMILY_NAMES.size());
     }
 
     /** Returns all students as a CSV table to import. */
-    static String csv() {
+    static String toCsv() {
         return IntStream.range(0, TOTAL_COUNT)
-                .mapToObj(person -> String.join(
+                .mapToObj(studentIndex -> String.join(
                         ",",
-                        studentId(person),
-                        name(person),
-                        person % 9 == 0 ? "doctoral" : "",
-                        "70" + (FIRST_ID + person)))
+                        studentId(studentIndex),
+                        name(studentIndex),
+                        studentIndex % 9 == 0 ? "doctoral" : "",
+                        "70" + (FIRST_ID + studentIndex)))
                 .collect(Collectors.joining("\n", "student_id,name,group,card\n", "\n"));
     }
 }

@@ -18,36 +18,36 @@ import java.util.List;
 import java.util.Optional;
 
 /** The actions of a student on the web pages, performed as API calls. A refused action returns an empty result. */
-record StudentActions(SampleClient calls) {
+record StudentActions(SampleClient client) {
 
     /** A reservation held by a simulated user. */
-    record HeldReservation(int id, String studentId, int seat, Instant end) {
+    record HeldReservation(int id, String studentId, int seatId, Instant end) {
 
         static HeldReservation of(Reservation created) {
             return new HeldReservation(
                     created.getId(),
                     created.getStudentId(),
                     created.getSeatId(),
-                    SampleClient.instant(created.getEndTime()));
+                    SampleClient.toInstant(created.getEndTime()));
         }
     }
 
     Optional<HeldReservation> reserve(Visit visit) {
         var request = CreateReservationRequest.newBuilder()
                 .setSeatId(visit.place().seat())
-                .setStartTime(SampleClient.timestamp(visit.start()))
-                .setEndTime(SampleClient.timestamp(visit.end()))
+                .setStartTime(SampleClient.toTimestamp(visit.start()))
+                .setEndTime(SampleClient.toTimestamp(visit.end()))
                 .setPeople(visit.groupSize());
-        return calls.callAs(
+        return client.callAs(
                         visit.studentId(),
                         ReservationServiceGrpc.getCreateReservationMethod(),
                         user -> request.setUser(user).build())
                 .map(HeldReservation::of);
     }
 
-    Optional<HeldReservation> sitDown(String studentId, int seat, Instant end) {
-        var request = SitDownRequest.newBuilder().setSeatId(seat).setEndTime(SampleClient.timestamp(end));
-        return calls.callAs(
+    Optional<HeldReservation> sitDown(String studentId, int seatId, Instant end) {
+        var request = SitDownRequest.newBuilder().setSeatId(seatId).setEndTime(SampleClient.toTimestamp(end));
+        return client.callAs(
                         studentId,
                         ReservationServiceGrpc.getSitDownMethod(),
                         user -> request.setUser(user).build())
@@ -57,33 +57,34 @@ record StudentActions(SampleClient calls) {
     /** Checks in, or returns from a break. */
     boolean checkIn(HeldReservation reservation) {
         var request = CheckInRequest.newBuilder().setReservationId(reservation.id());
-        return calls.callAs(reservation.studentId(), ReservationServiceGrpc.getCheckInMethod(), user -> request.build())
+        return client.callAs(
+                        reservation.studentId(), ReservationServiceGrpc.getCheckInMethod(), user -> request.build())
                 .isPresent();
     }
 
     void stepAway(HeldReservation reservation) {
         var request = StepAwayRequest.newBuilder().setReservationId(reservation.id());
-        calls.callAs(reservation.studentId(), ReservationServiceGrpc.getStepAwayMethod(), user -> request.build());
+        client.callAs(reservation.studentId(), ReservationServiceGrpc.getStepAwayMethod(), user -> request.build());
     }
 
     void checkOut(HeldReservation reservation) {
         var request = EndReservationRequest.newBuilder().setReservationId(reservation.id());
-        calls.callAs(
+        client.callAs(
                 reservation.studentId(), ReservationServiceGrpc.getEndReservationMethod(), user -> request.build());
     }
 
     void cancel(HeldReservation reservation) {
         var request = CancelReservationRequest.newBuilder().setReservationId(reservation.id());
-        calls.callAs(
+        client.callAs(
                 reservation.studentId(), ReservationServiceGrpc.getCancelReservationMethod(), user -> request.build());
     }
 
-    Optional<WaitlistEntry> joinWaitlist(String studentId, int seat, Instant start, Instant end) {
+    Optional<WaitlistEntry> joinWaitlist(String studentId, int seatId, Instant start, Instant end) {
         var request = CreateWaitlistEntryRequest.newBuilder()
-                .setSeatId(seat)
-                .setDesiredTime(SampleClient.timestamp(start))
-                .setDesiredEndTime(SampleClient.timestamp(end));
-        return calls.callAs(
+                .setSeatId(seatId)
+                .setDesiredTime(SampleClient.toTimestamp(start))
+                .setDesiredEndTime(SampleClient.toTimestamp(end));
+        return client.callAs(
                 studentId,
                 WaitlistServiceGrpc.getCreateWaitlistEntryMethod(),
                 user -> request.setUser(user).build());
@@ -91,13 +92,14 @@ record StudentActions(SampleClient calls) {
 
     void leaveWaitlist(WaitlistEntry entry) {
         var request = DeleteWaitlistEntryRequest.newBuilder().setEntryId(entry.getId());
-        calls.callAs(entry.getStudentId(), WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), user -> request.build());
+        client.callAs(
+                entry.getStudentId(), WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), user -> request.build());
     }
 
     /** Returns the waitlist of the first branch, the only branch in which simulated users wait. */
-    List<WaitlistEntry> waitlist() {
-        var request = ListBranchWaitlistRequest.newBuilder().setBranch(Rooms.FIRST.branch());
-        return calls.call(WaitlistServiceGrpc.getListBranchWaitlistMethod(), request.build())
+    List<WaitlistEntry> listWaitlist() {
+        var request = ListBranchWaitlistRequest.newBuilder().setBranch(Rooms.FIRST_ROOM.branch());
+        return client.call(WaitlistServiceGrpc.getListBranchWaitlistMethod(), request.build())
                 .getEntriesList();
     }
 }

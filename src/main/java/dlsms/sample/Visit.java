@@ -6,23 +6,23 @@ import java.time.Instant;
  * A simulated user's plan to use one seat.
  *
  * @param bookedAt when the user reserves the seat; equal to {@code start} for a walk-in
- * @param decidedAt when the user checks in or cancels, or when the seat is released after a no-show
+ * @param outcomeAt when the user checks in or cancels, or when the seat is released after a no-show
  */
 record Visit(
         String studentId,
-        Place place,
+        SampleSeat place,
         Instant start,
         Instant end,
         Outcome outcome,
         Instant bookedAt,
-        Instant decidedAt) {
+        Instant outcomeAt) {
 
     /**
      * A seat of the sample library.
      *
      * @param seat the seat's id in this cluster, or 0 if the seat no longer exists
      */
-    record Place(Room room, FloorPlan.Desk desk, int seat) {}
+    record SampleSeat(Room room, FloorPlan.Desk desk, int seat) {}
 
     /** The outcome of a visit. The names match the statuses in a spreadsheet of past reservations. */
     enum Outcome {
@@ -41,7 +41,7 @@ record Visit(
 
     /** Returns the group size, which is often below the room's capacity, or 0 for a single seat. */
     int groupSize() {
-        int room = place.desk().capacity();
-        return room == 1 ? 0 : Math.max(2, room - Math.floorMod(studentId.hashCode(), 3));
+        int capacity = place.desk().capacity();
+        return capacity == 1 ? 0 : Math.max(2, capacity - Math.floorMod(studentId.hashCode(), 3));
     }
 }

@@ -2,7 +2,7 @@ package dlsms.sample;
 
 import dlsms.sample.StudentActions.HeldReservation;
 import dlsms.sample.Visit.Outcome;
-import dlsms.sample.Visit.Place;
+import dlsms.sample.Visit.SampleSeat;
 import dlsms.wire.v1.Reservation.Status;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,13 +20,13 @@ final class VisitorSimulation {
     private static final Duration BREAK_DURATION = Duration.ofMinutes(18);
 
     private final StudentActions actions;
-    private final List<Place> places;
+    private final List<SampleSeat> places;
     private final Agenda agenda = new Agenda();
     private final DemoActivity activity;
     private final Instant startTime;
 
     /** Creates a simulation that continues from the reservations of an earlier run, if any. */
-    VisitorSimulation(SampleClient client, List<Place> places) {
+    VisitorSimulation(SampleClient client, List<SampleSeat> places) {
         this.actions = new StudentActions(client);
         this.places = places;
         this.startTime = client.now();
@@ -38,19 +38,22 @@ final class VisitorSimulation {
      * actions.
      */
     void begin() {
-        actions.waitlist().stream()
+        actions.listWaitlist().stream()
                 .filter(entry -> SampleStudents.isSimulated(entry.getStudentId()))
                 .forEach(actions::leaveWaitlist);
-        var booked = new ExistingReservations(
-                actions.calls(), startTime.minus(Duration.ofDays(1)), startTime.plus(Duration.ofDays(3)));
-        LocalDate today = DayPlan.day(startTime);
-        DayPlan.visits(places, today.minusDays(1), today.plusDays(2))
+        var existingReservations = new ExistingReservations(
+                actions.client(), startTime.minus(Duration.ofDays(1)), startTime.plus(Duration.ofDays(3)));
+        LocalDate today = DayPlan.toLocalDate(startTime);
+        DayPlan.planVisits(places, today.minusDays(1), today.plusDays(2))
                 .filter(visit -> visit.end().isAfter(startTime))
                 .sorted(Comparator.comparing((Visit visit) -> visit.start().isAfter(startTime))
-                        .thenComparing(visit -> visit.place().room() != Rooms.FIRST))
-                .forEach(visit -> booked.find(visit)
-                        .ifPresentOrElse(existing -> resume(visit, existing, booked), () -> plan(visit)));
-        planAhead(today.plusDays(3));
+                        .thenComparing(visit -> visit.place().room() != Rooms.FIRST_ROOM))
+                .forEach(visit -> existingReservations
+                        .find(visit)
+                        .ifPresentOrElse(
+                                storedReservation -> resume(visit, storedReservation, existingReservations),
+                                () -> scheduleVisit(visit)));
+        scheduleDayPlanning(today.plusDays(3));
         activity.begin();
     }
 
@@ -59,15 +62,15 @@ final class VisitorSimulation {
         agenda.runUntil(until);
     }
 
-    private void planAhead(LocalDate day) {
-        agenda.schedule(day.atStartOfDay(DayPlan.ZONE).toInstant().minus(DayPlan.AHEAD_MAX), () -> {
-            DayPlan.visits(places, day, day).forEach(this::plan);
-            planAhead(day.plusDays(1));
+    private void scheduleDayPlanning(LocalDate day) {
+        agenda.schedule(day.atStartOfDay(DayPlan.ZONE).toInstant().minus(DayPlan.BOOKING_LEAD_TIME_MAX), () -> {
+            DayPlan.planVisits(places, day, day).forEach(this::scheduleVisit);
+            scheduleDayPlanning(day.plusDays(1));
         });
     }
 
-    private void plan(Visit visit) {
-        if (!visit.showsUp() && visit.decidedAt().isBefore(startTime)) {
+    private void scheduleVisit(Visit visit) {
+        if (!visit.showsUp() && visit.outcomeAt().isBefore(startTime)) {
             return;
         }
         if (visit.start().isBefore(startTime)) {
@@ -84,32 +87,39 @@ final class VisitorSimulation {
         }
     }
 
-    private void resume(Visit visit, ExistingReservations.Entry existing, ExistingReservations booked) {
+    private void resume(
+            Visit visit, ExistingReservations.Entry storedReservation, ExistingReservations existingReservations) {
         var reservation = new HeldReservation(
-                existing.id(), existing.studentId(), visit.place().seat(), existing.end());
-        if (existing.status() == Status.CONFIRMED) {
+                storedReservation.id(),
+                storedReservation.studentId(),
+                visit.place().seat(),
+                storedReservation.end());
+        if (storedReservation.status() == Status.CONFIRMED) {
             scheduleOutcome(visit, reservation);
-        } else if (existing.status() == Status.CHECKED_IN) {
+        } else if (storedReservation.status() == Status.CHECKED_IN) {
             scheduleStay(visit, reservation);
-        } else if (existing.status() == Status.COMPLETED && visit.place().room() == Rooms.FIRST) {
-            booked.successor(visit)
-                    .map(next -> new HeldReservation(next.id(), next.studentId(), reservation.seat(), next.end()))
-                    .or(() -> actions.sitDown(activity.nextPerson(), reservation.seat(), visit.end()))
-                    .ifPresent(activity::seated);
+        } else if (storedReservation.status() == Status.COMPLETED
+                && visit.place().room() == Rooms.FIRST_ROOM) {
+            existingReservations
+                    .findSuccessor(visit)
+                    .map(successor -> new HeldReservation(
+                            successor.id(), successor.studentId(), reservation.seatId(), successor.end()))
+                    .or(() -> actions.sitDown(activity.nextIdleStudent(), reservation.seatId(), visit.end()))
+                    .ifPresent(activity::recordSeated);
         }
     }
 
     private void scheduleOutcome(Visit visit, HeldReservation reservation) {
         if (visit.outcome() == Outcome.CANCELLED) {
-            agenda.schedule(visit.decidedAt(), () -> actions.cancel(reservation));
-        } else if (visit.showsUp() && visit.decidedAt().isBefore(startTime)) {
+            agenda.schedule(visit.outcomeAt(), () -> actions.cancel(reservation));
+        } else if (visit.showsUp() && visit.outcomeAt().isBefore(startTime)) {
             arrive(visit, reservation);
         } else if (visit.showsUp()) {
-            agenda.schedule(visit.decidedAt(), () -> arrive(visit, reservation));
+            agenda.schedule(visit.outcomeAt(), () -> arrive(visit, reservation));
         }
         if (visit.groupSize() > 1 && reservation.id() % 3 == 0 && visit.start().isAfter(startTime)) {
-            actions.joinWaitlist(activity.nextPerson(), reservation.seat(), visit.start(), visit.end())
-                    .ifPresent(entry -> agenda.schedule(visit.decidedAt(), () -> actions.leaveWaitlist(entry)));
+            actions.joinWaitlist(activity.nextIdleStudent(), reservation.seatId(), visit.start(), visit.end())
+                    .ifPresent(entry -> agenda.schedule(visit.outcomeAt(), () -> actions.leaveWaitlist(entry)));
         }
     }
 
@@ -121,15 +131,15 @@ final class VisitorSimulation {
 
     /** Simulates a user's stay. Half of the users who stay for two hours or more take a break. */
     private void scheduleStay(Visit visit, HeldReservation reservation) {
-        if (visit.place().room() == Rooms.FIRST) {
-            activity.seated(reservation);
+        if (visit.place().room() == Rooms.FIRST_ROOM) {
+            activity.recordSeated(reservation);
         }
-        long seconds = Duration.between(visit.start(), visit.end()).toSeconds();
+        long staySeconds = Duration.between(visit.start(), visit.end()).toSeconds();
         Instant breakStart =
-                visit.start().plusSeconds(new Random(reservation.id()).nextLong(seconds / 3, seconds * 2 / 3));
-        if (seconds >= 7_200
+                visit.start().plusSeconds(new Random(reservation.id()).nextLong(staySeconds / 3, staySeconds * 2 / 3));
+        if (staySeconds >= 7_200
                 && reservation.id() % 2 == 0
-                && breakStart.plus(BREAK_DURATION).isAfter(actions.calls().now())) {
+                && breakStart.plus(BREAK_DURATION).isAfter(actions.client().now())) {
             agenda.schedule(breakStart, () -> actions.stepAway(reservation));
             agenda.schedule(breakStart.plus(BREAK_DURATION), () -> actions.checkIn(reservation));
         }

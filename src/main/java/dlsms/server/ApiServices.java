@@ -73,11 +73,11 @@ public record ApiServices(
                 upkeep,
                 backups,
                 access));
-        services.addAll(v1(useCases.gateway(), gate, config));
+        services.addAll(createV1Services(useCases.gateway(), gate, config));
         return new GrpcApi(access.guard(), useCases.gateway(), gate, services, OriginalApi.probe(upkeep.probe()));
     }
 
-    private List<BindableService> v1(Gateway gateway, Gate gate, ServerConfig config) {
+    private List<BindableService> createV1Services(Gateway gateway, Gate gate, ServerConfig config) {
         var imports = new ImportQueue(gateway, gate.permits());
         return List.of(
                 new AccountApi(

@@ -9,14 +9,14 @@ import java.util.function.Supplier;
 final class BackgroundOpening<T> implements AutoCloseable {
 
     private final CompletableFuture<T> component = new CompletableFuture<>();
-    private final Consumer<T> close;
+    private final Consumer<T> closeAction;
 
-    /** @param close closes the opened component */
-    BackgroundOpening(String name, Supplier<T> open, Consumer<T> close) {
-        this.close = close;
+    /** @param closeAction closes the opened component */
+    BackgroundOpening(String name, Supplier<T> opener, Consumer<T> closeAction) {
+        this.closeAction = closeAction;
         Threads.named("open-" + name).start(() -> {
             try {
-                component.complete(open.get());
+                component.complete(opener.get());
             } catch (RuntimeException | Error e) {
                 component.completeExceptionally(e);
             }
@@ -35,6 +35,6 @@ final class BackgroundOpening<T> implements AutoCloseable {
     /** Waits until the component is open, then closes it. Does nothing if opening failed. */
     @Override
     public void close() {
-        component.thenAccept(close).exceptionally(never -> null).join();
+        component.thenAccept(closeAction).exceptionally(failure -> null).join();
     }
 }

@@ -26,49 +26,55 @@ final class BackgroundTasks {
 
     private final ServerConfig config;
     private final Gateway gateway;
-    private final CloseableStack parts;
+    private final CloseableStack closeables;
     private final Bootstrap bootstrap;
 
-    BackgroundTasks(ServerConfig config, Gateway gateway, Passwords passwords, CloseableStack parts) {
+    BackgroundTasks(ServerConfig config, Gateway gateway, Passwords passwords, CloseableStack closeables) {
         this.config = config;
         this.gateway = gateway;
-        this.parts = parts;
-        this.bootstrap = parts.own(new Bootstrap(gateway, () -> initialData(passwords)));
+        this.closeables = closeables;
+        this.bootstrap = closeables.register(new Bootstrap(gateway, () -> initialData(passwords)));
     }
 
     void start(Replica replica, NoticeList notices, MeterRegistry registry) {
-        var level = parts.own(new LevelRaiser(gateway, replica.links()::reports));
+        var levelRaiser = closeables.register(new LevelRaiser(gateway, replica.links()::reports));
         if (bootstrap.isFirstStart()) {
-            level.raiseNewCluster();
+            levelRaiser.raiseNewCluster();
         }
         var checks = new ArrayList<Runnable>(List.of(
-                new StateComparison(gateway, replica.links()::reports, replica.diverged())::compareStates,
-                level::raiseIfPossible,
+                new StateComparison(gateway, replica.links()::reports, replica.divergenceFuture())::compareStates,
+                levelRaiser::raiseIfPossible,
                 new TimeZones(gateway)::renewIfDue,
                 new HeapGrowthLimiter()::collectIfDue,
                 new ScreenMonitor(gateway)::checkScreens,
-                new ErasureRepeater(gateway, config.data())::repeatErasures));
+                new ErasureRepeater(gateway, config.dataDir())::repeatErasures));
         checks.addAll(CapacityMetrics.register(registry, gateway));
-        if (config.sampleData()) {
+        if (config.loadsSampleData()) {
             checks.add(new SampleRules(gateway)::proposeMissing);
         }
-        parts.own(new PeriodicChecks(checks)).start();
-        parts.own(new ExpiryScheduler(gateway)).start();
-        parts.own(new NameSweeper(gateway, notices)).start();
+        closeables.register(new PeriodicChecks(checks)).start();
+        closeables.register(new ExpiryScheduler(gateway)).start();
+        closeables.register(new NameSweeper(gateway, notices)).start();
         bootstrap.start();
     }
 
     /** Starts the daily checks on their own thread, because they block while waiting for other servers. */
-    void startDailyChecks(LiveCluster cluster, Optional<DailyChecks.Operator> operator) {
-        var daily = new DailyChecks(
-                config.id().value(), cluster, cluster.doctor().history(), config.data(), operator, Instant.now());
-        parts.own(new PeriodicChecks(List.of(() -> daily.runIfDue(Instant.now()))))
+    void startDailyChecks(LiveCluster cluster, Optional<DailyChecks.Operator> operatorMailer) {
+        var dailyChecks = new DailyChecks(
+                config.id().value(),
+                cluster,
+                cluster.doctor().history(),
+                config.dataDir(),
+                operatorMailer,
+                Instant.now());
+        closeables
+                .register(new PeriodicChecks(List.of(() -> dailyChecks.runIfDue(Instant.now()))))
                 .start(DailyChecks.INTERVAL, DailyChecks.INTERVAL);
     }
 
     private Bootstrap.InitialData initialData(Passwords passwords) {
         return new Bootstrap.InitialData(
-                config.sampleData(),
+                config.loadsSampleData(),
                 config.access()
                         .firstStaff()
                         .map(staff -> new Bootstrap.FirstStaff(

@@ -16,15 +16,17 @@ import java.util.List;
 /** The health checks for a node's certificates. Their findings explain how to renew each certificate. */
 final class CertificateChecks {
 
-    private static final String RENEW_BY_ISSUER = "Renew it with its issuer; no restart is needed.";
-    private static final String RENEW_FRONT = "Renew it with 'certbot renew', or replace the file and its key with"
-            + " new ones from its issuer. With compose, then copy both to compose/private/front as front.crt and"
-            + " front.key, and run 'docker compose -f"
-            + " compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload'; Apache needs a reload too.";
-    private static final String RENEW_AUTHORITY = "Replace it with the authority's new certificate.";
-    private static final String RENEW_CLUSTER = "On the machine where 'dlsms certs' made the folder tls, run"
+    private static final String ISSUER_RENEWAL_ADVICE = "Renew it with its issuer; no restart is needed.";
+    private static final String PROXY_RENEWAL_ADVICE =
+            "Renew it with 'certbot renew', or replace the file and its key with"
+                    + " new ones from its issuer."
+                    + " With compose, then copy both to compose/private/front as front.crt and"
+                    + " front.key, and run 'docker compose -f"
+                    + " compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload'; Apache needs a reload too.";
+    private static final String AUTHORITY_RENEWAL_ADVICE = "Replace it with the authority's new certificate.";
+    private static final String CLUSTER_RENEWAL_ADVICE = "On the machine where 'dlsms certs' made the folder tls, run"
             + " '/usr/lib/dlsms/bin/renew-certificates tls'. It renews the certificates of all servers.";
-    private static final String PROVIDE_KEY = "Where 'dlsms certs' made the folder tls, run"
+    private static final String SELF_RENEWAL_ADVICE = "Where 'dlsms certs' made the folder tls, run"
             + " 'install -o dlsms -g dlsms -m 600 tls/ca.key %s/ && systemctl try-restart dlsms-front'."
             + " The node then renews the certificate itself.";
 
@@ -40,12 +42,12 @@ final class CertificateChecks {
         try {
             config.tls()
                     .ifPresent(tls -> findings.addAll(checkFolder(
-                            tls.folder(), NodeTls.readFolder(config, tls).current(), isSingleNode, now)));
-            config.external()
+                            tls.folder(), NodeTls.readFolder(config, tls).currentMaterial(), isSingleNode, now)));
+            config.externalServices()
                     .frontCertificate()
                     .ifPresent(file -> FrontCertificate.readExpiry(file)
-                            .ifPresent(
-                                    expiry -> findings.add(NodeFindings.certificate(file, expiry, now, RENEW_FRONT))));
+                            .ifPresent(expiry ->
+                                    findings.add(NodeFindings.certificate(file, expiry, now, PROXY_RENEWAL_ADVICE))));
         } catch (IllegalArgumentException e) {
             findings.add(CheckTopic.CERTIFICATES.problem("Fix this before the next restart: " + e.getMessage()));
         }
@@ -58,18 +60,18 @@ final class CertificateChecks {
         if (SelfRenewal.isSelfIssued(keys.node())) {
             findings.addAll(checkSelfIssued(folder, keys.node().expiry(), isSingleNode, now));
         } else {
-            findings.add(NodeFindings.certificate(file, keys.node().expiry(), now, RENEW_BY_ISSUER));
+            findings.add(NodeFindings.certificate(file, keys.node().expiry(), now, ISSUER_RENEWAL_ADVICE));
         }
         if (!keys.callers().equals(keys.node())) {
             findings.add(NodeFindings.certificate(
                     folder.resolve(TlsFolder.PUBLIC_CERTIFICATE_FILE),
                     keys.callers().expiry(),
                     now,
-                    RENEW_BY_ISSUER));
+                    ISSUER_RENEWAL_ADVICE));
         }
         keys.authorityExpiry()
-                .ifPresent(expiry -> findings.add(NodeFindings.longLivedCertificate(
-                        folder.resolve(TlsFolder.AUTHORITY_FILE), expiry, now, RENEW_AUTHORITY)));
+                .ifPresent(expiry -> findings.add(NodeFindings.checkLongLivedCertificate(
+                        folder.resolve(TlsFolder.AUTHORITY_FILE), expiry, now, AUTHORITY_RENEWAL_ADVICE)));
         CertificateAuthority.outdatedCopiesWarning(keys.authorities(), now)
                 .ifPresent(text -> findings.add(CheckTopic.CERTIFICATES.warning(text)));
         return findings;
@@ -77,11 +79,11 @@ final class CertificateChecks {
 
     private static List<Finding> checkSelfIssued(Path folder, Instant expiry, boolean isSingleNode, Instant now) {
         Path file = folder.resolve(TlsFolder.CERTIFICATE_FILE);
-        String advice = isSingleNode ? PROVIDE_KEY.formatted(folder) : RENEW_CLUSTER;
-        var findings = new ArrayList<>(List.of(NodeFindings.longLivedCertificate(file, expiry, now, advice)));
+        String advice = isSingleNode ? SELF_RENEWAL_ADVICE.formatted(folder) : CLUSTER_RENEWAL_ADVICE;
+        var findings = new ArrayList<>(List.of(NodeFindings.checkLongLivedCertificate(file, expiry, now, advice)));
         var renewal = new SelfRenewal(folder);
         if (isSingleNode || renewal.hasAuthorityKey()) {
-            renewal.obstacle()
+            renewal.findRenewalProblem()
                     .ifPresent(reason -> findings.add(CheckTopic.CERTIFICATES.warning(file + " can't renew itself: "
                             + reason + "." + (renewal.hasAuthorityKey() ? "" : " " + advice))));
         }

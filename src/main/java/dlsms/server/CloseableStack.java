@@ -12,7 +12,7 @@ final class CloseableStack implements AutoCloseable {
 
     private final Deque<AutoCloseable> components = new ArrayDeque<>();
 
-    <T extends AutoCloseable> T own(T component) {
+    <T extends AutoCloseable> T register(T component) {
         components.push(component);
         return component;
     }

@@ -16,10 +16,10 @@ import java.util.concurrent.CompletableFuture;
 record ClusterWrongPasswords(Node node, PeerLinks links) implements WrongPasswordCounter {
 
     @Override
-    public CompletableFuture<Duration> countAttempt(String account, int max, Duration lockout) {
+    public CompletableFuture<Duration> countAttempt(String account, int attemptsMax, Duration resetAfter) {
         Optional<NodeId> leader =
                 node.isLeader() ? Optional.empty() : node.leader().map(NodeId::new);
-        return links.countAttempt(leader, new SignInAttemptCounter.Attempt(account, max, lockout));
+        return links.countAttempt(leader, new SignInAttemptCounter.Attempt(account, attemptsMax, resetAfter));
     }
 
     @Override

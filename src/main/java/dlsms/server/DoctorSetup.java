@@ -37,115 +37,117 @@ public final class DoctorSetup {
             MessageQueues queues,
             TokenKeyFingerprints tokenKeys,
             Doctor.Peers peers) {
-        ServerConfig.ExternalServices external = config.external();
+        ServerConfig.ExternalServices external = config.externalServices();
         var checks = new ArrayList<HealthCheck>();
-        checks.add(HealthCheck.local(CheckTopic.NODES, () -> tokenSecrets(tokenKeys.mismatchedNodes())));
-        checks.add(HealthCheck.local(CheckTopic.DISK, () -> disk(gateway, config.data())));
-        checks.add(HealthCheck.local(CheckTopic.CLOCKS, () -> clock(gateway)));
+        checks.add(HealthCheck.local(CheckTopic.NODES, () -> checkTokenSecrets(tokenKeys.mismatchedNodes())));
+        checks.add(HealthCheck.local(CheckTopic.DISK, () -> checkDisk(gateway, config.dataDir())));
+        checks.add(HealthCheck.local(CheckTopic.CLOCKS, () -> checkClock(gateway)));
         checks.add(HealthCheck.local(
                 CheckTopic.CERTIFICATES,
                 () -> CertificateChecks.run(
                         config, gateway.node().view().members().members().size() == 1, Instant.now())));
-        external.backups().ifPresent(folder -> checks.add(HealthCheck.local(CheckTopic.BACKUPS, () -> backup(folder))));
-        checks.addAll(signIn(config.access().signInChecks()));
+        external.backupFolder()
+                .ifPresent(folder -> checks.add(HealthCheck.local(CheckTopic.BACKUPS, () -> checkBackup(folder))));
+        checks.addAll(checkSignIn(config.access().signInChecks()));
         checks.add(HealthCheck.fixed(
                 config.access().isStrict()
                         ? CheckTopic.SECURITY.ok("The installation is strict.")
                         : CheckTopic.SECURITY.warning(
                                 "Without --strict, passwords may be weak and staff need no second factor.")));
         checks.add(external.mail()
-                .map(mail -> mailServer(mail, queues))
+                .map(mail -> mailServerCheck(mail, queues))
                 .orElse(HealthCheck.fixed(CheckTopic.EMAIL.off("--mail-server is not set."))));
-        if (external.mail().filter(mail -> mail.operator().isEmpty()).isPresent()) {
+        if (external.mail().filter(mail -> mail.operatorAddress().isEmpty()).isPresent()) {
             checks.add(HealthCheck.fixed(
                     CheckTopic.EMAIL.warning("Nobody is emailed about problems. Set --operator-email.")));
         }
-        external.mail().flatMap(DoctorSetup::bounceMailbox).ifPresent(checks::add);
+        external.mail().flatMap(DoctorSetup::bounceMailboxCheck).ifPresent(checks::add);
         checks.add(HealthCheck.local(
                 CheckTopic.PROXIES,
-                () -> reverseProxies(config.access().trustedProxies().untrusted())));
-        external.outgoingProxy().map(DoctorSetup::outgoingProxy).ifPresent(checks::add);
-        checks.add(HealthCheck.local(CheckTopic.POSTGRESQL, () -> projection(projections)));
+                () -> checkReverseProxies(config.access().trustedProxies().untrusted())));
+        external.outgoingProxy().map(DoctorSetup::outgoingProxyCheck).ifPresent(checks::add);
+        checks.add(HealthCheck.local(CheckTopic.POSTGRESQL, () -> checkProjection(projections)));
         return new Doctor(gateway, checks, peers);
     }
 
-    private static List<Finding> tokenSecrets(Set<String> differing) {
-        return differing.isEmpty()
+    private static List<Finding> checkTokenSecrets(Set<String> mismatchedNodes) {
+        return mismatchedNodes.isEmpty()
                 ? List.of()
-                : List.of(
-                        CheckTopic.NODES.problem("The token secret differs from that of " + String.join(", ", differing)
+                : List.of(CheckTopic.NODES.problem(
+                        "The token secret differs from that of " + String.join(", ", mismatchedNodes)
                                 + ", so users are signed out. Give all nodes the same --jwt-secret-file."));
     }
 
-    private static List<Finding> disk(Gateway gateway, Path data) throws IOException {
+    private static List<Finding> checkDisk(Gateway gateway, Path dataDir) throws IOException {
         String health = gateway.node().view().disk().health();
-        return List.of(NodeFindings.disk(health, DiskSpace.Disk.of(data).usableBytes()));
+        return List.of(NodeFindings.disk(health, DiskSpace.Disk.of(dataDir).usableBytes()));
     }
 
-    private static List<Finding> clock(Gateway gateway) {
+    private static List<Finding> checkClock(Gateway gateway) {
         return List.of(NodeFindings.clock(gateway.node().view().clock(), gateway.aheadMillis()));
     }
 
-    private static List<Finding> backup(Path folder) {
+    private static List<Finding> checkBackup(Path folder) {
         return NodeFindings.backup(
                         BackupMetrics.lastSuccessTime(folder), BackupMetrics.hasFailed(folder), Instant.now())
                 .stream()
                 .toList();
     }
 
-    private static List<HealthCheck> signIn(List<SignInCheck> services) {
+    private static List<HealthCheck> checkSignIn(List<SignInCheck> services) {
         return services.isEmpty()
                 ? List.of(HealthCheck.fixed(CheckTopic.SIGN_IN.off("University sign-in is not configured.")))
                 : services.stream()
-                        .map(each -> HealthCheck.remote(CheckTopic.SIGN_IN, each.description(), () -> signIn(each)))
+                        .map(each ->
+                                HealthCheck.remote(CheckTopic.SIGN_IN, each.description(), () -> checkSignIn(each)))
                         .toList();
     }
 
-    private static List<Finding> signIn(SignInCheck service) {
-        SignInCheck.Findings found = service.run();
+    private static List<Finding> checkSignIn(SignInCheck service) {
+        SignInCheck.Findings findings = service.run();
         String prefix = service.description() + ": ";
-        String notes = found.notes().isEmpty() ? "no problem found" : String.join("; ", found.notes());
-        return found.problems().isEmpty()
+        String notes = findings.notes().isEmpty() ? "no problem found" : String.join("; ", findings.notes());
+        return findings.problems().isEmpty()
                 ? List.of(CheckTopic.SIGN_IN.ok(prefix + notes))
-                : found.problems().stream()
+                : findings.problems().stream()
                         .map(each -> CheckTopic.SIGN_IN.problem(prefix + each))
                         .toList();
     }
 
-    private static HealthCheck mailServer(MailSettings mail, MessageQueues queues) {
-        return connection(
+    private static HealthCheck mailServerCheck(MailSettings mail, MessageQueues queues) {
+        return connectionCheck(
                 CheckTopic.EMAIL,
                 "the mail server " + mail.server(),
                 () -> queues.mailProblem().join());
     }
 
-    private static Optional<HealthCheck> bounceMailbox(MailSettings mail) {
-        return mail.bounces()
-                .map(any ->
-                        connection(CheckTopic.EMAIL, "the mailbox for bounces", () -> MailCheck.mailboxProblem(mail)));
+    private static Optional<HealthCheck> bounceMailboxCheck(MailSettings mail) {
+        return mail.bounceMailbox()
+                .map(any -> connectionCheck(
+                        CheckTopic.EMAIL, "the mailbox for bounces", () -> MailCheck.checkBounceMailbox(mail)));
     }
 
-    private static HealthCheck outgoingProxy(OutgoingProxy proxy) {
-        return connection(CheckTopic.PROXIES, "the outgoing proxy " + proxy, proxy::connectionProblem);
+    private static HealthCheck outgoingProxyCheck(OutgoingProxy proxy) {
+        return connectionCheck(CheckTopic.PROXIES, "the outgoing proxy " + proxy, proxy::connectionProblem);
     }
 
-    private static HealthCheck connection(CheckTopic topic, String server, Supplier<Optional<String>> problem) {
+    private static HealthCheck connectionCheck(CheckTopic topic, String server, Supplier<Optional<String>> problem) {
         Finding success = topic.ok("The node can connect to " + server + ".");
         return HealthCheck.remote(
                 topic, server, () -> List.of(problem.get().map(topic::problem).orElse(success)));
     }
 
-    private static List<Finding> reverseProxies(List<String> untrusted) {
-        return untrusted.isEmpty()
+    private static List<Finding> checkReverseProxies(List<String> untrustedAddresses) {
+        return untrustedAddresses.isEmpty()
                 ? List.of(CheckTopic.PROXIES.ok("No untrusted reverse proxy has been detected."))
-                : untrusted.stream()
+                : untrustedAddresses.stream()
                         .map(address -> CheckTopic.PROXIES.warning(
                                 "All callers behind " + address + " share the limits of one address."
                                         + " If it is your proxy, add it to --trusted-proxies."))
                         .toList();
     }
 
-    private static List<Finding> projection(Projections projections) {
+    private static List<Finding> checkProjection(Projections projections) {
         return List.of(projections
                 .status()
                 .map(NodeFindings::projection)

@@ -24,22 +24,23 @@ final class ErasureRepeater {
 
     private final Gateway gateway;
     private final Path dataDir;
-    private final List<UserId> pending;
+    private final List<UserId> pendingUsers;
 
     ErasureRepeater(Gateway gateway, Path dataDir) {
         this.gateway = gateway;
         this.dataDir = dataDir;
-        this.pending = new ArrayList<>(PostBackupErasures.pending(dataDir));
+        this.pendingUsers = new ArrayList<>(PostBackupErasures.readPending(dataDir));
     }
 
     void repeatErasures() {
-        if (pending.isEmpty() || !gateway.node().isLeader()) {
+        if (pendingUsers.isEmpty() || !gateway.node().isLeader()) {
             return;
         }
-        Map<UserId, CompletableFuture<Boolean>> erased = new HashMap<>();
-        pending.stream().limit(ERASURES_PER_RUN_MAX).forEach(user -> erased.put(user, erase(user)));
-        pending.removeIf(user -> erased.containsKey(user) && erased.get(user).join());
-        if (pending.isEmpty()) {
+        Map<UserId, CompletableFuture<Boolean>> erasureResults = new HashMap<>();
+        pendingUsers.stream().limit(ERASURES_PER_RUN_MAX).forEach(user -> erasureResults.put(user, erase(user)));
+        pendingUsers.removeIf(user ->
+                erasureResults.containsKey(user) && erasureResults.get(user).join());
+        if (pendingUsers.isEmpty()) {
             PostBackupErasures.clearPending(dataDir);
         }
     }

@@ -43,7 +43,7 @@ final class FirstStart {
      *
      * @throws FatalCondition if the nodes belong to different clusters or have different member lists
      */
-    Membership members(NodeStorage store) {
+    Membership loadOrDiscoverMembers(NodeStorage store) {
         if (store.log().membership().isEmpty()) {
             store.log().storeFounders(discoverMembers(store.database().disk()));
         }
@@ -67,25 +67,26 @@ final class FirstStart {
 
     private String separateClusterMessage(NodeStorage store) {
         String cluster = store.cluster().map(Cluster::id).orElse("without an id");
-        String self = config.id() + "@"
+        String ownAddress = config.id() + "@"
                 + Optional.ofNullable(config.peers().get(config.id()))
                         .map(HostPort::toString)
                         .orElse("HOST:PORT");
-        String others = config.peers().entrySet().stream()
+        String addCommands = config.peers().entrySet().stream()
                 .filter(peer -> !peer.getKey().equals(config.id()))
                 .map(peer -> "'dlsms member add " + peer.getKey() + "@" + peer.getValue() + "'")
                 .collect(Collectors.joining(" and "));
-        return "data folder " + config.data() + " belongs to cluster " + cluster + ", whose only member is "
+        return "data folder " + config.dataDir() + " belongs to cluster " + cluster + ", whose only member is "
                 + config.id()
                 + ", and --peers names others. Keep the folder: it has the library. To let them join, start "
-                + config.id() + " with --peers " + self + " alone, then run " + others
+                + config.id() + " with --peers " + ownAddress + " alone, then run " + addCommands
                 + " on this machine (docs/running/one-to-three.md)";
     }
 
-    private Membership discoverMembers(long disk) {
+    private Membership discoverMembers(long diskId) {
         HostPort address = config.peerAddress().orElse(HostPort.NONE);
-        var listen = config.peerAddress().isPresent() ? address.resolved("--peers") : address.unresolved();
-        try (var discovery = new MemberDiscovery(transport, disk, listen, io)) {
+        var listenAddress =
+                config.peerAddress().isPresent() ? address.resolve("--peers") : address.toUnresolvedAddress();
+        try (var discovery = new MemberDiscovery(transport, diskId, listenAddress, io)) {
             discovery.start();
             return switch (discovery.outcome().join()) {
                 case DiscoveryOutcome.Known known -> {

@@ -27,7 +27,7 @@ final class HeapGrowthLimiter {
     private static final long INITIAL_LIVE_BYTES = 40L << 20;
 
     void collectIfDue() {
-        for (MemoryPoolMXBean pool : Pools.OLD) {
+        for (MemoryPoolMXBean pool : Pools.OLD_GENERATION) {
             long used = pool.getUsage().getUsed();
             long live = pool.getCollectionUsage().getUsed();
             if (isDue(live == 0 ? INITIAL_LIVE_BYTES : live, used)) {
@@ -52,7 +52,7 @@ final class HeapGrowthLimiter {
      * fast.
      */
     private static final class Pools {
-        static final List<MemoryPoolMXBean> OLD = ManagementFactory.getMemoryPoolMXBeans().stream()
+        static final List<MemoryPoolMXBean> OLD_GENERATION = ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getName().equals(SERIAL_OLD_GENERATION))
                 .toList();
     }

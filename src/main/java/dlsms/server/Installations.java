@@ -17,22 +17,25 @@ public final class Installations {
     public static Installation of(ServerConfig config) {
         return new Installation(
                 config.id().value(),
-                config.data().toAbsolutePath().toString(),
+                config.dataDir().toAbsolutePath().toString(),
                 new Installation.HistoryLimits(config.limits().logEntriesMax(), LibraryStore.OUTBOX_ENTRIES_MAX),
-                config.external()
-                        .backups()
+                config.externalServices()
+                        .backupFolder()
                         .map(folder -> folder.toAbsolutePath().toString()),
-                servers(config.external(), config.access()),
-                safeguards(config));
+                describeServers(config.externalServices(), config.access()),
+                securityOptions(config));
     }
 
-    private static Installation.Servers servers(ServerConfig.ExternalServices external, ServerConfig.Access access) {
+    private static Installation.Servers describeServers(
+            ServerConfig.ExternalServices external, ServerConfig.Access access) {
         return new Installation.Servers(
                 external.postgres().stream()
                         .map(url -> url.toString().replaceFirst("^jdbc:", ""))
                         .toList(),
                 external.redis().stream().map(Object::toString).toList(),
-                external.mail().stream().flatMap(Installations::addresses).toList(),
+                external.mail().stream()
+                        .flatMap(Installations::mailServerAddresses)
+                        .toList(),
                 external.site().isPresent() ? external.pushServices().names() : List.of(),
                 external.webhooks().stream()
                         .flatMap(settings -> settings.hosts().stream())
@@ -41,19 +44,19 @@ public final class Installations {
                 access.signInChecks().stream().map(SignInCheck::description).toList());
     }
 
-    private static Stream<String> addresses(MailSettings mail) {
+    private static Stream<String> mailServerAddresses(MailSettings mail) {
         return Stream.concat(
                 Stream.of(mail.server().toString()),
-                mail.bounces().stream().map(mailbox -> "returned mails at " + mailbox.server()));
+                mail.bounceMailbox().stream().map(mailbox -> "returned mails at " + mailbox.server()));
     }
 
-    private static Installation.SecurityOptions safeguards(ServerConfig config) {
+    private static Installation.SecurityOptions securityOptions(ServerConfig config) {
         return new Installation.SecurityOptions(
                 config.tls().isPresent(),
-                config.tls().filter(ServerConfig.Tls::allowsPlain).isPresent(),
+                config.tls().filter(ServerConfig.Tls::allowsPlainText).isPresent(),
                 config.access().allowUnauthenticated(),
-                config.access().passwords() != PasswordSignInScope.NOBODY,
-                config.external()
+                config.access().passwordScope() != PasswordSignInScope.NOBODY,
+                config.externalServices()
                         .mail()
                         .filter(mail -> mail.server().security() == MailSettings.Security.NONE)
                         .isPresent(),

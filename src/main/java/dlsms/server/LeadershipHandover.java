@@ -26,21 +26,22 @@ final class LeadershipHandover {
     /** Transfers leadership. Blocks until another node is the leader or {@link #TIMEOUT} has elapsed. */
     static void transfer(Node node) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-        CompletableFuture<Void> change = node.nextLeaderChange();
+        CompletableFuture<Void> leaderChange = node.nextLeaderChange();
         while (node.isLeader() && System.nanoTime() - deadlineNanos < 0) {
-            Optional<NodeId> successor = successor(node);
+            Optional<NodeId> successor = chooseSuccessor(node);
             if (successor.isEmpty()) {
                 return;
             }
             node.transfer(successor.get());
-            change.completeOnTimeout(null, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
+            leaderChange
+                    .completeOnTimeout(null, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
-            change = node.nextLeaderChange();
+            leaderChange = node.nextLeaderChange();
         }
     }
 
     // Returns the active voter with the longest log.
-    private static Optional<NodeId> successor(Node node) {
+    private static Optional<NodeId> chooseSuccessor(Node node) {
         RaftStatus status = node.status();
         return status.peers().stream()
                 .filter(PeerStatus::active)

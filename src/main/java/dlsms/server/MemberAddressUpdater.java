@@ -40,7 +40,7 @@ final class MemberAddressUpdater {
 
     /** Logs the differences between {@code --peers} and the node's own log. */
     static void logDifferences(ServerConfig config, Membership members) {
-        String moved = members.members().stream()
+        String movedMembers = members.members().stream()
                 .filter(member -> !member.address().isEmpty())
                 .filter(member -> configuredAddress(config, member.id())
                         .filter(address -> !address.equals(member.address()))
@@ -48,12 +48,12 @@ final class MemberAddressUpdater {
                 .map(member -> member.id() + "@" + member.address() + " is "
                         + config.peers().get(member.id()))
                 .collect(Collectors.joining(", "));
-        if (!moved.isEmpty()) {
+        if (!movedMembers.isEmpty()) {
             LOG.warn(
                     "event=peers-differ node={} moved=\"{}\" the log has the first address, --peers the second:"
                             + " both are tried, and the leader writes down which one answers (bin/dlsms member list)",
                     config.id(),
-                    moved);
+                    movedMembers);
         }
     }
 
@@ -69,7 +69,7 @@ final class MemberAddressUpdater {
         recordMovedMember();
         pendingChange
                 .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(failed -> null)
+                .exceptionally(failure -> null)
                 .join();
     }
 
@@ -106,11 +106,11 @@ final class MemberAddressUpdater {
         }
         // Peers may reach this node through a relay, so the address they use is accepted only if it matches this node's
         // configuration. A single-node cluster has no peers to ask.
-        Optional<String> configured = configuredAddress(config, member.id());
+        Optional<String> addressInConfig = configuredAddress(config, member.id());
         boolean isSingleNode = node.status().membership().membership().members().size() == 1;
         return isSingleNode && member.address().isEmpty()
-                ? configured
-                : links.reachableAddress(member.id()).filter(address -> configured.equals(Optional.of(address)));
+                ? addressInConfig
+                : links.reachableAddress(member.id()).filter(address -> addressInConfig.equals(Optional.of(address)));
     }
 
     private void recordMove(Member member) {

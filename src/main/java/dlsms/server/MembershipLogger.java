@@ -14,7 +14,7 @@ final class MembershipLogger {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipLogger.class);
 
     private final Node node;
-    private Optional<Member.Role> role = Optional.of(Member.Role.VOTER);
+    private Optional<Member.Role> lastLoggedRole = Optional.of(Member.Role.VOTER);
 
     MembershipLogger(Node node) {
         this.node = node;
@@ -24,14 +24,14 @@ final class MembershipLogger {
     void logIfChanged() {
         RaftStatus status = node.status();
         NodeId self = status.self();
-        Optional<Member.Role> now =
+        Optional<Member.Role> currentRole =
                 status.membership().membership().member(self).map(Member::role);
-        if (now.equals(role)) {
+        if (currentRole.equals(lastLoggedRole)) {
             return;
         }
-        role = now;
-        now.ifPresentOrElse(
-                member -> LOG.info("event=member node={} role={}", self, member),
+        lastLoggedRole = currentRole;
+        currentRole.ifPresentOrElse(
+                memberRole -> LOG.info("event=member node={} role={}", self, memberRole),
                 () -> LOG.warn(
                         "event=outside node={} this node is no member by its own log: it was removed, or is still to be"
                                 + " added (bin/dlsms member add); it takes no part until then",

@@ -39,25 +39,26 @@ final class Messaging implements AutoCloseable {
     private final ServerConfig.ExternalServices config;
     private final Gateway gateway;
     private final PersonalNotices notices;
-    private final CloseableStack parts = new CloseableStack();
-    private final BounceTokens tokens;
-    private final Optional<MailSender> mail;
+    private final CloseableStack closeables = new CloseableStack();
+    private final BounceTokens bounceTokens;
+    private final Optional<MailSender> mailSender;
     private final Optional<EmailCodeSender> codeSender;
-    private final Optional<PushSender> push;
-    private final Optional<WebhookSender> webhooks;
+    private final Optional<PushSender> pushSender;
+    private final Optional<WebhookSender> webhookSender;
 
     private Messaging(ServerConfig.ExternalServices config, Gateway gateway, NodeStorage store) {
         this.config = config;
         this.gateway = gateway;
         this.notices = store.notices();
-        this.tokens = new BounceTokens(gateway::clusterSecret, gateway::now);
-        this.mail = config.mail().map(settings -> parts.own(new MailSender(settings, tokens)));
-        this.codeSender = mail.map(sender -> parts.own(new AccountMailSender(sender, gateway::translations)));
-        this.push = config.pushServices().names().isEmpty()
+        this.bounceTokens = new BounceTokens(gateway::clusterSecret, gateway::now);
+        this.mailSender = config.mail().map(settings -> closeables.register(new MailSender(settings, bounceTokens)));
+        this.codeSender =
+                mailSender.map(sender -> closeables.register(new AccountMailSender(sender, gateway::translations)));
+        this.pushSender = config.pushServices().names().isEmpty()
                 ? Optional.empty()
-                : config.site().map(site -> parts.own(new PushSender(gateway, config.pushServices(), site)));
-        this.webhooks = config.webhooks()
-                .map(settings -> parts.own(new WebhookSender(
+                : config.site().map(site -> closeables.register(new PushSender(gateway, config.pushServices(), site)));
+        this.webhookSender = config.webhooks()
+                .map(settings -> closeables.register(new WebhookSender(
                         settings, name -> MessageQueues.currentWebhook(gateway, name), gateway::now)));
     }
 
@@ -76,36 +77,39 @@ final class Messaging implements AutoCloseable {
 
     /** Returns the push notification sender, or empty if push is not configured. */
     Optional<NotificationSender> notificationSender() {
-        return push.map(sender -> sender);
+        return pushSender.map(sender -> sender);
     }
 
     /** Returns the sender of emails to the operator, or empty if no address is configured. */
     Optional<DailyChecks.Operator> operatorMailer() {
         return config.mail()
-                .flatMap(MailSettings::operator)
-                .map(address -> (subject, lines) -> mail.orElseThrow()
+                .flatMap(MailSettings::operatorAddress)
+                .map(address -> (subject, lines) -> mailSender
+                        .orElseThrow()
                         .sendToOperator(subject, lines, address)
                         .failure());
     }
 
     MessageQueues queues() {
-        return new MessageQueues(gateway, notices, webhooks, mail);
+        return new MessageQueues(gateway, notices, webhookSender, mailSender);
     }
 
-    private void start(MessageMetrics counts) {
+    private void start(MessageMetrics metrics) {
         Map<MessageChannel, MessageSender> senders = new EnumMap<>(MessageChannel.class);
-        mail.ifPresent(sender -> senders.put(MessageChannel.MAIL, sender));
-        push.ifPresent(sender -> senders.put(MessageChannel.PHONE, sender));
-        webhooks.ifPresent(sender -> senders.put(MessageChannel.WEBHOOK, sender));
-        var dispatch = new MessageDispatcher(gateway, senders, config.site(), links(), counts);
-        parts.own(new MessageProducer(gateway, notices, dispatch)).start();
+        mailSender.ifPresent(sender -> senders.put(MessageChannel.MAIL, sender));
+        pushSender.ifPresent(sender -> senders.put(MessageChannel.PHONE, sender));
+        webhookSender.ifPresent(sender -> senders.put(MessageChannel.WEBHOOK, sender));
+        var dispatcher = new MessageDispatcher(gateway, senders, config.site(), createLinkProvider(), metrics);
+        closeables.register(new MessageProducer(gateway, notices, dispatcher)).start();
         config.mail()
-                .flatMap(settings -> settings.bounces().map(bounces -> new BounceMailbox(bounces, settings.trust())))
-                .ifPresent(mailbox -> parts.own(new BounceReader(gateway, mailbox, tokens, counts::recordAttempt))
+                .flatMap(settings -> settings.bounceMailbox()
+                        .map(bounces -> new BounceMailbox(bounces, settings.sslSocketFactory())))
+                .ifPresent(mailbox -> closeables
+                        .register(new BounceReader(gateway, mailbox, bounceTokens, metrics::recordBounce))
                         .start());
     }
 
-    private BiFunction<User, PersonalNotice, List<MessageContent.Link>> links() {
+    private BiFunction<User, PersonalNotice, List<MessageContent.Link>> createLinkProvider() {
         var actions = new ActionLinks(gateway::clusterSecret);
         return config.site()
                 .<BiFunction<User, PersonalNotice, List<MessageContent.Link>>>map(
@@ -115,6 +119,6 @@ final class Messaging implements AutoCloseable {
 
     @Override
     public void close() {
-        parts.close();
+        closeables.close();
     }
 }

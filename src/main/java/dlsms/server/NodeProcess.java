@@ -33,9 +33,9 @@ public final class NodeProcess {
      */
     public static void installHandlers() {
         Runtime.getRuntime().addShutdownHook(new Thread(INSTANCE::shutDown, "shutdown"));
-        Thread main = Thread.currentThread();
-        Thread.setDefaultUncaughtExceptionHandler(
-                (thread, error) -> handleUncaught(thread, error, thread == main || error instanceof OutOfMemoryError));
+        Thread mainThread = Thread.currentThread();
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) ->
+                handleUncaught(thread, error, thread == mainThread || error instanceof OutOfMemoryError));
     }
 
     // An OutOfMemoryError can kill any thread, including those needed for a clean shutdown. The process would then stay
@@ -70,16 +70,16 @@ public final class NodeProcess {
      * @throws dlsms.server.exit.FatalCondition if it can't start
      */
     public static Server start(ServerConfig config) {
-        config.external().outgoingProxy().ifPresent(OutgoingProxy::install);
-        var opened = new Server(config);
-        INSTANCE.server = Optional.of(opened);
-        Optional<Readiness.NotReadyReason> unmet = opened.awaitReady();
-        if (!opened.stopped().isDone()) {
-            System.out.println(opened.readyLine() + formatUnmetCondition(unmet));
+        config.externalServices().outgoingProxy().ifPresent(OutgoingProxy::install);
+        var newServer = new Server(config);
+        INSTANCE.server = Optional.of(newServer);
+        Optional<Readiness.NotReadyReason> unmetCondition = newServer.awaitReady();
+        if (!newServer.stopped().isDone()) {
+            System.out.println(newServer.readyLine() + formatUnmetCondition(unmetCondition));
             System.out.flush();
             SystemdNotifier.notifyReady(System.getenv());
         }
-        return opened;
+        return newServer;
     }
 
     /** Exits with the given code, which the shutdown hook preserves. */
@@ -88,8 +88,8 @@ public final class NodeProcess {
         System.exit(code);
     }
 
-    private static String formatUnmetCondition(Optional<Readiness.NotReadyReason> unmet) {
-        return unmet.map(each -> " lacks=" + each.code()).orElse("");
+    private static String formatUnmetCondition(Optional<Readiness.NotReadyReason> unmetCondition) {
+        return unmetCondition.map(each -> " lacks=" + each.code()).orElse("");
     }
 
     // Closes the server and halts the JVM. Without the halt, SIGTERM would produce exit code 143, although a requested
@@ -100,8 +100,8 @@ public final class NodeProcess {
             LOG.warn("event=stop-cut-off after={}", SHUTDOWN_TIMEOUT);
             Runtime.getRuntime().halt(exitCode);
         });
-        server.ifPresent(running -> {
-            running.close();
+        server.ifPresent(runningServer -> {
+            runningServer.close();
             LOG.info("event=stopped exit-code={}", exitCode);
         });
         Runtime.getRuntime().halt(exitCode);

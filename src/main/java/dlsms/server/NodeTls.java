@@ -36,8 +36,8 @@ final class NodeTls implements AutoCloseable {
         this.renewal = new SelfRenewal(settings.folder());
         renewal.renewIfDue(Instant.now()); // the certificate may have expired while the server was off
         this.folder = readFolder(config, settings);
-        this.presentedKeys = folder.current().callers();
-        this.ports = new SecurePorts(folder, settings.allowsPlain(), () -> hosts(config));
+        this.presentedKeys = folder.currentMaterial().callers();
+        this.ports = new SecurePorts(folder, settings.allowsPlainText(), () -> allowedPeerHosts(config));
     }
 
     /** @throws FatalCondition if the keys are invalid */
@@ -52,17 +52,17 @@ final class NodeTls implements AutoCloseable {
     /** @throws IllegalArgumentException if a file is invalid */
     static TlsFolder readFolder(ServerConfig config, ServerConfig.Tls settings) {
         // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
-        return new TlsFolder(settings.folder(), config.peers().size() > 1 && !settings.allowsPlain());
+        return new TlsFolder(settings.folder(), config.peers().size() > 1 && !settings.allowsPlainText());
     }
 
-    private Set<String> hosts(ServerConfig config) {
-        Stream<String> configured = config.peers().values().stream().map(HostPort::host);
+    private Set<String> allowedPeerHosts(ServerConfig config) {
+        Stream<String> configuredHosts = config.peers().values().stream().map(HostPort::host);
         Stream<String> memberHosts = membershipSource.get().stream()
                 .flatMap(known -> known.members().stream())
                 .map(Member::address)
                 .filter(address -> !address.isEmpty())
                 .map(address -> HostPort.parse("a member's address", address).host());
-        return Stream.concat(configured, memberHosts).collect(Collectors.toSet());
+        return Stream.concat(configuredHosts, memberHosts).collect(Collectors.toSet());
     }
 
     SecurePorts ports() {
@@ -70,12 +70,12 @@ final class NodeTls implements AutoCloseable {
     }
 
     /** Returns the key and certificate that the node presents to clients. */
-    KeyAndCertificates keys() {
-        return folder.current().callers();
+    KeyAndCertificates clientFacingKeys() {
+        return folder.currentMaterial().callers();
     }
 
     /** Sets the source of the current members, whose hosts are accepted as peers. */
-    void membershipSource(Supplier<Membership> known) {
+    void setMembershipSource(Supplier<Membership> known) {
         membershipSource = () -> Optional.of(known.get());
     }
 
@@ -87,35 +87,38 @@ final class NodeTls implements AutoCloseable {
     void reloadIfChanged(Consumer<KeyAndCertificates> onRenewal) {
         renewal.renewIfDue(Instant.now());
         folder.reloadIfChanged(Instant.now());
-        if (keys() != presentedKeys) {
-            presentedKeys = keys();
+        if (clientFacingKeys() != presentedKeys) {
+            presentedKeys = clientFacingKeys();
             onRenewal.accept(presentedKeys);
         }
     }
 
     /** Reports the expiry times of the node's and the reverse proxy's certificates. */
     static void monitorCertificates(
-            ServerConfig config, Optional<NodeTls> secured, MeterRegistry registry, CloseableStack parts) {
-        Optional<FrontCertificate> front = config.external().frontCertificate().map(FrontCertificate::new);
-        front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.reloadIfChanged(Instant.now()))))
+            ServerConfig config, Optional<NodeTls> tls, MeterRegistry registry, CloseableStack closeables) {
+        Optional<FrontCertificate> frontCertificate =
+                config.externalServices().frontCertificate().map(FrontCertificate::new);
+        frontCertificate.ifPresent(each -> closeables
+                .register(new PeriodicChecks(List.of(() -> each.reloadIfChanged(Instant.now()))))
                 .start());
-        expiryGauge(
+        registerExpiryGauge(
                 registry,
                 "dlsms.tls.certificate.end.seconds",
-                () -> secured.map(each -> each.folder.current().expiry()));
-        expiryGauge(registry, "dlsms.tls.front.end.seconds", () -> front.flatMap(FrontCertificate::expiry));
+                () -> tls.map(each -> each.folder.currentMaterial().expiry()));
+        registerExpiryGauge(
+                registry, "dlsms.tls.front.end.seconds", () -> frontCertificate.flatMap(FrontCertificate::expiry));
         FunctionCounter.builder(
                         "dlsms.tls.refused",
-                        secured,
-                        known ->
-                                known.map(each -> each.ports.failedHandshakes()).orElse(0L))
+                        tls,
+                        known -> known.map(each -> each.ports.failedHandshakeCount())
+                                .orElse(0L))
                 .register(registry);
     }
 
-    private static void expiryGauge(MeterRegistry registry, String name, Supplier<Optional<Instant>> end) {
+    private static void registerExpiryGauge(MeterRegistry registry, String name, Supplier<Optional<Instant>> expiry) {
         Gauge.builder(
                         name,
-                        () -> end.get()
+                        () -> expiry.get()
                                 .map(Instant::getEpochSecond)
                                 .map(Long::doubleValue)
                                 .orElse(Double.NaN))

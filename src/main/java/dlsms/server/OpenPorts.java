@@ -22,13 +22,13 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
                 http.securePort().map(port -> new HostPort(config.httpsAddress().host(), port)));
     }
 
-    String peerText() {
+    String formatPeerAddress() {
         return peer.map(HostPort::toString).orElse("none");
     }
 
     /** Returns all addresses as key=value pairs. */
     String describe() {
-        return "node=" + config.id() + " grpc=" + grpc + " peer=" + peerText() + " http=" + http
+        return "node=" + config.id() + " grpc=" + grpc + " peer=" + formatPeerAddress() + " http=" + http
                 + https.map(address -> " https=" + address).orElse("");
     }
 
@@ -36,12 +36,12 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
     void log() {
         LOG.info("event=open {}", describe());
         if (peer.map(HostPort::host)
-                .filter(config.bind()::exposesPeerPortImplicitly)
+                .filter(config.listenAddresses()::exposesPeerPortImplicitly)
                 .isPresent()) {
             LOG.warn(
                     "event=peer-port-open who reaches {} can speak as a node: name the address that the other nodes"
                             + " call with --peer-bind",
-                    peerText());
+                    formatPeerAddress());
         }
         if (config.access().allowUnauthenticated()) {
             LOG.warn("event=unauthenticated-allowed callers without a token act as staff on {}", grpc);

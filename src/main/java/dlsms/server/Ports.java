@@ -41,7 +41,7 @@ final class Ports {
     /** Opens the HTTP port. */
     static HttpPort openHttp(HostPort address, Map<String, Supplier<HttpPort.Page>> pages, Gate gate) {
         try {
-            return new HttpPort(address.resolved(NodeOption.HTTP_PORT.flag()), pages, gate);
+            return new HttpPort(address.resolve(NodeOption.HTTP_PORT.flag()), pages, gate);
         } catch (IOException e) {
             throw bindFailure(NodeOption.HTTP_PORT.flag(), address, e);
         }
@@ -51,7 +51,7 @@ final class Ports {
     static void openHttps(ServerConfig config, HttpPort http, KeyAndCertificates keys) {
         HostPort address = config.httpsAddress();
         try {
-            http.listen(address.resolved(NodeOption.HTTPS_PORT.flag()), keys.keyManagerFactory());
+            http.listen(address.resolve(NodeOption.HTTPS_PORT.flag()), keys.createKeyManagerFactory());
         } catch (IOException e) {
             http.close();
             throw bindFailure(NodeOption.HTTPS_PORT.flag(), address, e);

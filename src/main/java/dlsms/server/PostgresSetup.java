@@ -33,9 +33,10 @@ final class PostgresSetup {
             Node node,
             NodeMetrics metrics,
             SeatListCache cache,
-            CloseableStack parts) {
-        Optional<Projection> projection =
-                config.external().postgres().map(url -> parts.own(open(url, store, node, cache::invalidate)));
+            CloseableStack closeables) {
+        Optional<Projection> projection = config.externalServices()
+                .postgres()
+                .map(url -> closeables.register(open(url, store, node, cache::invalidate)));
         ProjectionMetrics.register(metrics.registry(), projection, node.clock());
         projection.ifPresent(Projection::start);
         return projection;
@@ -60,7 +61,7 @@ final class PostgresSetup {
                         ? store.cluster().map(Cluster::tokenSecret)
                         : Optional.empty());
         var projection = new Projection(url, source, ProjectionLimits.DEFAULT, onCommit);
-        store.machine().onStateChanged(projection::wake);
+        store.machine().addStateListener(projection::wake);
         return projection;
     }
 }

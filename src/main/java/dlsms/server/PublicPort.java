@@ -32,7 +32,7 @@ final class PublicPort implements AutoCloseable {
      */
     PublicPort(HostPort address, GrpcApi api, CallMetrics metrics, IoLoop io) {
         var builder = io.serve(
-                        NettyServerBuilder.forAddress(address.resolved(NodeOption.GRPC_PORT.flag())),
+                        NettyServerBuilder.forAddress(address.resolve(NodeOption.GRPC_PORT.flag())),
                         api.gate()::install)
                 // API handlers never block, so they can run on the I/O thread.
                 .directExecutor()

@@ -39,21 +39,21 @@ final class ReadyWait {
      */
     Optional<NotReadyReason> await(BooleanSupplier isCancelled) {
         long startNanos = System.nanoTime();
-        Optional<NotReadyReason> unmet = unmetCondition.get();
-        while (unmet.isPresent() && !isCancelled.getAsBoolean()) {
-            var waited = Duration.ofNanos(System.nanoTime() - startNanos);
-            if (waited.compareTo(timeoutFor(unmet.get(), reachesMajority.getAsBoolean())) >= 0) {
+        Optional<NotReadyReason> reason = unmetCondition.get();
+        while (reason.isPresent() && !isCancelled.getAsBoolean()) {
+            var elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+            if (elapsed.compareTo(timeoutFor(reason.get(), reachesMajority.getAsBoolean())) >= 0) {
                 break;
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            unmet = unmetCondition.get();
+            reason = unmetCondition.get();
         }
-        return unmet;
+        return reason;
     }
 
     /** Returns how long the node delays READY while the given condition is unmet. */
-    static Duration timeoutFor(NotReadyReason unmet, boolean reachesMajority) {
-        return switch (unmet) {
+    static Duration timeoutFor(NotReadyReason reason, boolean reachesMajority) {
+        return switch (reason) {
             case MEMBERSHIP -> Duration.ZERO; // an operator adds the node after it has started
             case LEADER -> reachesMajority ? TIMEOUT : NO_MAJORITY_TIMEOUT;
             case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> TIMEOUT;

@@ -36,14 +36,14 @@ final class Replica {
 
     private final ServerConfig config;
     private final IoLoop io;
-    private final CloseableStack parts;
+    private final CloseableStack closeables;
     private final TransportSettings transport;
     private final Membership membersAtStart;
     private final PeerLinks links;
     private final Node node;
     private final MemberAddressUpdater addressUpdater;
-    private final CompletableFuture<Void> diverged = new CompletableFuture<>();
-    private final CompletableFuture<?> stopped;
+    private final CompletableFuture<Void> divergenceFuture = new CompletableFuture<>();
+    private final CompletableFuture<?> stopFuture;
 
     /** Restores the node from its storage. At the first start, this waits until the members are known. */
     Replica(
@@ -52,24 +52,24 @@ final class Replica {
             IoLoop io,
             TokenKeyFingerprints tokenKeys,
             NodeMetrics metrics,
-            CloseableStack parts) {
+            CloseableStack closeables) {
         this.config = config;
         this.io = io;
-        this.parts = parts;
+        this.closeables = closeables;
         RocksDatabase database = store.database();
         transport = Tuning.transportSettings(config, store, tokenKeys);
-        membersAtStart = new FirstStart(config, transport, io).members(store);
-        links = parts.own(new PeerLinks(transport, io, new RocksSnapshots(database)));
-        node = parts.own(new Node(
+        membersAtStart = new FirstStart(config, transport, io).loadOrDiscoverMembers(store);
+        links = closeables.register(new PeerLinks(transport, io, new RocksSnapshots(database)));
+        node = closeables.register(new Node(
                 Tuning.nodeSettings(config, database.disk(), membersAtStart),
-                store.ports(links, io, log -> new TimedLogStore(log, metrics.logWriteTimer()))));
+                store.createNodePorts(links, io, log -> new TimedLogStore(log, metrics.logWriteTimer()))));
         addressUpdater = new MemberAddressUpdater(config, node, links);
-        stopped = CompletableFuture.anyOf(
+        stopFuture = CompletableFuture.anyOf(
                 node.stopped(),
                 watchForClusterMismatch(database),
                 ExcludedMemberCheck.watch(links, database),
                 database.damaged(),
-                diverged);
+                divergenceFuture);
         var view = node.view();
         LOG.info("event=restored node={} last={} applied={}", config.id(), view.lastIndex(), view.appliedIndex());
         startMonitoring(store, tokenKeys, metrics);
@@ -84,23 +84,23 @@ final class Replica {
     }
 
     private void startMonitoring(NodeStorage store, TokenKeyFingerprints tokenKeys, NodeMetrics metrics) {
-        var space = new DiskSpace(
-                DiskSpace.Disk.of(config.data()), config.limits().diskReserveBytes(), node::reportDiskHealth);
-        var time = new StateTimeCheck(config.id().value(), node.clock(), store.machine()::now);
+        var diskSpace = new DiskSpace(
+                DiskSpace.Disk.of(config.dataDir()), config.limits().diskReserveBytes(), node::reportDiskHealth);
+        var timeCheck = new StateTimeCheck(config.id().value(), node.clock(), store.machine()::now);
         metrics.register(links);
         metrics.register(new Outbox(store.database()));
-        metrics.register(store.machine().presence());
+        metrics.register(store.machine().presenceTracker());
         metrics.register(node);
-        metrics.register(space);
-        metrics.register(time);
+        metrics.register(diskSpace);
+        metrics.register(timeCheck);
         List<Runnable> checks = List.of(
-                space::checkFreeSpace,
+                diskSpace::checkFreeSpace,
                 new MembershipLogger(node)::logIfChanged,
-                time::compareWithClock,
+                timeCheck::compareWithClock,
                 addressUpdater::recordMovedMember,
                 new MembersFile(config, node, store.database()::clusterId)::writeIfChanged,
                 new TokenKeyCheck(config.id().value(), tokenKeys)::compareSecrets);
-        parts.own(new PeriodicChecks(checks)).start();
+        closeables.register(new PeriodicChecks(checks)).start();
     }
 
     /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */
@@ -110,8 +110,8 @@ final class Replica {
         Optional<HostPort> address = config.peerAddress(membersAtStart);
         address.ifPresent(each -> Ports.start(
                 each,
-                parts.own(new PeerServer(
-                        each.resolved("--peers"), service, io, transport.limits(), links::onInboundConnection))));
+                closeables.register(new PeerServer(
+                        each.resolve("--peers"), service, io, transport.limits(), links::onInboundConnection))));
         return address;
     }
 
@@ -133,16 +133,16 @@ final class Replica {
         return node.status().membership().membership();
     }
 
-    ClusterWrongPasswords wrongPasswords() {
+    ClusterWrongPasswords wrongPasswordCounter() {
         return new ClusterWrongPasswords(node, links);
     }
 
     boolean reachesMajority() {
         var voters = members().voters();
-        long connected = voters.stream()
+        long connectedCount = voters.stream()
                 .filter(voter -> voter.equals(config.id()) || links.isConnected(voter))
                 .count();
-        return connected > voters.size() / 2;
+        return connectedCount > voters.size() / 2;
     }
 
     /** Records changed member addresses in the log, and waits until that is done. */
@@ -151,12 +151,12 @@ final class Replica {
     }
 
     /** Returns the future that must be completed exceptionally if this node's state diverges from the majority's. */
-    CompletableFuture<Void> diverged() {
-        return diverged;
+    CompletableFuture<Void> divergenceFuture() {
+        return divergenceFuture;
     }
 
     /** Returns a future that completes exceptionally when the node has failed. */
     CompletableFuture<?> stopped() {
-        return stopped;
+        return stopFuture;
     }
 }

@@ -44,7 +44,7 @@ public final class Server implements AutoCloseable {
     private static final Actor OPERATOR_ACTOR = new Actor(new UserId(0), Role.STAFF, "operator");
 
     private final ServerConfig config;
-    private final CloseableStack parts = new CloseableStack();
+    private final CloseableStack closeables = new CloseableStack();
     private final Replica replica;
     private final PublicPort publicPort;
     private final HttpPort httpPort;
@@ -59,55 +59,58 @@ public final class Server implements AutoCloseable {
         this.config = config;
         try {
             // Opening the database is the slowest step, so start it first, even before logging anything.
-            var opening =
-                    parts.own(new BackgroundOpening<>("store", () -> NodeStorage.open(config), NodeStorage::close));
-            LOG.info("event=starting node={} data={}", config.id(), config.data());
-            var logging = CompletableFuture.runAsync(LogLines::bridgeJavaLogging);
-            var gate = new Gate(config.access().trustedProxies(), Tuning.openFilesMax());
-            var tls = NodeTls.open(config).map(parts::own);
-            var io = parts.own(new IoLoop(tls.map(NodeTls::ports)));
-            var metrics = parts.own(new NodeMetrics(config.external().backups()));
-            NodeTls.monitorCertificates(config, tls, metrics.registry(), parts);
-            var store = opening.await();
+            var pendingStore = closeables.register(
+                    new BackgroundOpening<>("store", () -> NodeStorage.open(config), NodeStorage::close));
+            LOG.info("event=starting node={} data={}", config.id(), config.dataDir());
+            var loggingSetup = CompletableFuture.runAsync(LogLines::bridgeJavaLogging);
+            var gate = new Gate(config.access().trustedProxies(), Tuning.readOpenFileLimit());
+            var tls = NodeTls.open(config).map(closeables::register);
+            var io = closeables.register(new IoLoop(tls.map(NodeTls::ports)));
+            var metrics = closeables.register(
+                    new NodeMetrics(config.externalServices().backupFolder()));
+            NodeTls.monitorCertificates(config, tls, metrics.registry(), closeables);
+            var store = pendingStore.await();
             var tokens = new Tokens(
                     config.access().tokenSecrets().resolve(store::cluster),
                     store::cluster,
                     this::now,
                     config.access().staySignedInMax());
-            var web = new WebPort(config, gate, tls, StatusPages.of(metrics, this::readiness), parts);
+            var webPort = new WebPort(config, gate, tls, StatusPages.of(metrics, this::readiness), closeables);
 
-            replica = new Replica(config, store, io, tokens.fingerprints(), metrics, parts);
-            tls.ifPresent(each -> each.membershipSource(replica::members));
-            var gateway = parts.own(new Gateway(replica.node(), store.machine()));
+            replica = new Replica(config, store, io, tokens.fingerprints(), metrics, closeables);
+            tls.ifPresent(each -> each.setMembershipSource(replica::members));
+            var gateway = closeables.register(new Gateway(replica.node(), store.machine()));
             openedGateway = Optional.of(gateway);
-            var passwords = parts.own(new Passwords(Tuning.PASSWORD_THREADS));
-            var tasks = new BackgroundTasks(config, gateway, passwords, parts);
-            var backups = parts.own(new Backups(gateway, store::openBackup));
-            var cache = parts.own(SeatListCache.open(config.external().redis(), store, metrics));
-            var projection = PostgresSetup.start(config, store, replica.node(), metrics, cache, parts);
-            logging.join();
+            var passwords = closeables.register(new Passwords(Tuning.PASSWORD_THREADS));
+            var tasks = new BackgroundTasks(config, gateway, passwords, closeables);
+            var backups = closeables.register(new Backups(gateway, store::openBackup));
+            var cache = closeables.register(
+                    SeatListCache.open(config.externalServices().redis(), store, metrics));
+            var projection = PostgresSetup.start(config, store, replica.node(), metrics, cache, closeables);
+            loggingSetup.join();
 
-            var messaging = parts.own(Messaging.start(config.external(), gateway, store, metrics.registry()));
-            var notices = parts.own(new NoticeFeed(gateway, store.notices()));
+            var messaging =
+                    closeables.register(Messaging.start(config.externalServices(), gateway, store, metrics.registry()));
+            var notices = closeables.register(new NoticeFeed(gateway, store.notices()));
             var useCases = UseCases.of(
                     gateway,
                     cache.answers(),
                     notices,
                     messaging.codeSender(),
                     messaging.notificationSender(),
-                    config.external().site());
+                    config.externalServices().site());
             var operatorServices = OperatorServices.of(gateway, new LogTail(store.log()), projection);
-            var audit = new AuditLog(gateway, operatorServices.projections(), store.events());
-            var signIn = SignInSettings.signInMethods(config.access(), replica.wrongPasswords());
+            var audit = new AuditLog(gateway, operatorServices.projections(), store.outboxSearch());
+            var signIn = SignInSettings.createSignInMethods(config.access(), replica.wrongPasswordCounter());
             var access = Access.of(
                     gateway,
                     tokens,
                     passwords,
                     signIn,
-                    useCases.messageSettings().ownerMails(),
+                    useCases.messageSettings().ownerMailer(),
                     config.access().allowUnauthenticated());
-            parts.<AutoCloseable>own(access.accounts()::sendPendingMails);
-            var seatFeed = parts.own(new SeatFeed(gateway));
+            closeables.<AutoCloseable>register(access.accounts()::sendPendingMails);
+            var seatFeed = closeables.register(new SeatFeed(gateway));
             var doctor = DoctorSetup.create(
                     config,
                     gateway,
@@ -115,16 +118,15 @@ public final class Server implements AutoCloseable {
                     messaging.queues(),
                     tokens.fingerprints(),
                     replica.links()::diagnose);
-            var services =
-                    new ApiServices(useCases, operatorServices, backups, access, seatFeed, audit,
-                            messaging.queues(), doctor);
-            var api = parts.own(services.api(gate, config));
+            var services = new ApiServices(
+                    useCases, operatorServices, backups, access, seatFeed, audit, messaging.queues(), doctor);
+            var api = closeables.register(services.api(gate, config));
             GateMetrics.register(
                     metrics.registry(), api, access.attempts(), access.guard().sessions());
 
             Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
-            publicPort = parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io));
-            httpPort = web.serve(api.directCalls(metrics.calls()), gateway, access, metrics.registry());
+            publicPort = closeables.register(new PublicPort(config.grpcAddress(), api, metrics.callMetrics(), io));
+            httpPort = webPort.serve(api.directCalls(metrics.callMetrics()), gateway, access, metrics.registry());
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
             var cluster = new LiveCluster(gateway, doctor, replica.links()::readHealth);
@@ -133,10 +135,11 @@ public final class Server implements AutoCloseable {
             ports.log();
 
             // Signing the first token and registering process metrics are slow, so both run on background threads.
-            operatorToken = parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR_ACTOR, "")));
+            operatorToken =
+                    closeables.register(new OperatorToken(config.dataDir(), () -> tokens.issue(OPERATOR_ACTOR, "")));
             Threads.named("metrics").start(metrics::registerProcessMetrics);
         } catch (RuntimeException | Error e) {
-            parts.close();
+            closeables.close();
             throw FailureExplainer.explain(e);
         }
     }
@@ -154,7 +157,7 @@ public final class Server implements AutoCloseable {
 
     /** Returns the line that lists the open ports for scripts. Print it after {@link #awaitReady} has returned. */
     public String readyLine() {
-        return "READY " + ports.describe() + " data=" + config.data();
+        return "READY " + ports.describe() + " data=" + config.dataDir();
     }
 
     /**
@@ -162,8 +165,8 @@ public final class Server implements AutoCloseable {
      * condition, if any.
      */
     Optional<Readiness.NotReadyReason> awaitReady() {
-        var wait = new ReadyWait(readiness().orElseThrow()::notReadyReason, replica::reachesMajority);
-        Optional<Readiness.NotReadyReason> unmet = wait.await(stopped()::isDone);
+        var readyWait = new ReadyWait(readiness().orElseThrow()::notReadyReason, replica::reachesMajority);
+        Optional<Readiness.NotReadyReason> unmetCondition = readyWait.await(stopped()::isDone);
         replica.recordAddresses();
         if (!stopped().isDone()) {
             operatorToken.writeIfMissing();
@@ -172,11 +175,11 @@ public final class Server implements AutoCloseable {
                 "event=ready node={} grpc={} peer={} http={} lacks={}",
                 config.id(),
                 ports.grpc(),
-                ports.peerText(),
+                ports.formatPeerAddress(),
                 ports.http(),
-                unmet.map(Readiness.NotReadyReason::code).orElse("nothing"));
+                unmetCondition.map(Readiness.NotReadyReason::code).orElse("nothing"));
         Threads.named("prepare").start(this::warmUp);
-        return unmet;
+        return unmetCondition;
     }
 
     /** Warms up the API for the first calls. Runs after READY, so that it doesn't delay startup. */
@@ -197,6 +200,6 @@ public final class Server implements AutoCloseable {
         readiness().ifPresent(Readiness::stopping);
         publicPort.refuseNewCalls();
         LeadershipHandover.transfer(replica.node());
-        parts.close();
+        closeables.close();
     }
 }

@@ -47,28 +47,28 @@ public final class SignInSettings {
      */
     public static List<Report> test(Map<NodeOption, String> options, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(environment);
-        all.putIfAbsent(NodeOption.ID.variable(), PLACEHOLDER_NODE_ID);
+        all.putIfAbsent(NodeOption.ID.environmentVariable(), PLACEHOLDER_NODE_ID);
         ServerConfig config = ServerConfig.read(options, all);
-        config.external().outgoingProxy().ifPresent(OutgoingProxy::install);
+        config.externalServices().outgoingProxy().ifPresent(OutgoingProxy::install);
         List<SignInCheck> checks = config.access().signInChecks();
         if (checks.isEmpty()) {
             throw FatalCondition.usage("no service is configured: see --oidc, --cas, --sso-proxy and --ldap");
         }
-        return checks.stream().map(SignInSettings::report).toList();
+        return checks.stream().map(SignInSettings::runCheck).toList();
     }
 
-    private static Report report(SignInCheck check) {
+    private static Report runCheck(SignInCheck check) {
         SignInCheck.Findings findings = check.run();
         return new Report(check.description(), findings.problems(), findings.notes());
     }
 
-    static Access.SignInConfig signInMethods(ServerConfig.Access config, WrongPasswordCounter wrongPasswords) {
+    static Access.SignInConfig createSignInMethods(ServerConfig.Access config, WrongPasswordCounter wrongPasswords) {
         return new Access.SignInConfig(
-                config.university().map(OidcAuthenticator::new),
+                config.oidc().map(OidcAuthenticator::new),
                 config.directory().map(settings -> new UniversityDirectory(settings, wrongPasswords)),
                 config.cas(),
                 config.proxy(),
-                config.passwords(),
+                config.passwordScope(),
                 config.isStrict());
     }
 

@@ -11,30 +11,30 @@ final class TokenKeyCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenKeyCheck.class);
 
-    private final String node;
+    private final String nodeId;
     private final TokenKeyFingerprints fingerprints;
-    private SortedSet<String> lastDiffering = new TreeSet<>();
+    private SortedSet<String> lastMismatchedNodes = new TreeSet<>();
 
-    TokenKeyCheck(String node, TokenKeyFingerprints fingerprints) {
-        this.node = node;
+    TokenKeyCheck(String nodeId, TokenKeyFingerprints fingerprints) {
+        this.nodeId = nodeId;
         this.fingerprints = fingerprints;
     }
 
     /** Compares the nodes' token secrets. Called periodically. */
     void compareSecrets() {
-        SortedSet<String> differing = fingerprints.mismatchedNodes();
-        if (differing.equals(lastDiffering)) {
+        SortedSet<String> mismatchedNodes = fingerprints.mismatchedNodes();
+        if (mismatchedNodes.equals(lastMismatchedNodes)) {
             return;
         }
-        lastDiffering = differing;
-        if (differing.isEmpty()) {
-            LOG.info("event=token-secrets-agree node={}", node);
+        lastMismatchedNodes = mismatchedNodes;
+        if (mismatchedNodes.isEmpty()) {
+            LOG.info("event=token-secrets-agree node={}", nodeId);
         } else {
             LOG.warn(
                     "event=token-secrets-differ node={} from={} who logs in at one of them is logged out at the other:"
                             + " give all nodes the same --jwt-secret-file",
-                    node,
-                    String.join(",", differing));
+                    nodeId,
+                    String.join(",", mismatchedNodes));
         }
     }
 }

@@ -40,12 +40,12 @@ final class Tuning {
     private Tuning() {}
 
     /** Returns the process's open file limit. Reading it from /proc is much faster than asking the JDK. */
-    static long openFilesMax() {
+    static long readOpenFileLimit() {
         try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
             return limits.filter(line -> line.startsWith(OPEN_FILES_LABEL))
                     .map(line ->
                             line.substring(OPEN_FILES_LABEL.length()).strip().split(" +")[0])
-                    .filter(soft -> soft.matches("[0-9]{1,18}"))
+                    .filter(softLimit -> softLimit.matches("[0-9]{1,18}"))
                     .mapToLong(Long::parseLong)
                     .findFirst()
                     .orElse(Long.MAX_VALUE);
@@ -79,9 +79,9 @@ final class Tuning {
     static TransportSettings transportSettings(
             ServerConfig config, NodeStorage store, TokenKeyFingerprints fingerprints) {
         SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
-        config.peers().forEach((id, address) -> members.put(id, address.unresolved()));
+        config.peers().forEach((id, address) -> members.put(id, address.toUnresolvedAddress()));
         // {@code --peers} may be absent: a single node has no peers, and a restarted node reads them from its log.
-        members.putIfAbsent(config.id(), HostPort.NONE.unresolved());
+        members.putIfAbsent(config.id(), HostPort.NONE.toUnresolvedAddress());
         var limits = TransportSettings.Limits.of(
                         RaftSettings.Limits.DEFAULT.appendBytesMax(), NodeSettings.Limits.DEFAULT.commandBytesMax())
                 .with(snapshotLimits(config));

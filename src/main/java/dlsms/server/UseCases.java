@@ -58,16 +58,16 @@ public record UseCases(
     /**
      * @param cache the seat list cache
      * @param notices must be closed by the caller
-     * @param mails empty if email is not configured
-     * @param notifications empty if push notifications are not configured
+     * @param emailCodeSender empty if email is not configured
+     * @param notificationSender empty if push notifications are not configured
      */
     public static UseCases of(
             Gateway gateway,
             AnswerCache<SeatList> cache,
             NoticeFeed notices,
-            Optional<EmailCodeSender> mails,
-            Optional<NotificationSender> notifications) {
-        return of(gateway, cache, notices, mails, notifications, Optional.empty());
+            Optional<EmailCodeSender> emailCodeSender,
+            Optional<NotificationSender> notificationSender) {
+        return of(gateway, cache, notices, emailCodeSender, notificationSender, Optional.empty());
     }
 
     /** @param site the base URL of the web pages */
@@ -75,8 +75,8 @@ public record UseCases(
             Gateway gateway,
             AnswerCache<SeatList> cache,
             NoticeFeed notices,
-            Optional<EmailCodeSender> mails,
-            Optional<NotificationSender> notifications,
+            Optional<EmailCodeSender> emailCodeSender,
+            Optional<NotificationSender> notificationSender,
             Optional<URI> site) {
         NoticeList noticeList = notices.list();
         var reservations = new Reservations(gateway);
@@ -91,8 +91,8 @@ public record UseCases(
                 new Waitlist(gateway),
                 notices,
                 noticeList,
-                new MessageSettings(gateway, mails),
-                new PushSubscriptions(gateway, notifications),
+                new MessageSettings(gateway, emailCodeSender),
+                new PushSubscriptions(gateway, notificationSender),
                 new LinkedActions(gateway),
                 new BookingSettings(gateway),
                 new RuleTrials(gateway),

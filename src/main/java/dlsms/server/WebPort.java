@@ -22,32 +22,32 @@ final class WebPort {
 
     private final ServerConfig config;
     private final Optional<NodeTls> tls;
-    private final CloseableStack parts;
-    private final BackgroundOpening<HttpPort> opening;
+    private final CloseableStack closeables;
+    private final BackgroundOpening<HttpPort> pendingPort;
 
     WebPort(
             ServerConfig config,
             Gate gate,
             Optional<NodeTls> tls,
             Map<String, Supplier<HttpPort.Page>> statusPages,
-            CloseableStack parts) {
+            CloseableStack closeables) {
         this.config = config;
         this.tls = tls;
-        this.parts = parts;
-        Supplier<HttpPort> open = () -> {
+        this.closeables = closeables;
+        Supplier<HttpPort> opener = () -> {
             HttpPort port = Ports.openHttp(config.httpAddress(), statusPages, gate);
-            tls.ifPresent(each -> Ports.openHttps(config, port, each.keys()));
+            tls.ifPresent(each -> Ports.openHttps(config, port, each.clientFacingKeys()));
             return port;
         };
-        this.opening = parts.own(new BackgroundOpening<>("http", open, HttpPort::close));
+        this.pendingPort = closeables.register(new BackgroundOpening<>("http", opener, HttpPort::close));
     }
 
     /** Starts serving the API and the pages. Fails if a port is in use, so call it before joining the cluster. */
     HttpPort serve(DirectCalls calls, Gateway gateway, Access access, MeterRegistry registry) {
         var oldClients = OldClients.of(config.access().oldClientsRelease());
-        FunctionCounter.builder("dlsms.old.client.calls", oldClients, OldClients::calls)
+        FunctionCounter.builder("dlsms.old.client.calls", oldClients, OldClients::callCount)
                 .register(registry);
-        HttpPort port = opening.await();
+        HttpPort port = pendingPort.await();
         port.open(
                 calls,
                 OriginalRoutes::all,
@@ -56,11 +56,12 @@ final class WebPort {
                 SignInRoutes.routes(access, calls),
                 gateway::translations,
                 oldClients);
-        tls.ifPresent(each -> parts.own(new PeriodicChecks(
-                        List.of(() -> each.reloadIfChanged(keys -> port.updateKeys(keys.keyManagerFactory())))))
+        tls.ifPresent(each -> closeables
+                .register(new PeriodicChecks(
+                        List.of(() -> each.reloadIfChanged(keys -> port.updateKeys(keys.createKeyManagerFactory())))))
                 .start());
         AutoCloseable refuseNewCalls = port::refuseNewCalls;
-        parts.own(refuseNewCalls); // closed before the components that handle calls
+        closeables.register(refuseNewCalls); // closed before the components that handle calls
         return port;
     }
 }

@@ -18,12 +18,12 @@ public final class BackgroundWrites {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundWrites.class);
 
-    private static final int PENDING_MAX = 10_000;
+    private static final int PENDING_RETRIES_MAX = 10_000;
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(3);
     private static final long RETRY_DELAY_MILLIS = 1_000;
 
     private final Gateway gateway;
-    private final Semaphore retrySlots = new Semaphore(PENDING_MAX);
+    private final Semaphore retrySlots = new Semaphore(PENDING_RETRIES_MAX);
 
     public BackgroundWrites(Gateway gateway) {
         this.gateway = gateway;
@@ -36,7 +36,7 @@ public final class BackgroundWrites {
      */
     public CompletableFuture<Result<Outcome>> propose(Actor actor, LibraryCommand command, Runnable onDone) {
         var call = new Call(actor, UUID.randomUUID().toString(), ATTEMPT_TIMEOUT, Call.Freshness.LINEARIZABLE);
-        return attempt(call, command).whenComplete((result, error) -> {
+        return proposeOnce(call, command).whenComplete((result, error) -> {
             if (!isUnanswered(result)) {
                 onDone.run();
             } else if (retrySlots.tryAcquire()) {
@@ -50,7 +50,7 @@ public final class BackgroundWrites {
 
     private void retry(Call call, LibraryCommand command, Runnable onDone) {
         gateway.delayedExecutor(RETRY_DELAY_MILLIS)
-                .execute(() -> attempt(call, command).whenComplete((result, error) -> {
+                .execute(() -> proposeOnce(call, command).whenComplete((result, error) -> {
                     if (isUnanswered(result) && !gateway.isClosed()) {
                         retry(call, command, onDone);
                     } else {
@@ -60,7 +60,7 @@ public final class BackgroundWrites {
                 }));
     }
 
-    private CompletableFuture<Result<Outcome>> attempt(Call call, LibraryCommand command) {
+    private CompletableFuture<Result<Outcome>> proposeOnce(Call call, LibraryCommand command) {
         return gateway.propose(call, command, answer -> answer.outcome());
     }
 

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param freshness the consistency that reads require
  * @param isCancelled returns whether the caller has stopped waiting before the timeout; must be thread-safe
  * @param address the caller's address
- * @param inputHash a hash of the request message, or empty; see {@link Gateway#orFirstOutcome}
+ * @param inputHash a hash of the request message, or empty; see {@link Gateway#orOriginalOutcome}
  */
 public record Call(
         Actor actor,
@@ -66,8 +66,8 @@ public record Call(
         return withActor(Actor.of(user));
     }
 
-    public Call withActor(Actor other) {
-        return new Call(other, requestId, timeout, freshness, isCancelled, address, inputHash);
+    public Call withActor(Actor newActor) {
+        return new Call(newActor, requestId, timeout, freshness, isCancelled, address, inputHash);
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */
@@ -98,8 +98,8 @@ public record Call(
     }
 
     /** Returns a copy of this call with the given remaining time as its timeout. */
-    public Call withTimeout(Duration remaining) {
-        return new Call(actor, requestId, remaining, freshness, isCancelled, address, inputHash);
+    public Call withTimeout(Duration remainingTime) {
+        return new Call(actor, requestId, remainingTime, freshness, isCancelled, address, inputHash);
     }
 
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */

@@ -49,19 +49,23 @@ public final class CallGuard {
     private final Gateway gateway;
     private final Tokens tokens;
     private final Sessions sessions;
-    private final AttemptLimiter attempts;
+    private final AttemptLimiter attemptLimiter;
     private final boolean allowUnauthenticated;
     private final boolean isStrict;
     private final RateLimiter<CallerAddress> refusalLogLimiter =
             new RateLimiter<>(System::nanoTime, 100, Duration.ofSeconds(1), 10_000);
 
     public CallGuard(
-            Gateway gateway, Tokens tokens, AttemptLimiter attempts, boolean allowUnauthenticated, boolean isStrict) {
+            Gateway gateway,
+            Tokens tokens,
+            AttemptLimiter attemptLimiter,
+            boolean allowUnauthenticated,
+            boolean isStrict) {
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.tokens = tokens;
         this.sessions = new Sessions(gateway, tokens, isStrict);
-        this.attempts = attempts;
+        this.attemptLimiter = attemptLimiter;
         this.allowUnauthenticated = allowUnauthenticated;
     }
 
@@ -89,11 +93,11 @@ public final class CallGuard {
      * Returns a failure if the node is too busy for another call. Call this before any other check, so that refusing a
      * call stays cheap.
      *
-     * @param reached the port limit that the call has already exceeded, if any
+     * @param reachedLimit the port limit that the call has already exceeded, if any
      */
-    public Optional<Failure.Busy> checkOverload(MethodRule method, Optional<Limit> reached) {
-        if (reached.isPresent()) {
-            return Optional.of(Failure.Busy.of(reached.get()));
+    public Optional<Failure.Busy> checkOverload(MethodRule method, Optional<Limit> reachedLimit) {
+        if (reachedLimit.isPresent()) {
+            return Optional.of(Failure.Busy.of(reachedLimit.get()));
         }
         return switch (method.effect()) {
             case READS -> gateway.checkReadOverload();
@@ -114,7 +118,7 @@ public final class CallGuard {
             Function<String, Optional<String>> metadata,
             CallerAddress from,
             Optional<Failure> protocolError) {
-        Optional<String> token = metadata.apply(AUTHORIZATION).map(CallGuard::bearerToken);
+        Optional<String> token = metadata.apply(AUTHORIZATION).map(CallGuard::parseBearerToken);
         return authenticate(method, token, from)
                 .flatMap(actor -> Inputs.check(protocolError)
                         .flatMap(ignored -> RequestOptions.read(metadata))
@@ -129,9 +133,10 @@ public final class CallGuard {
     /** In a strict installation, refuses a person who hasn't signed in within {@link StrictMode#SIGN_IN_AGE_MAX}. */
     public Optional<Failure> checkRecentSignIn(String token) {
         return isStrict
-                        && tokens.verify(token) instanceof TokenStatus.Valid valid
-                        && valid.isSession()
-                        && valid.origin()
+                        && tokens.verify(token) instanceof TokenStatus.Valid validToken
+                        && validToken.isSession()
+                        && validToken
+                                .origin()
                                 .signInTime()
                                 .plus(StrictMode.SIGN_IN_AGE_MAX)
                                 .isBefore(tokens.now())
@@ -143,9 +148,11 @@ public final class CallGuard {
      * Returns the person behind a token: its user, or the issuer of an API key. Returns id 0 if there is no such person
      * or the token is invalid.
      */
-    public UserId personOf(String token) {
-        return tokens.verify(token) instanceof TokenStatus.Valid valid
-                ? valid.isSession() ? valid.actor().user() : valid.origin().issuer()
+    public UserId responsibleUserOf(String token) {
+        return tokens.verify(token) instanceof TokenStatus.Valid validToken
+                ? validToken.isSession()
+                        ? validToken.actor().user()
+                        : validToken.origin().issuer()
                 : ANONYMOUS.user();
     }
 
@@ -159,11 +166,13 @@ public final class CallGuard {
                 && !UNLOGGED_REASONS.contains(problem.reason())
                 && refusalLogLimiter.waitMillis(from.address()) == 0) {
             refusalLogLimiter.consume(from.address());
-            UserId user =
-                    authorization.map(CallGuard::bearerToken).map(this::verify).orElse(null)
-                                    instanceof TokenStatus.Valid valid
-                            ? valid.actor().user()
-                            : ANONYMOUS.user();
+            UserId user = authorization
+                                    .map(CallGuard::parseBearerToken)
+                                    .map(this::verify)
+                                    .orElse(null)
+                            instanceof TokenStatus.Valid validToken
+                    ? validToken.actor().user()
+                    : ANONYMOUS.user();
             LOG.info("event=call-refused method={} reason={} user={} {}", method, problem.reason(), user, from);
         }
     }
@@ -175,16 +184,16 @@ public final class CallGuard {
     }
 
     /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
-    private BooleanSupplier revocationCheck(MethodRule method, UserId user, Optional<String> sent) {
+    private BooleanSupplier revocationCheck(MethodRule method, UserId user, Optional<String> sentToken) {
         if (method.time() != MethodRule.Time.ENDLESS) {
             return () -> false;
         }
-        UserAccessCache roles = gateway.machine().userAccess();
-        Optional<Instant> before = roles.signedOut(user);
-        TokenStatus token = sent.map(this::verify).orElseGet(TokenStatus.Invalid::new);
-        return () -> !roles.signedOut(user).equals(before)
-                || (token instanceof TokenStatus.Valid valid && sessions.isRevoked(valid))
-                || gateway.machine().accounts().isRemoved(user);
+        UserAccessCache userAccess = gateway.machine().userAccess();
+        Optional<Instant> signOutAtStart = userAccess.lastSignOutTime(user);
+        TokenStatus token = sentToken.map(this::verify).orElseGet(TokenStatus.Invalid::new);
+        return () -> !userAccess.lastSignOutTime(user).equals(signOutAtStart)
+                || (token instanceof TokenStatus.Valid validToken && sessions.isRevoked(validToken))
+                || gateway.machine().accountTracker().isRemoved(user);
     }
 
     private Result<Actor> authenticate(MethodRule method, Optional<String> token, CallerAddress from) {
@@ -199,23 +208,24 @@ public final class CallGuard {
         TokenStatus status = verify(token.get());
         // Read the rights before checking the session, so that a token that a concurrent promotion invalidates never
         // gets the new rights.
-        Rights held = status instanceof TokenStatus.Valid valid ? currentRights(valid.actor()) : Rights.NONE;
+        Rights accountRights =
+                status instanceof TokenStatus.Valid validToken ? currentRights(validToken.actor()) : Rights.NONE;
         return switch (status) {
-            case TokenStatus.Valid valid
-            when sessions.hasEnded(valid) ->
+            case TokenStatus.Valid validToken
+            when sessions.hasEnded(validToken) ->
                 method.callers() == Callers.SIGNED_IN_BEFORE
                         ? Result.ok(new Actor(
-                                valid.actor().user(),
+                                validToken.actor().user(),
                                 Role.STUDENT,
-                                valid.actor().name()))
+                                validToken.actor().name()))
                         : unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED);
-            case TokenStatus.Valid valid -> {
-                attempts.recordUse(valid.studentId(), from);
-                gateway.machine().accounts().recordUse(valid.actor().user());
-                Rights rights = limitByIssuer(held, valid.origin());
-                yield refusal(method, valid, held, rights)
+            case TokenStatus.Valid validToken -> {
+                attemptLimiter.recordUse(validToken.studentId(), from);
+                gateway.machine().accountTracker().recordUse(validToken.actor().user());
+                Rights rights = limitByIssuer(accountRights, validToken.origin());
+                yield findRefusal(method, validToken, accountRights, rights)
                         .map(reason -> Result.<Actor>failed(new Failure.Rejected(reason.rejected())))
-                        .orElseGet(() -> Result.ok(valid.actor().with(method.applicableRights(rights))));
+                        .orElseGet(() -> Result.ok(validToken.actor().with(method.applicableRights(rights))));
             }
             case TokenStatus.Expired expired -> unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED);
             case TokenStatus.Invalid invalid -> unauthenticated(Failure.CredentialsError.TOKEN_INVALID);
@@ -223,20 +233,21 @@ public final class CallGuard {
         };
     }
 
-    private Optional<Refusal> refusal(MethodRule method, TokenStatus.Valid valid, Rights held, Rights limited) {
-        if (held.isNone()) {
-            return method.effect() == MethodRule.Effect.WRITES && isScreen(valid)
+    private Optional<Refusal> findRefusal(
+            MethodRule method, TokenStatus.Valid validToken, Rights accountRights, Rights effectiveRights) {
+        if (accountRights.isNone()) {
+            return method.effect() == MethodRule.Effect.WRITES && isScreen(validToken)
                     ? Optional.of(Refusal.NOT_ALLOWED)
                     : Optional.empty();
         }
         // Enforce the key's restrictions here, because the rules see only the account's rights.
         return method.permission()
-                .filter(needed -> held.has(needed) && !limited.has(needed))
-                .map(needed -> Refusal.NOT_ALLOWED);
+                .filter(permission -> accountRights.has(permission) && !effectiveRights.has(permission))
+                .map(permission -> Refusal.NOT_ALLOWED);
     }
 
     /** Returns the token in an Authorization header, or an empty string for another scheme. */
-    private static String bearerToken(String authorization) {
+    private static String parseBearerToken(String authorization) {
         return authorization.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length())
                 ? authorization.substring(BEARER_PREFIX.length()).strip()
                 : "";
@@ -250,8 +261,8 @@ public final class CallGuard {
      * Returns whether the token belongs to a display screen. Screens have read-only access, because anybody may set up
      * a screen even if registration is disabled.
      */
-    private static boolean isScreen(TokenStatus.Valid valid) {
-        return MachineAccountIds.isScreen(valid.studentId());
+    private static boolean isScreen(TokenStatus.Valid validToken) {
+        return MachineAccountIds.isScreen(validToken.studentId());
     }
 
     /**
@@ -260,11 +271,11 @@ public final class CallGuard {
      */
     private Rights limitByIssuer(Rights rights, TokenStatus.Origin origin) {
         UserId issuer = origin.issuer();
-        boolean isLimited = origin.byAdministrator() && rights.has(Permission.OPERATE)
+        boolean isLimited = origin.isIssuedByAdministrator() && rights.has(Permission.OPERATE)
                 || issuer.value() != 0
                         && gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                         && (gateway.machine().userAccess().isBlockedOrErased(issuer)
-                                || gateway.machine().accounts().isRemoved(issuer));
+                                || gateway.machine().accountTracker().isRemoved(issuer));
         return isLimited ? rights.withoutAdministration() : rights;
     }
 

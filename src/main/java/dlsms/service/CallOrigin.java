@@ -22,8 +22,8 @@ public record CallOrigin(CallerAddress address, Optional<SocketAddress> connecti
     /** Formats the origin for a log line. */
     @Override
     public String toString() {
-        String remote = connection.map(SocketAddress::toString).orElse("unknown");
-        String caller = remote.startsWith("/") ? remote.substring(1) : remote;
+        String remoteAddress = connection.map(SocketAddress::toString).orElse("unknown");
+        String caller = remoteAddress.startsWith("/") ? remoteAddress.substring(1) : remoteAddress;
         return forwardedFor
                 .filter(text -> ADDRESS_LIST_PATTERN.matcher(text).matches())
                 .map(forwarded -> "from=\"" + forwarded + "\" via=" + caller)

@@ -29,11 +29,11 @@ public final class CallTimeouts {
      * Returns the timeout for a use case. It is slightly shorter than the caller's, so that the caller receives the
      * error before giving up.
      *
-     * @param remaining the time until the caller's deadline
+     * @param remainingTime the time until the caller's deadline
      */
-    public static Duration minusMargin(Duration remaining) {
-        long nanos = Math.max(0, remaining.toNanos());
-        long margin = Math.clamp(nanos / MARGIN_DIVISOR, MARGIN_MIN.toNanos(), MARGIN_MAX.toNanos());
-        return Duration.ofNanos(nanos - Math.min(margin, nanos / 2));
+    public static Duration subtractSafetyMargin(Duration remainingTime) {
+        long nanos = Math.max(0, remainingTime.toNanos());
+        long marginNanos = Math.clamp(nanos / MARGIN_DIVISOR, MARGIN_MIN.toNanos(), MARGIN_MAX.toNanos());
+        return Duration.ofNanos(nanos - Math.min(marginNanos, nanos / 2));
     }
 }

@@ -11,22 +11,22 @@ final class CurrentTranslations {
 
     private record Cached(List<CustomTexts> source, String defaultLanguage, Translations translations) {}
 
-    private volatile Optional<Cached> cached = Optional.empty();
+    private volatile Optional<Cached> cachedEntry = Optional.empty();
 
-    Translations of(List<CustomTexts> own, String defaultLanguage) {
-        Optional<Cached> known = cached;
+    Translations of(List<CustomTexts> customTexts, String defaultLanguage) {
+        Optional<Cached> entry = cachedEntry;
         // Comparing by identity is enough, because the state replaces the list whenever a text changes.
-        if (known.isEmpty()
-                || known.get().source() != own
-                || !known.get().defaultLanguage().equals(defaultLanguage)) {
-            known = Optional.of(new Cached(
-                    own,
+        if (entry.isEmpty()
+                || entry.get().source() != customTexts
+                || !entry.get().defaultLanguage().equals(defaultLanguage)) {
+            entry = Optional.of(new Cached(
+                    customTexts,
                     defaultLanguage,
                     Translations.withCustomTexts(
-                            own.stream().collect(Collectors.toMap(CustomTexts::language, CustomTexts::texts)),
+                            customTexts.stream().collect(Collectors.toMap(CustomTexts::language, CustomTexts::texts)),
                             defaultLanguage)));
-            cached = known;
+            cachedEntry = entry;
         }
-        return known.get().translations();
+        return entry.get().translations();
     }
 }

@@ -20,7 +20,7 @@ public final class DeskLookups {
      * Logs a lookup by desk staff. Other lookups aren't logged: students see no names, and managers may list all users
      * anyway.
      */
-    public static UserId log(Actor caller, UserId target) {
+    public static UserId logLookup(Actor caller, UserId target) {
         if (!caller.rights().isNone()
                 && !caller.rights().has(Permission.MANAGE)
                 && !caller.user().equals(target)) {

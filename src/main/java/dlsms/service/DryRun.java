@@ -25,7 +25,7 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
     public static DryRun firstAccepted(
             Gateway gateway, LibraryState state, Actor actor, Instant now, List<? extends LibraryCommand> commands) {
         var rules = new LibraryRules(gateway.machine().policy());
-        Optional<DryRun> first = Optional.empty();
+        Optional<DryRun> firstRefusal = Optional.empty();
         for (LibraryCommand command : commands) {
             Optional<Failure> refusal = gateway.checkLevel(command.requiredLevel())
                     .or(() -> rules.decide(state, actor, now, command).outcome() instanceof Outcome.Rejected rejection
@@ -35,9 +35,9 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
             if (dryRun.isAcceptedWithPresence()) {
                 return dryRun;
             }
-            first = first.or(() -> Optional.of(dryRun));
+            firstRefusal = firstRefusal.or(() -> Optional.of(dryRun));
         }
-        return first.orElseThrow();
+        return firstRefusal.orElseThrow();
     }
 
     /**

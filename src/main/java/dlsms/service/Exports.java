@@ -28,12 +28,12 @@ public final class Exports {
     }
 
     private static <T> CompletableFuture<Result<T>> audit(
-            Gateway gateway, Call call, PrivacyCommand.NoteExport note, Result<T> export) {
-        if (note.user().equals(Optional.of(call.actor().user())) || !gateway.has(Behaviour.AUDITED_EXPORTS)) {
+            Gateway gateway, Call call, PrivacyCommand.NoteExport command, Result<T> export) {
+        if (command.user().equals(Optional.of(call.actor().user())) || !gateway.has(Behaviour.AUDITED_EXPORTS)) {
             return CompletableFuture.completedFuture(export);
         }
         // The request id lets the gateway retry the write while a new leader is elected.
         return export.then(
-                data -> gateway.propose(call.withRequestId(UUID.randomUUID().toString()), note, answer -> data));
+                data -> gateway.propose(call.withRequestId(UUID.randomUUID().toString()), command, answer -> data));
     }
 }

@@ -63,12 +63,12 @@ public final class Gateway implements AutoCloseable {
     /**
      * Proposes a command.
      *
-     * @param expected the type of the outcome if the command is accepted
+     * @param outcomeType the type of the outcome if the command is accepted
      * @param mapper maps the outcome to the result
      */
     public <O extends Outcome, R> CompletableFuture<Result<R>> propose(
-            Call call, LibraryCommand command, Class<O> expected, Function<O, R> mapper) {
-        return propose(call, command, answer -> mapper.apply(expected.cast(answer.outcome())));
+            Call call, LibraryCommand command, Class<O> outcomeType, Function<O, R> mapper) {
+        return propose(call, command, answer -> mapper.apply(outcomeType.cast(answer.outcome())));
     }
 
     /**
@@ -87,9 +87,9 @@ public final class Gateway implements AutoCloseable {
                 .then(valid -> {
                     String inputHash = has(Behaviour.DEDUPLICATION_BY_INPUT_HASH) ? call.inputHash() : "";
                     byte[] bytes = CommandCodec.encode(new Request(
-                            call.requestId(), call.actor(), command.supportedAt(machine.level()), inputHash));
+                            call.requestId(), call.actor(), command.restrictToLevel(machine.level()), inputHash));
                     boolean repeatable = !call.requestId().isEmpty();
-                    return attempt(new Attempt<>(bytes, mapper, repeatable, false, call.deadline(node.clock())));
+                    return submitAttempt(new Attempt<>(bytes, mapper, repeatable, false, call.deadline(node.clock())));
                 });
     }
 
@@ -102,7 +102,7 @@ public final class Gateway implements AutoCloseable {
      *
      * @param toResult turns the outcome into the result, as the write does
      */
-    public <R> CompletableFuture<Result<R>> orFirstOutcome(
+    public <R> CompletableFuture<Result<R>> orOriginalOutcome(
             Call call,
             CompletableFuture<Result<R>> write,
             Function<Result<Outcome>, CompletableFuture<Result<R>>> toResult) {
@@ -112,11 +112,13 @@ public final class Gateway implements AutoCloseable {
         return write.thenCompose(result -> !result.isRefusal()
                 ? write
                 : read(call, state -> machine.outcomeOf(call.actor().user(), call.requestId(), call.inputHash()))
-                        .thenCompose(read -> read instanceof Result.Ok<Optional<Outcome>>(var first, var basis)
-                                        && first.isPresent()
-                                        && !(first.get() instanceof Outcome.Rejected)
-                                ? toResult.apply(new Result.Ok<>(first.get(), new Result.Basis(basis.index(), true)))
-                                : write));
+                        .thenCompose(read ->
+                                read instanceof Result.Ok<Optional<Outcome>>(var originalOutcome, var basis)
+                                                && originalOutcome.isPresent()
+                                                && !(originalOutcome.get() instanceof Outcome.Rejected)
+                                        ? toResult.apply(new Result.Ok<>(
+                                                originalOutcome.get(), new Result.Basis(basis.index(), true)))
+                                        : write));
     }
 
     /** Returns whether the cluster's level has the behaviour. */
@@ -125,16 +127,16 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Returns a failure if the cluster's level doesn't have the behaviour yet. */
-    public Optional<Failure> checkLevel(Behaviour needed) {
-        return checkLevel(needed.level());
+    public Optional<Failure> checkLevel(Behaviour requirement) {
+        return checkLevel(requirement.level());
     }
 
     /** Returns a failure if the cluster has not been upgraded to the needed level yet. */
-    public Optional<Failure> checkLevel(Level needed) {
-        Level now = machine.level();
-        return now.supports(needed)
+    public Optional<Failure> checkLevel(Level requirement) {
+        Level currentLevel = machine.level();
+        return currentLevel.supports(requirement)
                 ? Optional.empty()
-                : Optional.of(new Failure.UpgradeUnderWay(now.number(), needed.number()));
+                : Optional.of(new Failure.UpgradeUnderWay(currentLevel.number(), requirement.number()));
     }
 
     /** Proposes a command that changes one record. */
@@ -187,10 +189,11 @@ public final class Gateway implements AutoCloseable {
 
     /** Reads the data needed for the response to a write. The result keeps the write's log index and replay flag. */
     public <T, R> CompletableFuture<Result<R>> readAfterWrite(
-            Call call, Result<T> written, BiFunction<LibraryState, T, R> query) {
-        return written.thenRead(value -> read(call.withLocalRead(written.index()), state -> query.apply(state, value))
+            Call call, Result<T> writeResult, BiFunction<LibraryState, T, R> query) {
+        return writeResult.thenRead(value -> read(
+                        call.withLocalRead(writeResult.index()), state -> query.apply(state, value))
                 .thenApply(result -> result instanceof Result.Ok<R>(var found, var ignored)
-                        ? new Result.Ok<>(found, written.basis())
+                        ? new Result.Ok<>(found, writeResult.basis())
                         : result));
     }
 
@@ -317,27 +320,27 @@ public final class Gateway implements AutoCloseable {
             boolean mayBeApplied,
             Deadline deadline) {
 
-        Attempt<R> next(boolean unknown) {
-            return new Attempt<>(command, mapper, isIdempotent, mayBeApplied || unknown, deadline);
+        Attempt<R> nextAttempt(boolean isOutcomeUnknown) {
+            return new Attempt<>(command, mapper, isIdempotent, mayBeApplied || isOutcomeUnknown, deadline);
         }
     }
 
-    private <R> CompletableFuture<Result<R>> attempt(Attempt<R> attempt) {
+    private <R> CompletableFuture<Result<R>> submitAttempt(Attempt<R> attempt) {
         return onIoThread(node.propose(attempt.command(), attempt.deadline()))
-                .thenCompose(proposed -> handleOutcome(attempt, proposed));
+                .thenCompose(proposalOutcome -> handleOutcome(attempt, proposalOutcome));
     }
 
-    private <R> CompletableFuture<Result<R>> handleOutcome(Attempt<R> attempt, ProposalOutcome proposed) {
-        return switch (proposed) {
-            case AppliedProposal applied -> CompletableFuture.completedFuture(result(applied, attempt.mapper()));
+    private <R> CompletableFuture<Result<R>> handleOutcome(Attempt<R> attempt, ProposalOutcome proposalOutcome) {
+        return switch (proposalOutcome) {
+            case AppliedProposal applied -> CompletableFuture.completedFuture(toResult(applied, attempt.mapper()));
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
-                CompletableFuture.completedFuture(Result.failed(busy(attempt, limit, retryMillis)));
-            case ProposalOutcome.Refused(String why) -> retry(attempt.next(false), true, why);
-            case ProposalOutcome.Unknown(String why) -> retry(attempt.next(true), attempt.isIdempotent(), why);
+                CompletableFuture.completedFuture(Result.failed(overloadFailure(attempt, limit, retryMillis)));
+            case ProposalOutcome.Refused(String why) -> retry(attempt.nextAttempt(false), true, why);
+            case ProposalOutcome.Unknown(String why) -> retry(attempt.nextAttempt(true), attempt.isIdempotent(), why);
         };
     }
 
-    private static <R> Result<R> result(AppliedProposal applied, Function<CommandAnswer, R> mapper) {
+    private static <R> Result<R> toResult(AppliedProposal applied, Function<CommandAnswer, R> mapper) {
         CommandAnswer answer = CommandAnswer.of(applied.answer());
         // A retried request gets a new log entry but the original request's answer, so the indexes differ.
         var basis = new Result.Basis(applied.index(), answer.index() != applied.index());
@@ -348,7 +351,7 @@ public final class Gateway implements AutoCloseable {
 
     // Returns the failure for a proposal refused because of overload. Busy promises that the command was not applied,
     // so it can't be used if an earlier attempt may have succeeded.
-    private static Failure busy(Attempt<?> attempt, String limit, long retryMillis) {
+    private static Failure overloadFailure(Attempt<?> attempt, String limit, long retryMillis) {
         return attempt.mayBeApplied()
                 ? new Failure.Unavailable(
                         Failure.Reason.OUTCOME_UNKNOWN, limit + " was reached when it was tried again")
@@ -361,16 +364,16 @@ public final class Gateway implements AutoCloseable {
             var reason = attempt.mayBeApplied() ? Failure.Reason.OUTCOME_UNKNOWN : Failure.Reason.NO_LEADER;
             return CompletableFuture.completedFuture(Result.failed(unavailable(reason, why)));
         }
-        return CompletableFuture.supplyAsync(() -> attempt(attempt), delayedExecutor(RETRY_DELAY_MILLIS))
+        return CompletableFuture.supplyAsync(() -> submitAttempt(attempt), delayedExecutor(RETRY_DELAY_MILLIS))
                 .thenCompose(Function.identity());
     }
 
     private <R> CompletableFuture<Result<R>> read(ReadLevel level, Function<LibraryState, R> query, Deadline deadline) {
         return onIoThread(node.read(level, () -> query.apply(machine.state()), deadline))
-                .thenApply(this::result);
+                .thenApply(this::toResult);
     }
 
-    private <R> Result<R> result(ReadResult<R> read) {
+    private <R> Result<R> toResult(ReadResult<R> read) {
         return switch (read) {
             case ReadResult.Value<R>(R value, long appliedIndex) -> new Result.Ok<>(value, appliedIndex);
             case ReadResult.NotConfirmed<R>(String why) ->

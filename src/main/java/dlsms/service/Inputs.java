@@ -41,7 +41,7 @@ public final class Inputs {
 
     /** Validates a required string, which must not be empty. */
     public static Optional<Failure> required(TextRule rule, String value) {
-        return rule.problemIfRequired(value).map(problem -> invalid(rule, problem));
+        return rule.validateRequired(value).map(problem -> invalid(rule, problem));
     }
 
     /** Validates the text fields that a caller wants to store in a record. */
@@ -50,23 +50,24 @@ public final class Inputs {
                 .flatMap(
                         each -> each
                                 .getKey()
-                                .problem(each.getValue())
+                                .validate(each.getValue())
                                 .map(problem -> invalid(each.getKey().rule(), problem))
                                 .stream())
                 .findFirst();
     }
 
     /** Validates a key of a field that maps language tags to texts. */
-    public static Optional<Failure> languageKey(String field, String key) {
-        return language(field, "each key of " + field, key);
+    public static Optional<Failure> checkLanguageKey(String field, String key) {
+        return checkLanguage(field, "each key of " + field, key);
     }
 
-    public static Optional<Failure> language(String field, String tag) {
-        return language(field, field, tag);
+    public static Optional<Failure> checkLanguage(String field, String tag) {
+        return checkLanguage(field, field, tag);
     }
 
-    private static Optional<Failure> language(String field, String subject, String tag) {
-        return require(LanguageTags.normalize(tag).isPresent(), field, subject + " " + LanguageTags.INVALID_MESSAGE);
+    private static Optional<Failure> checkLanguage(String field, String subject, String tag) {
+        return require(
+                LanguageTags.normalize(tag).isPresent(), field, subject + " " + LanguageTags.INVALID_TAG_MESSAGE);
     }
 
     /** Validates the branch, area and group to which a setting applies. */
@@ -80,7 +81,7 @@ public final class Inputs {
                         : Optional.empty());
     }
 
-    public static Optional<Failure> checkActsFor(Call call, UserId user) {
+    public static Optional<Failure> checkMayQueryUser(Call call, UserId user) {
         return allowedIf(call.actor().mayQuery(user));
     }
 
@@ -131,12 +132,12 @@ public final class Inputs {
 
     /** Parses a date. The year must be from 1 to 9999, which is the range of timestamps in responses. */
     public static Result<LocalDate> date(String field, String text) {
-        Result<LocalDate> refused = Result.failed(invalid(field, "'" + text + "' is no date, such as 2026-12-25"));
+        Result<LocalDate> invalidDate = Result.failed(invalid(field, "'" + text + "' is no date, such as 2026-12-25"));
         try {
             LocalDate date = LocalDate.parse(text.strip());
-            return date.getYear() >= 1 && date.getYear() <= 9_999 ? Result.ok(date) : refused;
+            return date.getYear() >= 1 && date.getYear() <= 9_999 ? Result.ok(date) : invalidDate;
         } catch (DateTimeParseException e) {
-            return refused;
+            return invalidDate;
         }
     }
 
@@ -145,6 +146,7 @@ public final class Inputs {
     }
 
     private static Failure invalid(TextRule rule, String problem) {
-        return new Failure.Invalid(Failure.InvalidReason.BAD_TEXT, rule.field(), problem, OptionalLong.of(rule.max()));
+        return new Failure.Invalid(
+                Failure.InvalidReason.BAD_TEXT, rule.field(), problem, OptionalLong.of(rule.maxLength()));
     }
 }

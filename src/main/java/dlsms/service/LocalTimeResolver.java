@@ -32,12 +32,12 @@ public final class LocalTimeResolver {
     /** Returns a function that converts the subject's local time to an instant. Uses UTC if no time zone is set. */
     public CompletableFuture<Result<Function<LocalDateTime, Instant>>> forSubject(Subject subject) {
         return gateway.read(Call.bySystem("", TIMEOUT), state -> {
-            Scope place = place(state, subject);
-            return state.calendars().at(place).zone()::toInstant;
+            Scope scope = findScope(state, subject);
+            return state.calendars().at(scope).zone()::toInstant;
         });
     }
 
-    private static Scope place(LibraryState state, Subject subject) {
+    private static Scope findScope(LibraryState state, Subject subject) {
         return subject.seat()
                 .or(() -> subject.reservation().flatMap(state::reservation).map(Reservation::seat))
                 .flatMap(state::seat)

@@ -24,32 +24,33 @@ public final class PastReservations {
      * Passes every reservation that may end after {@code start} to {@code consumer}, possibly along with some earlier
      * reservations. Ids are in creation order, so the scan stops at reservations made too long before {@code start}.
      *
-     * @param newest the id at which the scan starts
-     * @param max the maximum number of reservations to scan
+     * @param newestId the id at which the scan starts
+     * @param scannedMax the maximum number of reservations to scan
      */
     public static void forEachSince(
-            LibraryMachine machine, Instant start, int newest, int max, Consumer<Reservation> consumer) {
-        Duration ahead = machine.policy().aheadMax().plusDays(1);
-        scan(machine, newest, max, past -> {
-            past.forEach(consumer);
-            return past.stream().anyMatch(each -> each.wasNumberedBefore(start.minus(ahead)));
+            LibraryMachine machine, Instant start, int newestId, int scannedMax, Consumer<Reservation> consumer) {
+        Duration leadTimeMax = machine.policy().aheadMax().plusDays(1);
+        scan(machine, newestId, scannedMax, batch -> {
+            batch.forEach(consumer);
+            return batch.stream().anyMatch(each -> each.wasNumberedBefore(start.minus(leadTimeMax)));
         });
     }
 
     /**
      * Scans past reservations in batches.
      *
-     * @param newest the id at which the scan starts
-     * @param max the maximum number of reservations to scan
+     * @param newestId the id at which the scan starts
+     * @param scannedMax the maximum number of reservations to scan
      * @param shouldStop receives each batch and returns true to stop the scan
      */
-    public static void scan(LibraryMachine machine, int newest, int max, Predicate<List<Reservation>> shouldStop) {
-        int last = newest;
-        for (int searched = 0; last > 0 && searched < max; searched += BATCH_SIZE) {
-            List<Reservation> past = machine.pastReservationsUpTo(new ReservationId(last), BATCH_SIZE);
-            last = shouldStop.test(past) || past.size() < BATCH_SIZE
+    public static void scan(
+            LibraryMachine machine, int newestId, int scannedMax, Predicate<List<Reservation>> shouldStop) {
+        int nextId = newestId;
+        for (int scannedCount = 0; nextId > 0 && scannedCount < scannedMax; scannedCount += BATCH_SIZE) {
+            List<Reservation> batch = machine.pastReservationsUpTo(new ReservationId(nextId), BATCH_SIZE);
+            nextId = shouldStop.test(batch) || batch.size() < BATCH_SIZE
                     ? 0
-                    : past.getLast().number() - 1;
+                    : batch.getLast().number() - 1;
         }
     }
 }

@@ -52,30 +52,32 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
     public static Problem of(Failure failure) {
         return switch (failure) {
             case Failure.Rejected(Outcome.Rejected why) ->
-                new Problem(kind(why.refusal().kind()), why.refusal().name(), why.text(), why.details(), 0);
+                new Problem(toProblemKind(why.refusal().kind()), why.refusal().name(), why.text(), why.details(), 0);
             case Failure.Invalid invalid -> invalid(invalid);
             case Failure.Unauthenticated(Failure.CredentialsError why) -> unauthenticated(why);
-            case Failure.UniversityAccount(AccountProblem fault) ->
-                of(Kind.UNAUTHENTICATED, "CREDENTIALS_WRONG", text(fault)).withDetails(Map.of("account", fault.name()));
-            case Failure.LibraryAccount own ->
+            case Failure.UniversityAccount(AccountProblem accountProblem) ->
+                of(Kind.UNAUTHENTICATED, "CREDENTIALS_WRONG", messageFor(accountProblem))
+                        .withDetails(Map.of("account", accountProblem.name()));
+            case Failure.LibraryAccount localAccount ->
                 of(
                         Kind.PERMISSION,
                         "LIBRARY_ACCOUNT",
                         "The university's sign-in doesn't open this account: use its own password");
             case Failure.FeatureDisabled(Failure.Feature feature) ->
-                of(Kind.PERMISSION, feature.name() + "_OFF", text(feature));
+                of(Kind.PERMISSION, feature.name() + "_OFF", messageFor(feature));
             case Failure.Busy(String limit, long retryMillis) ->
                 new Problem(
                         Kind.EXHAUSTED, "BUSY", "Busy: " + limit + " is reached", Map.of("limit", limit), retryMillis);
             case Failure.Unavailable(Failure.Reason reason, String why) ->
-                of(Kind.UNAVAILABLE, reason.name(), text(reason) + ": " + why);
+                of(Kind.UNAVAILABLE, reason.name(), messageFor(reason) + ": " + why);
             case Failure.NoMajority(Voters voters, boolean mayBeApplied) -> noMajority(voters, mayBeApplied);
             case Failure.ImportUnknown unknown ->
                 of(Kind.NOT_FOUND, "NOT_FOUND", "This node knows no such import of yours");
             case Failure.NotNow(String why) -> of(Kind.NOT_NOW, "NOT_NOW", why);
-            case Failure.UpgradeUnderWay(int level, int needed) ->
+            case Failure.UpgradeUnderWay(int level, int requiredLevel) ->
                 of(Kind.PRECONDITION, "UPGRADE_UNDER_WAY", "Not possible before all nodes are upgraded")
-                        .withDetails(Map.of("level", Integer.toString(level), "needed", Integer.toString(needed)));
+                        .withDetails(
+                                Map.of("level", Integer.toString(level), "needed", Integer.toString(requiredLevel)));
             case Failure.NotLeader(String leader) ->
                 of(Kind.NOT_NOW, "NOT_LEADER", "This node does not lead").withDetails(Map.of("leader", leader));
         };
@@ -86,11 +88,11 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
      * time format.
      */
     public Map<String, String> isoDetails() {
-        SortedMap<String, String> iso = new TreeMap<>(details);
-        iso.replaceAll((name, value) -> name.endsWith("_time")
+        SortedMap<String, String> convertedDetails = new TreeMap<>(details);
+        convertedDetails.replaceAll((name, value) -> name.endsWith("_time")
                 ? Times.parse(value).map(Instant::toString).orElse(value)
                 : value);
-        return iso;
+        return convertedDetails;
     }
 
     /**
@@ -111,7 +113,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         return new Problem(kind, reason, text, newDetails, retryMillis);
     }
 
-    private static Kind kind(Refusal.Kind kind) {
+    private static Kind toProblemKind(Refusal.Kind kind) {
         return switch (kind) {
             case EXISTS -> Kind.EXISTS;
             case NOT_FOUND -> Kind.NOT_FOUND;
@@ -145,7 +147,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
                 ? of(
                         Kind.UNAVAILABLE,
                         "OUTCOME_UNKNOWN",
-                        text(Failure.Reason.OUTCOME_UNKNOWN) + ": " + voters.sentence())
+                        messageFor(Failure.Reason.OUTCOME_UNKNOWN) + ": " + voters.sentence())
                 : of(Kind.UNAVAILABLE, "NO_MAJORITY", "Not done: " + voters.sentence());
         return problem.withDetails(Map.of(
                 "answering", Integer.toString(voters.answering()),
@@ -153,7 +155,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
                 "voters", Integer.toString(voters.all())));
     }
 
-    private static String text(Failure.Feature feature) {
+    private static String messageFor(Failure.Feature feature) {
         return switch (feature) {
             case PASSWORDS -> "Sign in with the university's account";
             case REGISTRATION -> "Accounts are made by the library only";
@@ -162,15 +164,15 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         };
     }
 
-    private static String text(AccountProblem fault) {
-        return switch (fault) {
+    private static String messageFor(AccountProblem accountProblem) {
+        return switch (accountProblem) {
             case LOCKED -> "Invalid credentials: the university account is locked";
             case CLOSED -> "Invalid credentials: the university account is closed or expired";
             case PASSWORD_EXPIRED -> "Invalid credentials: the university account needs a new password";
         };
     }
 
-    private static String text(Failure.Reason reason) {
+    private static String messageFor(Failure.Reason reason) {
         return switch (reason) {
             case NO_LEADER -> "Not done, no leader took it";
             case OUTCOME_UNKNOWN -> "It may have been done or not";

@@ -49,21 +49,21 @@ public final class Readiness {
     }
 
     private final Supplier<NodeHealth> health;
-    private volatile boolean stopping;
-    private final Map<NotReadyReason, BooleanSupplier> conditions = new ConcurrentSkipListMap<>();
+    private volatile boolean isStopping;
+    private final Map<NotReadyReason, BooleanSupplier> notReadyConditions = new ConcurrentSkipListMap<>();
 
     Readiness(Supplier<NodeHealth> health) {
         this.health = health;
     }
 
     /** Registers a condition under which this node is not ready. The supplier must be fast and thread-safe. */
-    public void addCondition(NotReadyReason reason, BooleanSupplier applies) {
-        conditions.put(reason, applies);
+    public void addCondition(NotReadyReason reason, BooleanSupplier condition) {
+        notReadyConditions.put(reason, condition);
     }
 
     /** Marks this node as permanently not ready, because it is shutting down. */
     public void stopping() {
-        stopping = true;
+        isStopping = true;
     }
 
     /**
@@ -71,18 +71,18 @@ public final class Readiness {
      * temporarily.
      */
     public boolean isCreatingAccounts() {
-        return Optional.ofNullable(conditions.get(NotReadyReason.ACCOUNTS))
+        return Optional.ofNullable(notReadyConditions.get(NotReadyReason.ACCOUNTS))
                 .filter(BooleanSupplier::getAsBoolean)
                 .isPresent();
     }
 
     /** Returns the reason why this node is not ready, or empty if it is ready. */
     public Optional<NotReadyReason> notReadyReason() {
-        if (stopping) {
+        if (isStopping) {
             return Optional.of(NotReadyReason.STOPPING);
         }
         return checkNode(health.get())
-                .or(() -> conditions.entrySet().stream()
+                .or(() -> notReadyConditions.entrySet().stream()
                         .filter(each -> each.getValue().getAsBoolean())
                         .map(Map.Entry::getKey)
                         .findFirst());
@@ -93,7 +93,7 @@ public final class Readiness {
     private static Optional<NotReadyReason> checkNode(NodeHealth health) {
         if (health.isHung()) {
             return Optional.of(NotReadyReason.LOOP);
-        } else if (health.isDiskSick()) {
+        } else if (health.isDiskUnhealthy()) {
             return Optional.of(NotReadyReason.DISK);
         } else if (health.memberStatus() == MemberStatus.OUTSIDE) {
             return Optional.of(NotReadyReason.MEMBERSHIP);

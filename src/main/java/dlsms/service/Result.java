@@ -57,8 +57,8 @@ public sealed interface Result<T> {
     }
 
     /** Returns the value if it is present, otherwise the given refusal. */
-    static <T> Result<T> of(Optional<T> found, Refusal otherwise) {
-        return found.map(Result::ok).orElseGet(() -> failed(new Failure.Rejected(otherwise.rejected())));
+    static <T> Result<T> of(Optional<T> optionalValue, Refusal refusal) {
+        return optionalValue.map(Result::ok).orElseGet(() -> failed(new Failure.Rejected(refusal.rejected())));
     }
 
     default <U> Result<U> map(Function<? super T, ? extends U> mapper) {
@@ -73,7 +73,7 @@ public sealed interface Result<T> {
         return switch (this) {
             case Ok<T>(T value, Basis basis) ->
                 switch (mapper.apply(value)) {
-                    case Ok<U>(U changed, Basis ignored) -> new Ok<>(changed, basis);
+                    case Ok<U>(U mappedValue, Basis ignored) -> new Ok<>(mappedValue, basis);
                     case Failed<U>(Failure failure, Basis ignored) -> new Failed<>(failure, basis);
                 };
             case Failed<T>(Failure failure, Basis basis) -> new Failed<>(failure, basis);
@@ -82,42 +82,42 @@ public sealed interface Result<T> {
 
     /** Applies {@code mapper} to each value. Returns all results, or the first failure. */
     static <T, U> Result<List<U>> mapAll(List<T> values, Function<? super T, Result<U>> mapper) {
-        var changed = new ArrayList<U>(values.size());
+        var mappedValue = new ArrayList<U>(values.size());
         for (T value : values) {
             switch (mapper.apply(value)) {
-                case Ok<U>(U result, Basis ignored) -> changed.add(result);
+                case Ok<U>(U result, Basis ignored) -> mappedValue.add(result);
                 case Failed<U>(Failure failure, Basis basis) -> {
                     return new Failed<>(failure, basis);
                 }
             }
         }
-        return ok(changed);
+        return ok(mappedValue);
     }
 
-    /** Continues with {@code next} if this result is a success. */
-    default <U> CompletableFuture<Result<U>> then(Function<? super T, CompletableFuture<Result<U>>> next) {
+    /** Continues with {@code nextStep} if this result is a success. */
+    default <U> CompletableFuture<Result<U>> then(Function<? super T, CompletableFuture<Result<U>>> nextStep) {
         return switch (this) {
-            case Ok<T>(T value, Basis ignored) -> next.apply(value);
+            case Ok<T>(T value, Basis ignored) -> nextStep.apply(value);
             case Failed<T>(Failure failure, Basis basis) ->
                 CompletableFuture.completedFuture(new Failed<>(failure, basis));
         };
     }
 
     /**
-     * Continues a successful write with {@code next}, which reads the data for the response. If the cluster can't serve
-     * that read, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
+     * Continues a successful write with {@code nextStep}, which reads the data for the response. If the cluster can't
+     * serve that read, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
      */
-    default <U> CompletableFuture<Result<U>> thenRead(Function<? super T, CompletableFuture<Result<U>>> next) {
+    default <U> CompletableFuture<Result<U>> thenRead(Function<? super T, CompletableFuture<Result<U>>> nextStep) {
         return this instanceof Ok<T>(T value, Basis ignored)
-                ? next.apply(value).thenApply(read -> asWriteResult(read, basis().replayed()))
-                : then(next);
+                ? nextStep.apply(value).thenApply(readResult -> asWriteResult(readResult, basis().replayed()))
+                : then(nextStep);
     }
 
-    private static <U> Result<U> asWriteResult(Result<U> read, boolean replayed) {
-        var basis = new Basis(read.index(), replayed);
-        return switch (read) {
+    private static <U> Result<U> asWriteResult(Result<U> readResult, boolean replayed) {
+        var basis = new Basis(readResult.index(), replayed);
+        return switch (readResult) {
             case Ok<U>(U value, Basis ignored) -> new Ok<>(value, basis);
-            case Failed<U>(Failure.Rejected why, Basis ignored) -> new Failed<>(why, basis);
+            case Failed<U>(Failure.Rejected rejection, Basis ignored) -> new Failed<>(rejection, basis);
             case Failed<U> ignored ->
                 new Failed<>(
                         new Failure.Unavailable(

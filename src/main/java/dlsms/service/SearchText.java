@@ -63,7 +63,7 @@ public final class SearchText {
     /** Returns a sort key in which each number is prefixed with its length, so that numbers sort by value. */
     private static String sortKey(String text) {
         return DIGITS.matcher(normalize(text))
-                .replaceAll(found ->
-                        Character.toString((char) ('0' + Math.min(found.group(1).length(), 60))) + found.group(1));
+                .replaceAll(match ->
+                        Character.toString((char) ('0' + Math.min(match.group(1).length(), 60))) + match.group(1));
     }
 }

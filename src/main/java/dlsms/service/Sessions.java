@@ -28,16 +28,16 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Sessions {
 
     /** How long a revoked session is remembered after its last token has expired, to allow for clock skew. */
-    private static final Duration CLOCK_MARGIN = Duration.ofHours(1);
+    private static final Duration CLOCK_SKEW_MARGIN = Duration.ofHours(1);
 
     /** The renewal interval of sessions that have an idle timeout. */
     private static final Duration IDLE_RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private final Gateway gateway;
     private final Tokens tokens;
-    private final BackgroundWrites writes;
+    private final BackgroundWrites backgroundWrites;
     private final boolean isStrict;
-    private final LongAdder renewals = new LongAdder();
+    private final LongAdder renewalCount = new LongAdder();
 
     /** The sessions whose sign-out at this node is not in the log yet. */
     private final Set<PendingSignOut> pendingSignOuts = ConcurrentHashMap.newKeySet();
@@ -51,7 +51,7 @@ public final class Sessions {
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.tokens = tokens;
-        this.writes = new BackgroundWrites(gateway);
+        this.backgroundWrites = new BackgroundWrites(gateway);
     }
 
     /**
@@ -70,8 +70,8 @@ public final class Sessions {
     }
 
     /** Returns the time by which the cluster identifies a session. */
-    public Instant signInTimeOf(TokenStatus.Valid valid) {
-        return gateway.has(Behaviour.SESSION_REVOCATION) ? valid.origin().signInTime() : valid.signedInAt();
+    public Instant signInTimeOf(TokenStatus.Valid validToken) {
+        return gateway.has(Behaviour.SESSION_REVOCATION) ? validToken.origin().signInTime() : validToken.signedInAt();
     }
 
     /**
@@ -80,15 +80,15 @@ public final class Sessions {
      * @param remainingLifetime the longest time for which a token of the session can still be valid
      */
     public CompletableFuture<Result<User>> revoke(Call call, UserId user, Instant signIn, Duration remainingLifetime) {
-        return gateway.change(call, revocation(user, signIn, remainingLifetime), User.class);
+        return gateway.change(call, createRevocationCommand(user, signIn, remainingLifetime), User.class);
     }
 
-    private LibraryCommand revocation(UserId user, Instant signIn, Duration remainingLifetime) {
+    private LibraryCommand createRevocationCommand(UserId user, Instant signIn, Duration remainingLifetime) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)) {
             return new PrivacyCommand.EndSession(
                     user,
                     signIn,
-                    Optional.of(tokens.now().plus(remainingLifetime).plus(CLOCK_MARGIN)));
+                    Optional.of(tokens.now().plus(remainingLifetime).plus(CLOCK_SKEW_MARGIN)));
         }
         return gateway.has(Behaviour.INDIVIDUAL_REVOCATION)
                 ? new PrivacyCommand.EndSession(user, signIn)
@@ -101,16 +101,16 @@ public final class Sessions {
      */
     public CompletableFuture<?> signOut(String token) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)
-                && tokens.findLiveSession(token).orElse(null) instanceof TokenStatus.Valid valid
-                && valid.isSession()
-                && !isRevoked(valid)) {
-            var session =
-                    new PendingSignOut(valid.actor().user(), valid.origin().signInTime());
+                && tokens.findLiveSession(token).orElse(null) instanceof TokenStatus.Valid validToken
+                && validToken.isSession()
+                && !isRevoked(validToken)) {
+            var session = new PendingSignOut(
+                    validToken.actor().user(), validToken.origin().signInTime());
             pendingSignOuts.add(session);
-            Duration remainingLifetime = valid.staysSignedIn() ? Tokens.IDLE_TIMEOUT : Tokens.LIFETIME;
-            return writes.propose(
-                    valid.actor().with(Rights.NONE),
-                    revocation(session.user(), session.signIn(), remainingLifetime),
+            Duration remainingLifetime = validToken.staysSignedIn() ? Tokens.PERSISTENT_IDLE_TIMEOUT : Tokens.LIFETIME;
+            return backgroundWrites.propose(
+                    validToken.actor().with(Rights.NONE),
+                    createRevocationCommand(session.user(), session.signIn(), remainingLifetime),
                     () -> pendingSignOuts.remove(session));
         }
         return CompletableFuture.completedFuture(false);
@@ -120,8 +120,8 @@ public final class Sessions {
     public Optional<String> issuePersistentToken(User user, String token) {
         boolean isAllowed =
                 staySignedInDays() > 0 && !user.isPrivileged() && !MachineAccountIds.isScreen(user.studentId());
-        return isAllowed && tokens.verify(token) instanceof TokenStatus.Valid valid
-                ? tokens.renew(valid)
+        return isAllowed && tokens.verify(token) instanceof TokenStatus.Valid validToken
+                ? tokens.renew(validToken)
                 : Optional.empty();
     }
 
@@ -129,56 +129,58 @@ public final class Sessions {
      * Returns a new token if a renewal is due. A persistent session is renewed after a day. A session with an idle
      * timeout is renewed while its user is active.
      */
-    public Optional<RenewedToken> renewIfDue(String token, boolean isActivity) {
-        return tokens.verify(token) instanceof TokenStatus.Valid valid && isDue(valid, isActivity)
-                ? renew(valid).map(next -> new RenewedToken(next, valid.staysSignedIn()))
+    public Optional<RenewedToken> renewIfDue(String token, boolean isUserActivity) {
+        return tokens.verify(token) instanceof TokenStatus.Valid validToken && isRenewalDue(validToken, isUserActivity)
+                ? renew(validToken).map(nextToken -> new RenewedToken(nextToken, validToken.staysSignedIn()))
                 : Optional.empty();
     }
 
-    private boolean isDue(TokenStatus.Valid valid, boolean isActivity) {
-        return valid.origin().endsWhenIdle()
-                ? isActivity
-                        && valid.expiresAt()
+    private boolean isRenewalDue(TokenStatus.Valid validToken, boolean isUserActivity) {
+        return validToken.origin().endsWhenIdle()
+                ? isUserActivity
+                        && validToken
+                                .expiresAt()
                                 .plus(IDLE_RENEWAL_INTERVAL)
                                 .isBefore(tokens.now().plus(StrictMode.IDLE_TIMEOUT))
-                : valid.renewedAt().filter(tokens::isLifetimeOver).isPresent();
+                : validToken.renewedAt().filter(tokens::isLifetimeOver).isPresent();
     }
 
     /** Returns the next token, or empty if the session has ended or can't be renewed. */
-    public Optional<String> renew(TokenStatus.Valid valid) {
-        if (!valid.isRenewable() || hasEnded(valid)) {
+    public Optional<String> renew(TokenStatus.Valid validToken) {
+        if (!validToken.isRenewable() || hasEnded(validToken)) {
             return Optional.empty();
         }
-        renewals.increment();
-        return tokens.renew(valid);
+        renewalCount.increment();
+        return tokens.renew(validToken);
     }
 
     public long renewals() {
-        return renewals.sum();
+        return renewalCount.sum();
     }
 
-    public boolean hasEnded(TokenStatus.Valid valid) {
-        return isRevoked(valid)
-                || isUniversitySignInDisallowed(valid)
-                || needsNewSignIn(valid)
-                || isStrict && predatesRights(valid);
+    public boolean hasEnded(TokenStatus.Valid validToken) {
+        return isRevoked(validToken)
+                || isUniversitySignInDisallowed(validToken)
+                || needsNewSignIn(validToken)
+                || isStrict && predatesRights(validToken);
     }
 
     /**
      * Returns whether the session began before its user was given permissions. Such a session has neither an idle
      * timeout nor a second factor. It remains invalid if the user loses the permissions again.
      */
-    private boolean predatesRights(TokenStatus.Valid valid) {
-        UserId user = valid.actor().user();
-        return !valid.origin().endsWhenIdle()
+    private boolean predatesRights(TokenStatus.Valid validToken) {
+        UserId user = validToken.actor().user();
+        return !validToken.origin().endsWhenIdle()
                 && (hasRights(user)
-                        || valid.origin()
+                        || validToken
+                                .origin()
                                 .signInTime()
                                 .isBefore(gateway.machine()
                                         .userAccess()
                                         .revokedSessions(user)
                                         .rightsLostAt()))
-                && valid.isSession();
+                && validToken.isSession();
     }
 
     private boolean hasRights(UserId user) {
@@ -189,36 +191,39 @@ public final class Sessions {
     }
 
     /** Returns whether the token was revoked by a sign-out or by the removal of the account. */
-    boolean isRevoked(TokenStatus.Valid valid) {
-        return isSignedOut(valid)
-                || gateway.machine().accounts().isRemoved(valid.actor().user())
-                || isEndedIndividually(valid);
+    boolean isRevoked(TokenStatus.Valid validToken) {
+        return isSignedOut(validToken)
+                || gateway.machine()
+                        .accountTracker()
+                        .isRemoved(validToken.actor().user())
+                || isEndedIndividually(validToken);
     }
 
-    private boolean isEndedIndividually(TokenStatus.Valid valid) {
-        UserId user = valid.actor().user();
-        UserAccessCache roles = gateway.machine().userAccess();
-        Instant signIn = valid.origin().signInTime();
-        RevokedSessions revoked = roles.revokedSessions(user);
+    private boolean isEndedIndividually(TokenStatus.Valid validToken) {
+        UserId user = validToken.actor().user();
+        UserAccessCache userAccess = gateway.machine().userAccess();
+        Instant signIn = validToken.origin().signInTime();
+        RevokedSessions revokedSessions = userAccess.revokedSessions(user);
         return !pendingSignOuts.isEmpty() && pendingSignOuts.contains(new PendingSignOut(user, signIn))
-                || revoked.contains(signIn, valid.byUniversity(), valid.staysSignedIn())
+                || revokedSessions.contains(signIn, validToken.byUniversity(), validToken.staysSignedIn())
                 // Before level 4, a session was identified by its sign-in time in whole seconds.
-                || revoked.contains(valid.signedInAt())
-                || !valid.staysSignedIn() && roles.endedSessions(user).contains(valid.signedInAt());
+                || revokedSessions.contains(validToken.signedInAt())
+                || !validToken.staysSignedIn() && userAccess.endedSessions(user).contains(validToken.signedInAt());
     }
 
     /**
      * Returns whether a sign-out on all devices has revoked the token. Tokens from release 0.4 or earlier store the
      * sign-in time in whole seconds, so they survive a sign-out within the same second.
      */
-    private boolean isSignedOut(TokenStatus.Valid valid) {
+    private boolean isSignedOut(TokenStatus.Valid validToken) {
         return gateway.machine()
                 .userAccess()
-                .signedOut(valid.actor().user())
-                .filter(last -> valid.origin()
+                .lastSignOutTime(validToken.actor().user())
+                .filter(lastSignOut -> validToken
+                        .origin()
                         .lastSignOut()
-                        .map(last::isAfter)
-                        .orElseGet(() -> valid.signedInAt().isBefore(last.truncatedTo(ChronoUnit.SECONDS))))
+                        .map(lastSignOut::isAfter)
+                        .orElseGet(() -> validToken.signedInAt().isBefore(lastSignOut.truncatedTo(ChronoUnit.SECONDS))))
                 .isPresent();
     }
 
@@ -226,9 +231,11 @@ public final class Sessions {
      * Returns whether the token came from a university sign-in and the account has since been given staff rights or a
      * password, which invalidates the token.
      */
-    private boolean isUniversitySignInDisallowed(TokenStatus.Valid valid) {
-        return valid.byUniversity()
-                && gateway.machine().userAccess().hasPassword(valid.actor().user());
+    private boolean isUniversitySignInDisallowed(TokenStatus.Valid validToken) {
+        return validToken.byUniversity()
+                && gateway.machine()
+                        .userAccess()
+                        .isStaffWithPassword(validToken.actor().user());
     }
 
     /**
@@ -236,11 +243,11 @@ public final class Sessions {
      * accounts with permissions, and to accounts that staff have scheduled to end. Continued use would otherwise keep a
      * scheduled account from expiring.
      */
-    private boolean needsNewSignIn(TokenStatus.Valid valid) {
-        if (!valid.staysSignedIn() || !tokens.isLifetimeOver(valid.signedInAt())) {
+    private boolean needsNewSignIn(TokenStatus.Valid validToken) {
+        if (!validToken.staysSignedIn() || !tokens.isLifetimeOver(validToken.signedInAt())) {
             return false;
         }
-        UserId user = valid.actor().user();
-        return gateway.machine().accounts().isEndedByStaff(user) || hasRights(user);
+        UserId user = validToken.actor().user();
+        return gateway.machine().accountTracker().isEndedByStaff(user) || hasRights(user);
     }
 }

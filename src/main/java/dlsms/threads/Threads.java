@@ -18,7 +18,7 @@ public final class Threads {
     }
 
     /** Returns an executor that starts a new thread for each task. */
-    public static Executor perTask(String name) {
+    public static Executor threadPerTaskExecutor(String name) {
         return task -> named(name).start(task);
     }
 }

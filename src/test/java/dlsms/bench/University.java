@@ -232,7 +232,7 @@ final class University {
     }
 
     private void tick(Instant now) {
-        while (machine.machine().nextDue().filter(due -> !due.isAfter(now)).isPresent()) {
+        while (machine.machine().nextTickAt().filter(due -> !due.isAfter(now)).isPresent()) {
             machine.applyOrFail(now, new LibraryCommand.Tick());
         }
     }

@@ -92,7 +92,7 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         long begin = System.nanoTime();
         try (Backup backup = Backup.open(database, InstantSource.system());
                 var out = new FileOutputStream(file.toFile())) {
-            for (Optional<byte[]> piece = backup.next(); piece.isPresent(); piece = backup.next()) {
+            for (Optional<byte[]> piece = backup.nextPiece(); piece.isPresent(); piece = backup.nextPiece()) {
                 out.write(piece.get());
             }
             out.getFD().sync();

@@ -50,7 +50,7 @@ final class CliTestNode implements AutoCloseable {
         address = port.group(1);
         await("the operator's token")
                 .atMost(Duration.ofSeconds(60))
-                .until(() -> LocalNodes.tokenIn(data).isPresent());
+                .until(() -> LocalNodes.findToken(data).isPresent());
     }
 
     record Said(int code, String out, String err) {
@@ -99,7 +99,7 @@ final class CliTestNode implements AutoCloseable {
     /** Creates a reservation, and returns its number. */
     int reserve(int user, int seat, Instant start, Instant end) {
         var settings = ClientSettings.of(List.of(NodeAddress.parse(address)));
-        try (var client = new LibraryClient(settings.withToken(() -> LocalNodes.tokenIn(data)))) {
+        try (var client = new LibraryClient(settings.withToken(() -> LocalNodes.findToken(data)))) {
             return client.call(
                             ReservationServiceGrpc.getCreateReservationMethod(),
                             CreateReservationRequest.newBuilder()

@@ -30,7 +30,7 @@ class ImportStatusCommandTest {
                                     .header(
                                             "Authorization",
                                             "Bearer "
-                                                    + LocalNodes.tokenIn(folder.resolve("n1"))
+                                                    + LocalNodes.findToken(folder.resolve("n1"))
                                                             .orElseThrow())
                                     .header("Content-Type", "application/json")
                                     .header("Idempotency-Key", "term")

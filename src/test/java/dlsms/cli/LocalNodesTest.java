@@ -34,10 +34,10 @@ class LocalNodesTest {
     @Test
     void missingTokenIsAllowedButAMissingFolderIsAnError() throws IOException {
         Path node = Files.createDirectories(temporary.resolve("n1"));
-        assertThat(LocalNodes.tokenIn(node)).isEmpty();
+        assertThat(LocalNodes.findToken(node)).isEmpty();
         token(node, "mine", 1_000);
-        assertThat(LocalNodes.tokenIn(node)).contains("mine");
-        assertThatThrownBy(() -> LocalNodes.tokenIn(temporary.resolve("n2")))
+        assertThat(LocalNodes.findToken(node)).contains("mine");
+        assertThatThrownBy(() -> LocalNodes.findToken(temporary.resolve("n2")))
                 .isInstanceOf(FatalCondition.class)
                 .hasMessageContaining("there is no folder");
     }

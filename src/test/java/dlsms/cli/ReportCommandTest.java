@@ -13,14 +13,14 @@ class ReportCommandTest {
     @Test
     void reportShowsLoansOnlyIfTheBranchHasAny() {
         var report = BranchReport.newBuilder().addAreas(AreaReport.newBuilder().setArea("Attic"));
-        assertThat(ReportCommand.text(report.build())).doesNotContainIgnoringCase("lent");
+        assertThat(ReportCommand.formatReport(report.build())).doesNotContainIgnoringCase("lent");
         report.getAreasBuilder(0).setLentSeats(2).setPastLentMinutes(600);
         report.addLoans(LoanReport.newBuilder()
                 .setKind(LoanPlace.Kind.LOCKER)
                 .setPlaces(90)
                 .setLent(70)
                 .setOverdueKeys(3));
-        assertThat(ReportCommand.text(report.build()))
+        assertThat(ReportCommand.formatReport(report.build()))
                 .contains("Lent seats in Attic: 2. Their 10 seat hours")
                 .containsPattern("locker +90 +70 +0 +3");
     }

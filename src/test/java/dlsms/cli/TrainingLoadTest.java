@@ -40,7 +40,7 @@ class TrainingLoadTest {
                 return new LocalNodes(List.of(folder)).newestToken().isPresent();
             });
 
-            List<Callable<Integer>> callers = new TrainingLoad(ROUNDS, Duration.ZERO).callers(List.of(node));
+            List<Callable<Integer>> callers = new TrainingLoad(ROUNDS, Duration.ZERO).createCallers(List.of(node));
 
             assertThat(callers).hasSize(11);
             for (Callable<Integer> caller : callers) {

@@ -17,9 +17,12 @@ class UpgradeCommandTest {
 
     @Test
     void levelCountsAsRaisedOnceItEqualsTheNewestKnownLevel() {
-        assertThat(UpgradeCommand.isRaised(List.of(node(0, 0), node(0, 1)))).isFalse();
-        assertThat(UpgradeCommand.isRaised(List.of(node(1, 1), node(1, 2)))).isFalse();
-        assertThat(UpgradeCommand.isRaised(List.of(node(0, 1), node(1, 1)))).isTrue();
-        assertThat(UpgradeCommand.isRaised(List.of(node(0, 0)))).isFalse();
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 0), node(0, 1))))
+                .isFalse();
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(1, 1), node(1, 2))))
+                .isFalse();
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 1), node(1, 1))))
+                .isTrue();
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 0)))).isFalse();
     }
 }

@@ -150,15 +150,15 @@ class ComposeFileTest {
             environment.replaceAll((variable, value) -> value.replace("/run/secrets", secrets.toString()));
             var config = ServerConfig.read(Map.of(), environment);
             assertThat(config.id()).hasToString(node.name());
-            assertThat(config.data()).isEqualTo(Path.of("/data"));
+            assertThat(config.dataDir()).isEqualTo(Path.of("/data"));
             assertThat(config.grpcPort()).isEqualTo(9090);
             assertThat(config.httpPort()).isEqualTo(8080);
             assertThat(config.peers().toString())
                     .isEqualTo(compose.nodes().stream()
                             .map(each -> each.name() + "=" + each.name() + ":9190")
                             .collect(Collectors.joining(", ", "{", "}")));
-            assertThat(config.external().postgres()).isPresent();
-            assertThat(config.external().redis()).isPresent();
+            assertThat(config.externalServices().postgres()).isPresent();
+            assertThat(config.externalServices().redis()).isPresent();
             assertThat(node.words("command")).containsExactly("node");
         }
     }

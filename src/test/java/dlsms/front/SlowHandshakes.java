@@ -20,7 +20,14 @@ final class SlowHandshakes implements AutoCloseable {
 
     SlowHandshakes(Path keys, int plainPort) throws IOException, GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
-        context.init(new TlsFolder(keys).current().node().keyManagerFactory().getKeyManagers(), null, null);
+        context.init(
+                new TlsFolder(keys)
+                        .currentMaterial()
+                        .node()
+                        .createKeyManagerFactory()
+                        .getKeyManagers(),
+                null,
+                null);
         this.listener = context.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         this.plainPort = plainPort;
         Thread.startVirtualThread(this::accept);

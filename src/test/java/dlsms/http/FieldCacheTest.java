@@ -16,7 +16,7 @@ class FieldCacheTest {
     }
 
     private BodyPart contactOf(String id, String contact) {
-        return cache.parts(branch(id, contact)).get(1);
+        return cache.encodeParts(branch(id, contact)).get(1);
     }
 
     @Test

@@ -115,7 +115,7 @@ class OldClientsTest {
             var current = node.request("/v1/sessions").header("User-Agent", "OpenAPI-Generator/1.1/java");
             JsonObject session = json(node.send(post(current, SIGN_IN)));
             assertThat(session.getAsJsonObject("user").keySet()).contains("name", "local_suspensions");
-            assertThat(clients.calls()).isEqualTo(1);
+            assertThat(clients.callCount()).isEqualTo(1);
         }
     }
 

@@ -141,11 +141,11 @@ class OpenApiTest {
                         .flatMap(file -> file.getMessageTypes().stream())
                         .flatMap(OpenApiTest::withInner))
                 .hasSizeGreaterThan(50)
-                .allSatisfy(message -> assertThat(comments.of(message.getFullName()))
+                .allSatisfy(message -> assertThat(comments.commentOf(message.getFullName()))
                         .as(message.getFullName())
                         .isNotEmpty())
                 .allSatisfy(message -> assertThat(message.getFields())
-                        .allSatisfy(field -> assertThat(comments.of(field.getFullName()))
+                        .allSatisfy(field -> assertThat(comments.commentOf(field.getFullName()))
                                 .as(field.getFullName())
                                 .isNotEmpty()));
     }

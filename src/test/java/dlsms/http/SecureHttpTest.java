@@ -45,7 +45,7 @@ class SecureHttpTest {
         issue(Instant.now());
         keys = new TlsFolder(folder.resolve("ca/n1"));
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        node.port().listen(address, keys.current().callers().keyManagerFactory());
+        node.port().listen(address, keys.currentMaterial().callers().createKeyManagerFactory());
     }
 
     private void issue(Instant now) throws IOException {
@@ -112,10 +112,10 @@ class SecureHttpTest {
         var before = serverCertificate();
         issue(Instant.now());
         keys.reloadIfChanged(Instant.now());
-        node.port().updateKeys(keys.current().callers().keyManagerFactory());
+        node.port().updateKeys(keys.currentMaterial().callers().createKeyManagerFactory());
         await().until(() -> !serverCertificate().equals(before));
         assertThat(serverCertificate())
-                .isEqualTo(keys.current().callers().chain().getFirst());
+                .isEqualTo(keys.currentMaterial().callers().chain().getFirst());
     }
 
     private X509Certificate serverCertificate() throws Exception {
@@ -137,7 +137,7 @@ class SecureHttpTest {
     private SSLContext trust() throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        store.setCertificateEntry("ca", keys.current().authorities().getFirst());
+        store.setCertificateEntry("ca", keys.currentMaterial().authorities().getFirst());
         var factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
         var context = SSLContext.getInstance("TLS");

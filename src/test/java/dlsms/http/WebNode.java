@@ -100,7 +100,7 @@ public final class WebNode implements AutoCloseable {
                 tokens,
                 passwords,
                 ways,
-                one.useCases.messageSettings().ownerMails(),
+                one.useCases.messageSettings().ownerMailer(),
                 false);
         feed = new SeatFeed(one.gateway);
         api = TestApi.of(one, backups, access, gate, feed);

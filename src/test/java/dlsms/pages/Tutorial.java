@@ -87,10 +87,10 @@ final class Tutorial {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         for (NodeOption option : NodeOption.values()) {
-            shell.environment().remove(option.variable());
+            shell.environment().remove(option.environmentVariable());
         }
-        shell.environment().put(NodeOption.GRPC_PORT.variable(), "0");
-        shell.environment().put(NodeOption.HTTP_PORT.variable(), "0");
+        shell.environment().put(NodeOption.GRPC_PORT.environmentVariable(), "0");
+        shell.environment().put(NodeOption.HTTP_PORT.environmentVariable(), "0");
         return shell.start();
     }
 

@@ -59,7 +59,7 @@ class LargeDrawIT {
     /** Counts the audit events that notify an applicant of being waitlisted. */
     private static int countWaitlistNotices(NodeClient operator) {
         var request = ListAuditEntriesRequest.newBuilder()
-                .setQuery(Cause.APPLICATION_WAITS.label())
+                .setQuery(Cause.APPLICATION_WAITS.auditName())
                 .setPageSize(1_000);
         int count = 0;
         do {

@@ -226,7 +226,7 @@ record StateDump(List<String> rows, List<String> events, List<String> notificati
         String kind = event instanceof LibraryEvent.ClusterInitialized
                 ? "Founded"
                 : event.getClass().getSimpleName();
-        return event.changed().map(changed -> changed.cause().label()).orElse(kind);
+        return event.recordChange().map(changed -> changed.cause().auditName()).orElse(kind);
     }
 
     private static String join(Object... parts) {

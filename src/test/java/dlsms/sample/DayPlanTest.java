@@ -3,7 +3,7 @@ package dlsms.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.sample.Visit.Outcome;
-import dlsms.sample.Visit.Place;
+import dlsms.sample.Visit.SampleSeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -21,14 +21,14 @@ class DayPlanTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 3, 8);
     private static final LocalDate LAST = MONDAY.plusDays(SampleLibrary.HISTORY_DAYS);
-    private static final List<Place> PLACES = places();
+    private static final List<SampleSeat> PLACES = places();
     private static final List<Visit> VISITS =
-            DayPlan.visits(PLACES, MONDAY, LAST).toList();
+            DayPlan.planVisits(PLACES, MONDAY, LAST).toList();
 
-    private static List<Place> places() {
-        List<Place> places = new ArrayList<>();
+    private static List<SampleSeat> places() {
+        List<SampleSeat> places = new ArrayList<>();
         for (Room room : Rooms.ALL) {
-            new FloorPlan(room).desks().forEach(desk -> places.add(new Place(room, desk, places.size() + 1)));
+            new FloorPlan(room).parseDesks().forEach(desk -> places.add(new SampleSeat(room, desk, places.size() + 1)));
         }
         return places;
     }
@@ -36,7 +36,7 @@ class DayPlanTest {
     @Test
     void firstRoomHasBothOccupiedAndFreeSeatsDuringTheDay() {
         List<Visit> first = VISITS.stream()
-                .filter(visit -> visit.place().room() == Rooms.FIRST)
+                .filter(visit -> visit.place().room() == Rooms.FIRST_ROOM)
                 .toList();
         Stream<Instant> moments = Stream.iterate(
                         at(MONDAY, 12), at(LAST, 12)::isAfter, time -> time.plus(Duration.ofMinutes(15)))
@@ -51,7 +51,7 @@ class DayPlanTest {
     @Test
     void atNightOnlyTheLawLibraryHasAFewVisitors() {
         List<Visit> law = VISITS.stream()
-                .filter(visit -> visit.place().room().building() == Rooms.LAW)
+                .filter(visit -> visit.place().room().building() == Rooms.LAW_LIBRARY)
                 .toList();
 
         assertThat(MONDAY.plusDays(1).datesUntil(LAST).map(day -> at(day, 3)))
@@ -96,7 +96,7 @@ class DayPlanTest {
     private static long seated(List<Visit> visits, Instant moment) {
         return visits.stream()
                 .filter(visit -> visit.showsUp()
-                        && !visit.decidedAt().isAfter(moment)
+                        && !visit.outcomeAt().isAfter(moment)
                         && visit.end().isAfter(moment))
                 .count();
     }

@@ -59,7 +59,8 @@ public final class SampleLibraryRunner implements AutoCloseable {
         sample.close();
         node.testNode.clock.advance(down);
         await().atMost(Duration.ofSeconds(60))
-                .until(() -> node.testNode.gateway.machine().nextDue().stream().allMatch(now()::isBefore));
+                .until(() ->
+                        node.testNode.gateway.machine().nextTickAt().stream().allMatch(now()::isBefore));
         start();
     }
 

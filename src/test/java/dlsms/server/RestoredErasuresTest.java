@@ -66,7 +66,7 @@ class RestoredErasuresTest {
         try (var server = new Server(ServerConfig.read(options, Map.of()))) {
             assertThat(server.readyLine()).contains("grpc=");
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> PostBackupErasures.pending(old).isEmpty());
+                    .until(() -> PostBackupErasures.readPending(old).isEmpty());
         }
         try (var database = new RocksDatabase(old, new NodeId("n1"))) {
             assertThat(DecodedRecords.of(database).get("state"))

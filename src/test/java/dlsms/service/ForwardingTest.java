@@ -72,7 +72,7 @@ class ForwardingTest {
     void commandNotAcceptedByTheLeaderIsRetried() {
         leader.will(NOT_TAKEN, NOT_TAKEN, DONE);
 
-        assertThat(submit("")).isEqualTo(new Result.Ok<>(new WriteProbe.Executed("x", 7, 1, "n2"), 7));
+        assertThat(submit("")).isEqualTo(new Result.Ok<>(new WriteProbe.CommittedProbe("x", 7, 1, "n2"), 7));
         assertThat(leader.forwarded).hasSize(3);
     }
 
@@ -128,7 +128,7 @@ class ForwardingTest {
                                         why -> assertThat(why.reason()).isEqualTo(unknown)));
     }
 
-    private Result<WriteProbe.Executed> submit(String requestId) {
+    private Result<WriteProbe.CommittedProbe> submit(String requestId) {
         var call = new Call(STAFF, requestId, Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         return one.upkeep.probe().submit(call, "x", "").join();
     }

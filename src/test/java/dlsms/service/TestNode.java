@@ -192,7 +192,7 @@ public final class TestNode implements AutoCloseable {
                 () -> ConsistentView.open(database),
                 () -> machine.cluster().map(Cluster::tokenSecret));
         var made = new Projection(url, source, ProjectionLimits.DEFAULT, branches -> {});
-        machine.onStateChanged(made::wake);
+        machine.addStateListener(made::wake);
         return made;
     }
 

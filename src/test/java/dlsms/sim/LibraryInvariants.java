@@ -62,7 +62,7 @@ final class LibraryInvariants {
                         openReservations(state, user).count() + countOffers(state, user) < OPEN_RESERVATIONS_MAX)
                 .flatMap(user -> state.waitlistOf(user).stream())
                 .filter(entry -> entry.notified().isEmpty())
-                .flatMap(entry -> entry.span().stream())
+                .flatMap(entry -> entry.requestedPeriod().stream())
                 .filter(span -> span.start().isAfter(now))
                 .forEach(span -> checker.check(
                         NOBODY_WAITS_IN_VAIN,

@@ -49,13 +49,17 @@ final class PlantedDiskDefects {
     /** Omits the request ids from snapshots. */
     static Defect snapshotsForgetRequests() {
         return mutatingSnapshots(change -> new StateChange(
-                change.applied(), change.events(), change.evicted(), List.of(), change.requestsKeptFrom()));
+                change.applied(), change.events(), change.evictedReservations(), List.of(), change.requestsKeptFrom()));
     }
 
     /** Omits the events from snapshots. */
     static Defect snapshotsForgetEvents() {
         return mutatingSnapshots(change -> new StateChange(
-                change.applied(), List.of(), change.evicted(), change.requests(), change.requestsKeptFrom()));
+                change.applied(),
+                List.of(),
+                change.evictedReservations(),
+                change.requests(),
+                change.requestsKeptFrom()));
     }
 
     /**

@@ -90,7 +90,7 @@ final class PresenceLog {
                 name + " "
                         + done.reservations().stream()
                                 .flatMap(each -> each.details().proof().stream())
-                                .map(proof -> proof.field())
+                                .map(proof -> proof.apiName())
                                 .findFirst()
                                 .orElse("unproven");
             case PresenceCommand.PassGate pass when done.outcome() instanceof Outcome.Done -> name + " outdated";

@@ -36,8 +36,8 @@ final class SimulatedRecords implements LibraryRecords {
     }
 
     @Override
-    public Optional<RememberedRequest> request(long index) {
-        return disk.records().request(index);
+    public Optional<RememberedRequest> readRequest(long index) {
+        return disk.records().readRequest(index);
     }
 
     @Override
@@ -57,8 +57,8 @@ final class SimulatedRecords implements LibraryRecords {
     }
 
     @Override
-    public List<Reservation> pastWithRoomAnswer(UserId user) {
-        return disk.records().pastWithRoomAnswer(user);
+    public List<Reservation> readPastWithRoomAnswer(UserId user) {
+        return disk.records().readPastWithRoomAnswer(user);
     }
 
     @Override

@@ -213,7 +213,7 @@ final class Attendance {
                 && !due.isPending()
                 && due.checkInDeadline().isEmpty() // after a late approval, the page asks for a check-in
                 && due.created().isBefore(due.slot().start())
-                && due.party().equals(before.get().party().withPresent(List.of()))) {
+                && due.party().equals(before.get().party().withPresentMembers(List.of()))) {
             continuedInRoom = due.id();
         }
         if (!wasSeated) {

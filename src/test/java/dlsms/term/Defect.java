@@ -80,7 +80,7 @@ public enum Defect {
                 case FORGOTTEN_LOSSES ->
                     command instanceof DrawCommand.ServeDraw
                                     || right.events().stream()
-                                            .flatMap(event -> event.changed().stream())
+                                            .flatMap(event -> event.recordChange().stream())
                                             .anyMatch(changed -> changed.record() instanceof User)
                             ? right
                             : followedBy(right, forgottenLosses(state));

@@ -129,7 +129,7 @@ final class Layout {
         IntStream.range(0, random.between(5, 8))
                 .forEach(number -> add(Person.Kind.RELIABLE, number == 0 ? ANNEX : MAIN, List.of(), List.of()));
         IntStream.range(0, 2).forEach(number -> add(Person.Kind.FORGETFUL, MAIN, List.of(), List.of()));
-        add(Person.Kind.WITH_NEED, MAIN, List.of(SeatFeature.ACCESSIBLE.field()), List.of());
+        add(Person.Kind.WITH_NEED, MAIN, List.of(SeatFeature.ACCESSIBLE.fieldName()), List.of());
         add(Person.Kind.WITH_NEED, random.oneOf(BRANCHES), List.of(Seat.POWER), List.of());
         add(Person.Kind.NIGHT_WORKER, MAIN, List.of(), List.of());
         add(Person.Kind.SWITCHED, MAIN, List.of(), List.of());

@@ -111,13 +111,13 @@ final class Opportunist implements Participant {
                     ? new SeatCriteria(
                             person.id(),
                             pages.period(Layout.ROOMS, day, 600, 120),
-                            List.of(pages.anyIn("", List.of(SeatFeature.GROUP_ROOM.field()))),
+                            List.of(pages.anyIn("", List.of(SeatFeature.GROUP_ROOM.fieldName()))),
                             dice.chance(50) ? person.party() : partyWithNextFriend())
                     : new SeatCriteria(
                             person.id(),
                             period(dice),
                             List.of(
-                                            pages.anyIn("", List.of(SeatFeature.ACCESSIBLE.field())),
+                                            pages.anyIn("", List.of(SeatFeature.ACCESSIBLE.fieldName())),
                                             pages.anyIn("", List.of()))
                                     .subList(dice.between(0, 1), 2),
                             PartyRequest.ALONE);

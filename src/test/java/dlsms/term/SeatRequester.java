@@ -22,7 +22,7 @@ import java.util.Optional;
 /** How a student asks for seats: by a daily plan, on impulse, and by taking offers. */
 final class SeatRequester {
 
-    private static final List<String> ROOM_FEATURES = List.of(SeatFeature.GROUP_ROOM.field());
+    private static final List<String> ROOM_FEATURES = List.of(SeatFeature.GROUP_ROOM.fieldName());
 
     private final UserView pages;
     private final Person person;
@@ -134,7 +134,7 @@ final class SeatRequester {
         Instant now = service.now();
         return dice.anyOf(usableSeats()).flatMap(seat -> {
             Instant next = service.state()
-                    .overlapping(seat.id(), new Slot(now, now.plus(Duration.ofHours(2))))
+                    .findOverlapping(seat.id(), new Slot(now, now.plus(Duration.ofHours(2))))
                     .map(other -> other.slot().start())
                     .orElse(now.plus(Duration.ofHours(2)));
             var slot = new Slot(now, next);
@@ -164,7 +164,7 @@ final class SeatRequester {
     void takeOffer(PersonalNotice offer) {
         service.state().waitlistOf(person.id()).stream()
                 .filter(entry -> offer.since().equals(Optional.of(entry.created())))
-                .flatMap(entry -> entry.span().stream())
+                .flatMap(entry -> entry.requestedPeriod().stream())
                 .map(span -> span.from(service.now().plusSeconds(1)))
                 .filter(slot -> slot.length().toMinutes() >= 15 && isFreeDuring(slot))
                 .findFirst()

@@ -78,7 +78,7 @@ final class SimulatedService {
     /** Lets time pass. Like a leader, the service acts on each deadline and draw when it is due. */
     void advanceTo(Instant moment) {
         while (true) {
-            Instant due = Stream.of(state().nextDue(), state().draws().nextDue())
+            Instant due = Stream.of(state().nextDeadline(), state().draws().nextDueTime())
                     .flatMap(Optional::stream)
                     .min(Instant::compareTo)
                     .orElse(Instant.MAX);

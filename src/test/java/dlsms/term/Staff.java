@@ -71,7 +71,7 @@ final class Staff {
                 new RandomEvent(
                         "answers to reports",
                         60,
-                        dice -> dice.anyOf(state.seatIndex().reported())
+                        dice -> dice.anyOf(state.seatIndex().reportedSeats())
                                 .ifPresent(seat ->
                                         service.send(new LibraryCommand.EndSeatReport(seat.id(), dice.chance(50))))),
                 new RandomEvent("credentials", 7, this::useCredentials),
@@ -117,7 +117,7 @@ final class Staff {
                         "blocks",
                         1,
                         dice -> service.send(new LibraryCommand.ChangeUser(
-                                anyPerson(dice), UserChange.NONE.blocked(Optional.of(true))))),
+                                anyPerson(dice), UserChange.NONE.withBlocked(Optional.of(true))))),
                 new RandomEvent(
                         "unblocks",
                         3,
@@ -125,7 +125,7 @@ final class Staff {
                                 .filter(user -> user.details().isBlocked() && !user.isErased())
                                 .findFirst()
                                 .ifPresent(user -> service.send(new LibraryCommand.ChangeUser(
-                                        user.id(), UserChange.NONE.blocked(Optional.of(false)))))),
+                                        user.id(), UserChange.NONE.withBlocked(Optional.of(false)))))),
                 new RandomEvent("erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(anyPerson(dice)))),
                 new RandomEvent(
                         "broken seats",

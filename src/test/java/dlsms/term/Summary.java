@@ -78,7 +78,7 @@ final class Summary {
         commands += steps.size();
         steps.stream()
                 .flatMap(step -> step.events().stream())
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> COUNTED_CAUSES.contains(changed.cause()))
                 .forEach(changed -> byKind.computeIfAbsent(
                                 term.person(owner(changed.record())).kind(), any -> new long[COUNTED_CAUSES.size()])[

@@ -59,12 +59,12 @@ final class TermLog {
             text.append("\n      refused: ").append(why.text());
         }
         for (LibraryEvent event : step.events()) {
-            event.changed()
+            event.recordChange()
                     .filter(changed -> changed.cause() != Cause.PASSED_GATE
                             && changed.cause() != Cause.USE_COUNTED
                             && changed.cause() != Cause.DRAW_COUNTED)
                     .ifPresent(changed -> text.append("\n      ")
-                            .append(changed.cause().label())
+                            .append(changed.cause().auditName())
                             .append(describe(changed.record())));
         }
         step.notices().stream()
@@ -89,7 +89,7 @@ final class TermLog {
                         .formatted(
                                 one.id(),
                                 name(one.user()),
-                                one.span().map(TermLog::period).orElse("any time"),
+                                one.requestedPeriod().map(TermLog::period).orElse("any time"),
                                 one.offer()
                                         .map(offer -> ", offered seat " + offer.seat())
                                         .orElse(""));

@@ -32,7 +32,7 @@ class TermTest {
                             TermSpec.of(seed, Level.NEWEST, DAYS),
                             step -> step.events()
                                     .forEach(event ->
-                                            event.changed().ifPresent(changed -> missing.remove(changed.cause()))))
+                                            event.recordChange().ifPresent(changed -> missing.remove(changed.cause()))))
                     .run();
             term.judge.findings().stream().findFirst().ifPresent(finding -> {
                 throw new AssertionError(TermShrinker.explain(term, finding));

@@ -67,7 +67,7 @@ record UserView(SimulatedService service, Person person) {
     }
 
     boolean isFree(SeatId seat, Slot slot) {
-        return service.state().overlapping(seat, slot).isEmpty();
+        return service.state().findOverlapping(seat, slot).isEmpty();
     }
 
     Calendar calendar() {
@@ -115,13 +115,14 @@ record UserView(SimulatedService service, Person person) {
     Slot period(String area, LocalDate day, int startMinutes, int minutes) {
         BookingRules rules = rules(area, day);
         ZoneOffsets zone = calendar().zone();
-        Optional<OpenSpan> slot = rules.list(BookingRule.SLOTS).stream()
+        Optional<OpenSpan> slot = rules.listValue(BookingRule.SLOTS).stream()
                 .flatMap(item -> RuleTextFormat.parseSpan(item).stream())
                 .filter(span -> span.until() > startMinutes)
                 .findFirst();
         int step = rules.value(BookingRule.START_STEP_MINUTES).orElse(1);
         int from = slot.map(OpenSpan::from).orElse(startMinutes / step * step);
-        int until = slot.map(OpenSpan::until).orElse(from + Math.min(minutes, rules.limit(BookingRule.MINUTES_MAX)));
+        int until =
+                slot.map(OpenSpan::until).orElse(from + Math.min(minutes, rules.upperLimit(BookingRule.MINUTES_MAX)));
         return new Slot(zone.toInstant(day, from), zone.toInstant(day, until));
     }
 

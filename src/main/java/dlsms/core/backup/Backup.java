@@ -23,9 +23,9 @@ public final class Backup implements AutoCloseable {
     private final SnapshotReader reader;
     private final BackupInfo info;
     private final MessageDigest digest = Sha256.digest();
-    private long chunks;
-    private boolean headerSent;
-    private boolean trailerSent;
+    private long chunkCount;
+    private boolean isHeaderSent;
+    private boolean isTrailerSent;
 
     private Backup(SnapshotReader reader, BackupInfo info) {
         this.reader = reader;
@@ -61,23 +61,23 @@ public final class Backup implements AutoCloseable {
      *
      * @throws CorruptDataException if a record can't be read
      */
-    public Optional<byte[]> next() {
-        if (!headerSent) {
-            headerSent = true;
-            return Optional.of(addToDigest(header()));
+    public Optional<byte[]> nextPiece() {
+        if (!isHeaderSent) {
+            isHeaderSent = true;
+            return Optional.of(addToDigest(encodeHeader()));
         }
-        if (trailerSent) {
+        if (isTrailerSent) {
             return Optional.empty();
         }
-        Optional<byte[]> chunk = reader.chunk(chunks);
+        Optional<byte[]> chunk = reader.chunk(chunkCount);
         if (chunk.isPresent()) {
-            chunks += 1;
+            chunkCount += 1;
             return chunk.map(Backup::encodeBlock).map(this::addToDigest);
         }
-        trailerSent = true;
+        isTrailerSent = true;
         byte[] end = addToDigest(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(0)
-                .putLong(chunks)
+                .putLong(chunkCount)
                 .array());
         return Optional.of(ByteBuffer.allocate(end.length + BackupFormat.DIGEST_BYTES)
                 .put(end)
@@ -90,11 +90,11 @@ public final class Backup implements AutoCloseable {
         return piece;
     }
 
-    private byte[] header() {
+    private byte[] encodeHeader() {
         byte[] header = info.encode();
         return ByteBuffer.allocate(BackupFormat.MAGIC.length + 1 + Integer.BYTES + header.length)
                 .put(BackupFormat.MAGIC)
-                .put(BackupFormat.FORMAT)
+                .put(BackupFormat.FORMAT_VERSION)
                 .putInt(header.length)
                 .put(header)
                 .array();

@@ -14,7 +14,7 @@ import java.util.zip.Inflater;
 final class BackupFormat {
 
     static final byte[] MAGIC = "DLSMS-BACKUP".getBytes(StandardCharsets.US_ASCII);
-    static final byte FORMAT = 1;
+    static final byte FORMAT_VERSION = 1;
     static final int HEADER_BYTES_MAX = 64 << 10;
     static final int DIGEST_BYTES = 32;
 

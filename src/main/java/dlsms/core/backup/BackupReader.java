@@ -92,32 +92,33 @@ public final class BackupReader {
                             : "this is no backup of DL-SMS");
         }
         byte format = input.readByte();
-        if (format != BackupFormat.FORMAT) {
-            throw new CorruptDataException("the backup has format " + format + ", expected " + BackupFormat.FORMAT);
+        if (format != BackupFormat.FORMAT_VERSION) {
+            throw new CorruptDataException(
+                    "the backup has format " + format + ", expected " + BackupFormat.FORMAT_VERSION);
         }
         return BackupInfo.decode(readBytes(input.readInt(), BackupFormat.HEADER_BYTES_MAX));
     }
 
     private long readChunks(ChunkConsumer consumer) throws IOException, DataFormatException {
-        long chunks = 0;
+        long chunkCount = 0;
         for (int length = input.readInt(); length != 0; length = input.readInt()) {
             require(length > 0 && length <= SnapshotChunk.BYTES_MAX, "a chunk of " + length + " bytes");
             byte[] bytes = BackupFormat.decompress(readBytes(input.readInt(), length), length);
             SnapshotChunk chunk = SnapshotChunk.decode(bytes);
             require(
-                    chunk.snapshotId() == info.snapshotId() && chunk.number() == chunks,
-                    "chunk " + chunks + " is another");
+                    chunk.snapshotId() == info.snapshotId() && chunk.number() == chunkCount,
+                    "chunk " + chunkCount + " is another");
             consumer.accept(chunk);
-            chunks += 1;
+            chunkCount += 1;
         }
-        long declared = input.readLong();
-        require(declared == chunks, chunks + " chunks are there, " + declared + " were written");
-        byte[] expected = digestStream.getMessageDigest().digest();
+        long declaredCount = input.readLong();
+        require(declaredCount == chunkCount, chunkCount + " chunks are there, " + declaredCount + " were written");
+        byte[] computedDigest = digestStream.getMessageDigest().digest();
         digestStream.on(false);
-        byte[] found = readBytes(BackupFormat.DIGEST_BYTES, BackupFormat.DIGEST_BYTES);
-        require(Arrays.equals(found, expected), "the checksum does not match");
+        byte[] storedDigest = readBytes(BackupFormat.DIGEST_BYTES, BackupFormat.DIGEST_BYTES);
+        require(Arrays.equals(storedDigest, computedDigest), "the checksum does not match");
         require(input.read() < 0, "something follows its end");
-        return chunks;
+        return chunkCount;
     }
 
     private byte[] readBytes(int length, int max) throws IOException {

@@ -19,20 +19,20 @@ import java.util.TreeMap;
 
 /** The database records that determine which keys are valid. */
 record CredentialState(
-        ClusterRecord cluster, AppliedState applied, Map<Integer, User> users, List<WebhookRecord> webhooks) {
+        ClusterRecord cluster, AppliedState appliedState, Map<Integer, User> users, List<WebhookRecord> webhooks) {
 
     static CredentialState read(RocksFolder folder) {
         return new CredentialState(
-                StoppedNodeSummary.cluster(folder).orElse(ClusterRecord.getDefaultInstance()),
+                StoppedNodeSummary.readClusterRecord(folder).orElse(ClusterRecord.getDefaultInstance()),
                 AppliedRecords.read(folder),
-                users(folder),
+                readUsers(folder),
                 folder.get(ColumnFamily.META, MetaKey.WEBHOOKS)
                         .map(MessageRecords::webhooks)
                         .map(WebhookRecords::getWebhooksList)
                         .orElse(List.of()));
     }
 
-    static Map<Integer, User> users(RocksFolder folder) {
+    static Map<Integer, User> readUsers(RocksFolder folder) {
         var users = new TreeMap<Integer, User>();
         try (Cursor cursor = folder.cursor(ColumnFamily.USERS).seekToFirst()) {
             for (; cursor.isValid(); cursor.next()) {
@@ -45,12 +45,12 @@ record CredentialState(
 
     /** Returns whether this state is descended from the other, possibly through restores and recoveries. */
     boolean descendsFrom(CredentialState earlier) {
-        long index = earlier.applied.position().index();
+        long index = earlier.appliedState.position().index();
         String id = earlier.cluster.getClusterId();
-        boolean isSame = cluster.getClusterId().equals(id)
+        boolean isSameCluster = cluster.getClusterId().equals(id)
                 || cluster.getFormerClusterIdsList().contains(id);
-        return isSame
-                ? applied.position().index() >= index
+        return isSameCluster
+                ? appliedState.position().index() >= index
                 : cluster.getPredecessorsList().stream()
                         .anyMatch(each -> each.getTokenSecret().equals(earlier.cluster.getTokenSecret())
                                 && each.getIndex() >= index);

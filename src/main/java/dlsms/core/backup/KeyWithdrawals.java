@@ -44,21 +44,24 @@ final class KeyWithdrawals {
         this.now = now;
     }
 
-    Restore.AccessChanges writeTo(RocksFolder staged) {
-        RocksBatch batch = staged.batch();
-        var changed = new ArrayList<User>();
+    Restore.AccessChanges writeTo(RocksFolder stagingDb) {
+        RocksBatch batch = stagingDb.batch();
+        var changedUsers = new ArrayList<User>();
         for (User user : backup.users().values()) {
-            AccountDetails next = detailsAfterWithdrawal(user);
-            if (!next.equals(user.details())) {
-                changed.add(user);
-                batch.put(ColumnFamily.USERS, RecordKind.USER.key(user.number()), UserCodec.encode(user.with(next)));
+            AccountDetails newDetails = detailsAfterWithdrawal(user);
+            if (!newDetails.equals(user.details())) {
+                changedUsers.add(user);
+                batch.put(
+                        ColumnFamily.USERS,
+                        RecordKind.USER.key(user.number()),
+                        UserCodec.encode(user.with(newDetails)));
             }
         }
-        List<String> disabled = backup.webhooks().stream()
+        List<String> disabledWebhooks = backup.webhooks().stream()
                 .filter(this::isWithdrawn)
                 .map(WebhookRecord::getName)
                 .toList();
-        if (!disabled.isEmpty()) {
+        if (!disabledWebhooks.isEmpty()) {
             var webhooks = WebhookRecords.newBuilder();
             backup.webhooks()
                     .forEach(each -> webhooks.addWebhooks(
@@ -69,20 +72,21 @@ final class KeyWithdrawals {
                                     : each));
             batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
         }
-        staged.write(batch);
+        stagingDb.write(batch);
         // A restored or recovered cluster may have lost withdrawals, so only the original cluster's state is complete.
         boolean isComplete = !newerStates.isEmpty()
                 && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.AccessChanges(
                 isComplete,
-                studentIds(changed.stream()),
-                studentIds(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
-                studentIds(newerUsers().filter(this::hasChangedAccess)),
-                disabled);
+                sortedStudentIds(changedUsers.stream()),
+                sortedStudentIds(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
+                sortedStudentIds(newerUsers().filter(this::hasChangedAccess)),
+                disabledWebhooks);
     }
 
     private AccountDetails detailsAfterWithdrawal(User user) {
-        if (user.isErased() || !has(Behaviour.SIGN_OUT_EVERYWHERE)) { // level 0 has neither keys nor sign-outs
+        if (user.isErased()
+                || !backupSupports(Behaviour.SIGN_OUT_EVERYWHERE)) { // level 0 has neither keys nor sign-outs
             return user.details();
         }
         if (withdrawsAll) {
@@ -90,37 +94,37 @@ final class KeyWithdrawals {
         }
         AccountDetails restored = user.details();
         for (CredentialState state : newerStates) {
-            User later = state.users().get(user.number());
-            if (later == null || later.isErased()) {
+            User newer = state.users().get(user.number());
+            if (newer == null || newer.isErased()) {
                 return withoutKeys(user);
             }
-            if (has(Behaviour.SESSION_REVOCATION)) {
+            if (backupSupports(Behaviour.SESSION_REVOCATION)) {
                 // A restore reverts the account, so it must revoke the same sessions as if staff had made that change.
-                later = later.with(
-                        later.security().with(later.security().revokedSessions().afterChange(later, user, now)));
+                newer = newer.with(newer.security()
+                        .with(newer.security().revokedSessions().revokeForAccountChange(newer, user, now)));
             }
-            if (needsSignOut(user, later)) {
+            if (needsSignOut(user, newer)) {
                 return withoutKeys(user);
             }
-            restored = mergeRevocations(restored, later.details());
+            restored = mergeRevocations(restored, newer.details());
         }
         return restored;
     }
 
     private AccountDetails withoutKeys(User user) {
-        return user.details().signedOutMonotonically(now).with(Optional.empty());
+        return user.details().withLaterSignOut(now).with(Optional.empty());
     }
 
     /**
      * Returns whether the account must be signed out everywhere, so that the restore doesn't bring back revoked access.
      */
-    private boolean needsSignOut(User user, User later) {
+    private boolean needsSignOut(User user, User newer) {
         // A session or key issued after a demotion would otherwise gain the restored rights.
-        boolean hasLostRights = !later.rights().includes(user.rights());
-        boolean isPromoted = user.rights().isNone() && !later.rights().isNone();
-        boolean isBlocked = later.details().isBlocked() && !user.details().isBlocked();
+        boolean hasLostRights = !newer.rights().includes(user.rights());
+        boolean isPromoted = user.rights().isNone() && !newer.rights().isNone();
+        boolean isBlocked = newer.details().isBlocked() && !user.details().isBlocked();
         // If a key's issuer is not in the backup, the issuer's user number may be assigned to somebody else.
-        boolean hasLostIssuer = later.security().keys().stream()
+        boolean hasUnknownIssuer = newer.security().keys().stream()
                 .map(key -> key.issuer().value())
                 .anyMatch(issuer -> issuer
                         > backup.users().keySet().stream()
@@ -128,52 +132,52 @@ final class KeyWithdrawals {
                                 .max()
                                 .orElse(0));
         return hasLostRights
-                || MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasLostIssuer)
-                || !has(Behaviour.SESSION_REVOCATION)
-                        && (isPromoted || !later.security().revokedSessions().equals(RevokedSessions.NONE))
-                || !has(Behaviour.INDIVIDUAL_REVOCATION)
-                        && later.details().access().calendarRenewals() > 0;
+                || MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer)
+                || !backupSupports(Behaviour.SESSION_REVOCATION)
+                        && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE))
+                || !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)
+                        && newer.details().access().calendarRenewals() > 0;
     }
 
     // Copies the exact time of the newer sign-out. Keys are bound to that time, so keys issued before the sign-out
     // become invalid and keys issued after it stay valid.
-    private AccountDetails mergeRevocations(AccountDetails restored, AccountDetails later) {
-        AccountDetails signedOut = later.signedOutTime()
+    private AccountDetails mergeRevocations(AccountDetails restored, AccountDetails newer) {
+        AccountDetails signedOut = newer.signedOutTime()
                 .filter(time -> restored.signedOutTime().stream().allMatch(time::isAfter))
-                .map(restored::signedOutAt)
+                .map(restored::withSignOutAt)
                 .orElse(restored);
         return signedOut
-                .with(mergeRevocations(signedOut.access(), later.access()))
-                .with(later.signInCode().equals(restored.signInCode()) ? restored.signInCode() : Optional.empty())
+                .with(mergeRevocations(signedOut.access(), newer.access()))
+                .with(newer.signInCode().equals(restored.signInCode()) ? restored.signInCode() : Optional.empty())
                 .withSubscriptions(restored.subscriptions().stream()
-                        .filter(each -> later.subscriptions().stream()
+                        .filter(each -> newer.subscriptions().stream()
                                 .anyMatch(kept -> kept.keys().equals(each.keys())))
                         .toList());
     }
 
-    private AccountAccess mergeRevocations(AccountAccess access, AccountAccess later) {
-        if (!has(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(later)) {
+    private AccountAccess mergeRevocations(AccountAccess access, AccountAccess newer) {
+        if (!backupSupports(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(newer)) {
             return access;
         }
-        AccountAccess limited =
-                access.withCalendarRenewals(Math.max(access.calendarRenewals(), later.calendarRenewals()));
-        for (Instant signIn : later.endedSessions().signIns()) {
-            limited = limited.withEndedSession(signIn, now);
+        AccountAccess mergedAccess =
+                access.withCalendarRenewals(Math.max(access.calendarRenewals(), newer.calendarRenewals()));
+        for (Instant signIn : newer.endedSessions().signIns()) {
+            mergedAccess = mergedAccess.withEndedSession(signIn, now);
         }
-        return has(Behaviour.SESSION_REVOCATION)
-                ? limited.with(mergeRevocations(access.security(), later.security()))
-                : limited;
+        return backupSupports(Behaviour.SESSION_REVOCATION)
+                ? mergedAccess.with(mergeRevocations(access.security(), newer.security()))
+                : mergedAccess;
     }
 
     /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their origins. */
-    private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity later) {
-        return security.with(security.revokedSessions().merge(later.revokedSessions(), now))
-                .withKeys(Stream.concat(security.keys().stream(), later.keys().stream())
+    private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity newer) {
+        return security.with(security.revokedSessions().merge(newer.revokedSessions(), now))
+                .withKeys(Stream.concat(security.keys().stream(), newer.keys().stream())
                         .distinct()
                         .toList())
-                .withKnownToAdministrator(security.knownToAdministrator() || later.knownToAdministrator())
+                .withKnownToAdministrator(security.knownToAdministrator() || newer.knownToAdministrator())
                 .withSecondFactor(security.secondFactor()
-                        .map(factor -> later.secondFactor()
+                        .map(factor -> newer.secondFactor()
                                 .filter(same -> same.seed().equals(factor.seed()))
                                 .orElse(factor)));
     }
@@ -185,20 +189,20 @@ final class KeyWithdrawals {
                                 .noneMatch(each -> each.getSecret().equals(webhook.getSecret())));
     }
 
-    private boolean hasChangedAccess(User later) {
-        User user = backup.users().get(later.number());
+    private boolean hasChangedAccess(User newer) {
+        User user = backup.users().get(newer.number());
         return user != null
-                && (!user.passwordHash().equals(later.passwordHash())
-                        || !user.rights().equals(later.rights())
+                && (!user.passwordHash().equals(newer.passwordHash())
+                        || !user.rights().equals(newer.rights())
                         || !user.security()
                                 .secondFactor()
                                 .map(SecondFactor::seed)
-                                .equals(later.security().secondFactor().map(SecondFactor::seed))
-                        || user.details().isBlocked() != later.details().isBlocked());
+                                .equals(newer.security().secondFactor().map(SecondFactor::seed))
+                        || user.details().isBlocked() != newer.details().isBlocked());
     }
 
-    private boolean has(Behaviour behaviour) {
-        return backup.applied().level().has(behaviour);
+    private boolean backupSupports(Behaviour behaviour) {
+        return backup.appliedState().level().has(behaviour);
     }
 
     private Stream<User> newerUsers() {
@@ -208,7 +212,7 @@ final class KeyWithdrawals {
     }
 
     /** Returns the student IDs, starting with programs and staff, which need attention first. */
-    private static List<String> studentIds(Stream<User> users) {
+    private static List<String> sortedStudentIds(Stream<User> users) {
         return users.sorted(Comparator.comparing(User::canExpire))
                 .map(User::studentId)
                 .distinct()

@@ -36,7 +36,7 @@ import java.util.Optional;
 public final class NewClusterDatabase {
 
     /** The number of skipped log indexes: more than 100 days at 11,000 entries per second. */
-    public static final long INDEXES_SKIPPED = 100_000_000_000L;
+    public static final long SKIPPED_INDEX_COUNT = 100_000_000_000L;
 
     /** The maximum number of ids skipped for each of users, seats, reservations and waitlist entries. */
     static final int IDS_SKIPPED_MAX = 10_000_000;
@@ -44,30 +44,30 @@ public final class NewClusterDatabase {
     /** At most 1/100 of the remaining ids are skipped, so that repeated restores never exhaust the ids. */
     private static final int SKIPPED_SHARE_DIVISOR = 100;
 
-    private final RocksFolder staged;
-    private long eventsBytes;
+    private final RocksFolder stagingDb;
+    private long outboxBytes;
 
-    NewClusterDatabase(RocksFolder staged) {
-        this.staged = staged;
+    NewClusterDatabase(RocksFolder stagingDb) {
+        this.stagingDb = stagingDb;
     }
 
-    /** Returns how many ids to skip after {@code last}. */
-    static int idsToSkipAfter(int last) {
-        return Math.min(IDS_SKIPPED_MAX, (Integer.MAX_VALUE - last) / SKIPPED_SHARE_DIVISOR);
+    /** Returns how many ids to skip after {@code lastId}. */
+    static int idsToSkipAfter(int lastId) {
+        return Math.min(IDS_SKIPPED_MAX, (Integer.MAX_VALUE - lastId) / SKIPPED_SHARE_DIVISOR);
     }
 
     /** @throws DiskException if the chunk can't be written */
     void addChunk(SnapshotChunk chunk) {
-        RocksBatch batch = staged.batch();
-        new RecordAssembler(staged, this::put).put(batch, chunk.parts());
-        staged.write(batch);
+        RocksBatch batch = stagingDb.batch();
+        new RecordAssembler(stagingDb, this::put).put(batch, chunk.parts());
+        stagingDb.write(batch);
     }
 
     private void put(RocksBatch batch, ColumnFamily family, byte[] key, byte[] record) {
         switch (family) {
             case REQUESTS -> {
                 RequestRecord request = Frame.unwrap(family, key, record, RequestRecord.parser());
-                long index = request.getIndex() + INDEXES_SKIPPED;
+                long index = request.getIndex() + SKIPPED_INDEX_COUNT;
                 batch.put(
                         family,
                         BigEndianKeys.ofIndex(index),
@@ -75,10 +75,10 @@ public final class NewClusterDatabase {
             }
             case EVENTS -> {
                 EventsRecord events = Frame.unwrap(family, key, record, EventsRecord.parser());
-                long index = events.getIndex() + INDEXES_SKIPPED;
-                EventsRecord moved = events.toBuilder().setIndex(index).build();
-                eventsBytes += moved.getSerializedSize() + Frame.HEADER_BYTES;
-                batch.put(family, BigEndianKeys.ofIndex(index), moved);
+                long index = events.getIndex() + SKIPPED_INDEX_COUNT;
+                EventsRecord shiftedEvents = events.toBuilder().setIndex(index).build();
+                outboxBytes += shiftedEvents.getSerializedSize() + Frame.HEADER_BYTES;
+                batch.put(family, BigEndianKeys.ofIndex(index), shiftedEvents);
             }
             case META -> {
                 // Drop pending messages, because the old cluster may have sent them after the backup.
@@ -98,50 +98,52 @@ public final class NewClusterDatabase {
      * @throws CorruptDataException if the state ends at a different entry
      */
     LogBase finish(LogBase expected, ClusterRecord cluster) {
-        AppliedState state = AppliedRecords.read(staged);
+        AppliedState state = AppliedRecords.read(stagingDb);
         LogPosition applied = state.position();
         if (!applied.equals(expected.position())
-                || staged.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
+                || stagingDb.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
             throw new CorruptDataException("the state ends at " + applied + ", expected " + expected.position());
         }
-        RocksBatch batch = staged.batch();
+        RocksBatch batch = stagingDb.batch();
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
         if (state.level().has(Behaviour.CALENDAR_CHANGE_TIMES)) {
             // Calendar apps may have seen changes that are now lost, and accept only entries with a later time stamp.
             Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
             CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
         }
-        staged.get(ColumnFamily.META, MetaKey.APPLIED)
+        stagingDb
+                .get(ColumnFamily.META, MetaKey.APPLIED)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
                 .ifPresent(record ->
-                        batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.encodeFramed(shifted(record))));
-        staged.get(ColumnFamily.META, MetaKey.OUTBOX)
+                        batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.encodeFramed(shift(record))));
+        stagingDb
+                .get(ColumnFamily.META, MetaKey.OUTBOX)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.OUTBOX, record, OutboxRecord.parser()))
-                .ifPresent(record -> batch.put(ColumnFamily.META, MetaKey.OUTBOX, shifted(record)));
-        staged.write(batch);
-        return new LogBase(new LogPosition(applied.term(), applied.index() + INDEXES_SKIPPED), expected.chain());
+                .ifPresent(record -> batch.put(ColumnFamily.META, MetaKey.OUTBOX, shift(record)));
+        stagingDb.write(batch);
+        return new LogBase(new LogPosition(applied.term(), applied.index() + SKIPPED_INDEX_COUNT), expected.chain());
     }
 
     // Shifts the index and the last ids. Modifies the stored record rather than its decoded form, so that fields of
     // later releases are preserved.
-    private static AppliedRecord shifted(AppliedRecord applied) {
+    private static AppliedRecord shift(AppliedRecord applied) {
         return applied.toBuilder()
-                .setIndex(applied.getIndex() + INDEXES_SKIPPED)
-                .setLastUserId(shifted(applied.getLastUserId()))
-                .setLastSeatId(shifted(applied.getLastSeatId()))
-                .setLastReservationId(shifted(applied.getLastReservationId()))
-                .setLastWaitlistId(shifted(applied.getLastWaitlistId()))
+                .setIndex(applied.getIndex() + SKIPPED_INDEX_COUNT)
+                .setLastUserId(shift(applied.getLastUserId()))
+                .setLastSeatId(shift(applied.getLastSeatId()))
+                .setLastReservationId(shift(applied.getLastReservationId()))
+                .setLastWaitlistId(shift(applied.getLastWaitlistId()))
                 .build();
     }
 
-    private static int shifted(int last) {
-        return last + idsToSkipAfter(last);
+    private static int shift(int lastId) {
+        return lastId + idsToSkipAfter(lastId);
     }
 
-    private OutboxRecord shifted(OutboxRecord outbox) {
+    private OutboxRecord shift(OutboxRecord outbox) {
         return outbox.toBuilder()
-                .setCompleteAfter(outbox.getCompleteAfter() + INDEXES_SKIPPED)
-                .setBytes(eventsBytes)
+                .setCompleteAfter(outbox.getCompleteAfter() + SKIPPED_INDEX_COUNT)
+                .setBytes(outboxBytes)
                 .build();
     }
 }

@@ -32,11 +32,11 @@ public final class PostBackupErasures {
     private static final String PENDING_FILE = "erase-again";
 
     private final int lastUserNumber;
-    private final SortedSet<Integer> unerased;
+    private final SortedSet<Integer> unerasedUserIds;
 
-    private PostBackupErasures(int lastUserNumber, SortedSet<Integer> unerased) {
+    private PostBackupErasures(int lastUserNumber, SortedSet<Integer> unerasedUserIds) {
         this.lastUserNumber = lastUserNumber;
-        this.unerased = unerased;
+        this.unerasedUserIds = unerasedUserIds;
     }
 
     /**
@@ -53,11 +53,11 @@ public final class PostBackupErasures {
         }
         return readFolder(dataDir, folder -> {
             AppliedState applied = AppliedRecords.read(folder);
-            boolean isSameCluster = StoppedNodeSummary.cluster(folder)
+            boolean isSameCluster = StoppedNodeSummary.readClusterRecord(folder)
                     .filter(cluster -> cluster.getClusterId().equals(backup.clusterId()))
                     .isPresent();
             return isSameCluster && applied.position().index() >= backup.base().index()
-                    ? Optional.of(new PostBackupErasures(applied.lastIds().user(), unerased(folder)))
+                    ? Optional.of(new PostBackupErasures(applied.lastIds().user(), readUnerasedUserIds(folder)))
                     : Optional.empty();
         });
     }
@@ -75,8 +75,8 @@ public final class PostBackupErasures {
         });
     }
 
-    private static SortedSet<Integer> unerased(RocksFolder folder) {
-        return CredentialState.users(folder).values().stream()
+    private static SortedSet<Integer> readUnerasedUserIds(RocksFolder folder) {
+        return CredentialState.readUsers(folder).values().stream()
                 .filter(user -> !user.isErased())
                 .map(User::number)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -85,21 +85,21 @@ public final class PostBackupErasures {
     /**
      * Writes the list of accounts that must be erased again to a restored folder, and returns the number of accounts.
      */
-    public int writePending(Path restored) {
-        List<String> numbers = readFolder(restored, PostBackupErasures::unerased).stream()
-                .filter(number -> number <= lastUserNumber && !unerased.contains(number))
+    public int writePending(Path restoredFolder) {
+        List<String> numbers = readFolder(restoredFolder, PostBackupErasures::readUnerasedUserIds).stream()
+                .filter(number -> number <= lastUserNumber && !unerasedUserIds.contains(number))
                 .map(Object::toString)
                 .toList();
         if (!numbers.isEmpty()) {
-            Path file = restored.resolve(PENDING_FILE);
+            Path file = restoredFolder.resolve(PENDING_FILE);
             FolderFiles.move(FolderFiles.writeTemporary(file, String.join("\n", numbers) + "\n"), file);
-            FolderFiles.syncFolder(restored);
+            FolderFiles.syncFolder(restoredFolder);
         }
         return numbers.size();
     }
 
     /** Returns the accounts that the cluster must still erase again. */
-    public static List<UserId> pending(Path dataDir) {
+    public static List<UserId> readPending(Path dataDir) {
         try {
             return Files.readAllLines(dataDir.resolve(PENDING_FILE)).stream()
                     .map(line -> new UserId(Integer.parseInt(line)))

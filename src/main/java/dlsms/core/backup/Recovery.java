@@ -47,7 +47,7 @@ public final class Recovery {
      * alongside the old one and replaces it at the end, so after a crash the folder has either the old or the new data.
      *
      * @param expected contents that the folder must still have
-     * @param cluster id of the new cluster
+     * @param clusterId id of the new cluster
      * @param members members of the new cluster
      * @param applier applies the whole log to the state in a copy of the database
      * @return the new cluster's applied state, which skips the ids and indexes that lost nodes may have used
@@ -56,20 +56,20 @@ public final class Recovery {
     public static AppliedState recoverAsLeader(
             Path dataDir,
             StoppedNodeSummary expected,
-            String cluster,
+            String clusterId,
             Membership members,
             Consumer<RocksDatabase> applier) {
         return FolderLock.withLock(dataDir, () -> {
             LiveFolder folders = LiveFolder.inspect(dataDir);
-            requireSame(dataDir, expected, StoppedNodeSummary.read(folders));
+            requireUnchanged(dataDir, expected, StoppedNodeSummary.read(folders));
             Path copy = dataDir.resolve(COPY_FOLDER);
             FolderFiles.delete(copy);
             FolderFiles.discard(folders.staged());
-            copy(folders.live(), copy.resolve("db"));
+            copyDatabase(folders.live(), copy.resolve("db"));
             AppliedState applied;
             try (var database = new RocksDatabase(copy, new NodeId(expected.node()))) {
                 applier.accept(database);
-                applied = stage(folders.staged(), database, cluster, members);
+                applied = stageNewDatabase(folders.staged(), database, clusterId, members);
             }
             folders.switchOver();
             folders.deleteLeftovers();
@@ -77,15 +77,15 @@ public final class Recovery {
         });
     }
 
-    private static void requireSame(Path dataDir, StoppedNodeSummary expected, StoppedNodeSummary found) {
-        if (!found.equals(expected)) {
+    private static void requireUnchanged(Path dataDir, StoppedNodeSummary expected, StoppedNodeSummary actual) {
+        if (!actual.equals(expected)) {
             throw new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile: its log ends at "
-                    + found.last() + " now, not at " + expected.last());
+                    + actual.lastPosition() + " now, not at " + expected.lastPosition());
         }
     }
 
     // Copies a database. RocksDB's table files never change once they are written, so they are hard-linked.
-    private static void copy(Path from, Path to) {
+    private static void copyDatabase(Path from, Path to) {
         try {
             Files.createDirectories(to);
             for (Path file : FolderFiles.list(from)) {
@@ -101,18 +101,19 @@ public final class Recovery {
         }
     }
 
-    private static AppliedState stage(Path folder, RocksDatabase database, String cluster, Membership members) {
+    private static AppliedState stageNewDatabase(
+            Path folder, RocksDatabase database, String clusterId, Membership members) {
         try (SnapshotReader reader = new RocksSnapshots(database).open();
                 RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
             var successor = new NewClusterDatabase(staged);
-            long number = 0;
-            for (Optional<byte[]> chunk = reader.chunk(0); chunk.isPresent(); chunk = reader.chunk(number)) {
+            long chunkNumber = 0;
+            for (Optional<byte[]> chunk = reader.chunk(0); chunk.isPresent(); chunk = reader.chunk(chunkNumber)) {
                 successor.addChunk(SnapshotChunk.decode(chunk.get()));
-                number += 1;
+                chunkNumber += 1;
             }
-            ClusterRecord before =
-                    database.withFolder(StoppedNodeSummary::cluster).orElseThrow();
-            LogBase base = successor.finish(reader.meta().base(), withClusterId(before, cluster));
+            ClusterRecord oldCluster =
+                    database.withFolder(StoppedNodeSummary::readClusterRecord).orElseThrow();
+            LogBase base = successor.finish(reader.meta().base(), withClusterId(oldCluster, clusterId));
             HardState stored = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
                     .map(MetaRecords::decodeHardState)
                     .orElse(HardState.INITIAL);
@@ -132,22 +133,22 @@ public final class Recovery {
      * Lets this node join the new cluster, whose leader will send it the whole state. Until then it keeps its data. It
      * can't lead with its own log, because the members in that log belong to the old cluster.
      */
-    public static void recoverAsFollower(Path dataDir, StoppedNodeSummary expected, String cluster) {
+    public static void recoverAsFollower(Path dataDir, StoppedNodeSummary expected, String clusterId) {
         try (var database = new RocksDatabase(dataDir, new NodeId(expected.node()))) {
-            ClusterRecord before = database.withFolder(StoppedNodeSummary::cluster)
+            ClusterRecord oldCluster = database.withFolder(StoppedNodeSummary::readClusterRecord)
                     .filter(record -> expected.cluster().equals(Optional.of(record.getClusterId())))
                     .orElseThrow(
                             () -> new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile"));
             RocksBatch batch = database.batch();
-            batch.put(ColumnFamily.META, MetaKey.CLUSTER, withClusterId(before, cluster));
+            batch.put(ColumnFamily.META, MetaKey.CLUSTER, withClusterId(oldCluster, clusterId));
             database.writeSynced(batch);
         }
     }
 
-    private static ClusterRecord withClusterId(ClusterRecord before, String cluster) {
-        return before.toBuilder()
-                .addFormerClusterIds(before.getClusterId())
-                .setClusterId(cluster)
+    private static ClusterRecord withClusterId(ClusterRecord oldCluster, String clusterId) {
+        return oldCluster.toBuilder()
+                .addFormerClusterIds(oldCluster.getClusterId())
+                .setClusterId(clusterId)
                 .build();
     }
 }

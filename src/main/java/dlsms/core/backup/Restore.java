@@ -69,32 +69,37 @@ public final class Restore {
      * The changes of access that a restore causes. Accounts are identified by their student IDs.
      *
      * @param isComplete whether a newer state of the same cluster was available; if not, the lists may lack entries
-     * @param withdrawn the accounts whose keys were withdrawn
-     * @param missing the accounts that were created after the backup
-     * @param reverted the accounts whose password, second factor, rights or block changed after the backup
-     * @param webhooks the names of the webhooks that were disabled
+     * @param withdrawnAccounts the accounts whose keys were withdrawn
+     * @param missingAccounts the accounts that were created after the backup
+     * @param revertedAccounts the accounts whose password, second factor, rights or block changed after the backup
+     * @param disabledWebhooks the names of the webhooks that were disabled
      */
     public record AccessChanges(
             boolean isComplete,
-            List<String> withdrawn,
-            List<String> missing,
-            List<String> reverted,
-            List<String> webhooks) {}
+            List<String> withdrawnAccounts,
+            List<String> missingAccounts,
+            List<String> revertedAccounts,
+            List<String> disabledWebhooks) {}
 
     /**
      * The result of a restore.
      *
      * @param backup description of the backup
-     * @param cluster id of the new cluster
-     * @param disk the folder's new disk id
-     * @param applied the new cluster's applied state, which skips the ids and indexes that the old cluster may have
-     *     used
+     * @param clusterId id of the new cluster
+     * @param diskId the folder's new disk id
+     * @param appliedState the new cluster's applied state, which skips the ids and indexes that the old cluster may
+     *     have used
      */
     public record Summary(
-            BackupInfo backup, String cluster, long disk, AppliedState applied, AccessChanges accessChanges) {
+            BackupInfo backup, String clusterId, long diskId, AppliedState appliedState, AccessChanges accessChanges) {
 
-        public Summary(BackupInfo backup, String cluster, long disk, AppliedState applied) {
-            this(backup, cluster, disk, applied, new AccessChanges(false, List.of(), List.of(), List.of(), List.of()));
+        public Summary(BackupInfo backup, String clusterId, long diskId, AppliedState appliedState) {
+            this(
+                    backup,
+                    clusterId,
+                    diskId,
+                    appliedState,
+                    new AccessChanges(false, List.of(), List.of(), List.of(), List.of()));
         }
     }
 
@@ -113,16 +118,17 @@ public final class Restore {
 
     /** Like {@link #into(Target, InputStream)}, but also withdraws keys. */
     public static Summary into(Target target, InputStream backup, KeyOptions keyOptions) {
-        List<CredentialState> newer = keyOptions.newerFolders().stream()
-                .map(Restore::credentials)
+        List<CredentialState> newerStates = keyOptions.newerFolders().stream()
+                .map(Restore::readCredentials)
                 .flatMap(Optional::stream)
                 .toList();
         return FolderLock.withLock(
                 target.dataDir(),
-                () -> replace(target, folder -> stage(folder, target, backup, newer, keyOptions.withdrawAll())));
+                () -> replaceData(
+                        target, folder -> stageBackup(folder, target, backup, newerStates, keyOptions.withdrawAll())));
     }
 
-    private static Optional<CredentialState> credentials(Path dataDir) {
+    private static Optional<CredentialState> readCredentials(Path dataDir) {
         try {
             return Optional.of(dataDir)
                     .filter(LiveFolder::hasData)
@@ -132,7 +138,7 @@ public final class Restore {
         }
     }
 
-    private static Summary replace(Target target, Function<Path, Summary> staging) {
+    private static Summary replaceData(Target target, Function<Path, Summary> staging) {
         Path dataDir = target.dataDir();
         if (!target.overwrite() && LiveFolder.hasData(dataDir)) {
             throw new WrongDataFolderException("data folder " + dataDir + " holds data already");
@@ -151,42 +157,44 @@ public final class Restore {
         }
     }
 
-    private static Summary stage(
-            Path folder, Target target, InputStream backup, List<CredentialState> newer, boolean renew) {
+    private static Summary stageBackup(
+            Path folder, Target target, InputStream backup, List<CredentialState> newerStates, boolean renewSecrets) {
         var reader = new BackupReader(backup);
         BackupInfo info = reader.info();
         try (RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
             var successor = new NewClusterDatabase(staged);
             reader.read(successor::addChunk);
-            CredentialState old = CredentialState.read(staged);
+            CredentialState backupState = CredentialState.read(staged);
             Instant now = Instant.now();
-            ClusterRecord cluster = newClusterRecord(old, renew, now);
+            ClusterRecord cluster = newClusterRecord(backupState, renewSecrets, now);
             LogBase base = successor.finish(info.base(), cluster);
-            List<CredentialState> descendants =
-                    newer.stream().filter(state -> state.descendsFrom(old)).toList();
-            AccessChanges accessChanges = new KeyWithdrawals(old, descendants, renew, now).writeTo(staged);
+            List<CredentialState> descendants = newerStates.stream()
+                    .filter(state -> state.descendsFrom(backupState))
+                    .toList();
+            AccessChanges accessChanges =
+                    new KeyWithdrawals(backupState, descendants, renewSecrets, now).writeTo(staged);
             long disk = RocksDatabase.newDiskId();
-            metadata(target, base, disk).writeTo(staged);
+            createMetadata(target, base, disk).writeTo(staged);
             staged.flush();
             return new Summary(info, cluster.getClusterId(), disk, AppliedRecords.read(staged), accessChanges);
         }
     }
 
-    private static ClusterRecord newClusterRecord(CredentialState old, boolean renew, Instant now) {
+    private static ClusterRecord newClusterRecord(CredentialState backupState, boolean renewSecrets, Instant now) {
         var cluster = ClusterRecord.newBuilder()
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
-                .setFirstClusterId(ValueCodec.decode(old.cluster()).firstId());
+                .setFirstClusterId(ValueCodec.decode(backupState.cluster()).firstId());
         // Don't keep the secret of a level 0 backup: it has no keys, and can't record the withdrawal of later keys.
-        if (renew || !old.applied().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
+        if (renewSecrets || !backupState.appliedState().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }
-        cluster.addAllPredecessors(old.cluster().getPredecessorsList())
+        cluster.addAllPredecessors(backupState.cluster().getPredecessorsList())
                 .addPredecessors(PredecessorRecord.newBuilder()
-                        .setTokenSecret(old.cluster().getTokenSecret())
-                        .setLastUserId(old.applied().lastIds().user())
+                        .setTokenSecret(backupState.cluster().getTokenSecret())
+                        .setLastUserId(backupState.appliedState().lastIds().user())
                         .setRestored(Micros.of(now))
-                        .setIndex(old.applied().position().index()));
+                        .setIndex(backupState.appliedState().position().index()));
         if (cluster.getPredecessorsCount() > PREDECESSORS_MAX) {
             cluster.removePredecessors(1); // keep the first secret, which push subscriptions depend on
         }
@@ -199,7 +207,7 @@ public final class Restore {
         return secret;
     }
 
-    private static NodeMetadata metadata(Target target, LogBase base, long disk) {
+    private static NodeMetadata createMetadata(Target target, LogBase base, long disk) {
         var self = new Member(target.self(), target.address(), Member.Role.VOTER, disk);
         return new NodeMetadata(
                 Optional.of(target.self().value()),

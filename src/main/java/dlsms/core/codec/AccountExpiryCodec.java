@@ -17,16 +17,17 @@ final class AccountExpiryCodec {
         switch (command) {
             case AccountCommand.SetUnusedMonths(int months) -> target.setSetUnusedMonths(months);
             case AccountCommand.NoteUse(List<UserId> users) ->
-                target.setNoteUse(NoteUse.newBuilder().addAllUserIds(ids(users)));
+                target.setNoteUse(NoteUse.newBuilder().addAllUserIds(encodeUsers(users)));
             case AccountCommand.EndAccounts(List<UserId> users, int days) ->
-                target.setEndAccounts(
-                        EndAccounts.newBuilder().addAllUserIds(ids(users)).setDays(days));
+                target.setEndAccounts(EndAccounts.newBuilder()
+                        .addAllUserIds(encodeUsers(users))
+                        .setDays(days));
             case AccountCommand.ReviewAccounts(List<UserId> users) ->
-                target.setReviewAccounts(ReviewAccounts.newBuilder().addAllUserIds(ids(users)));
+                target.setReviewAccounts(ReviewAccounts.newBuilder().addAllUserIds(encodeUsers(users)));
         }
     }
 
-    private static List<Integer> ids(List<UserId> users) {
+    private static List<Integer> encodeUsers(List<UserId> users) {
         return users.stream().map(UserId::value).toList();
     }
 

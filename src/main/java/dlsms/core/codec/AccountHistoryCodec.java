@@ -111,24 +111,27 @@ final class AccountHistoryCodec {
                 .setMonday(usage.firstDay().toEpochDay())
                 .setMinutes(usage.unattributed().minutes())
                 .setReservations(usage.unattributed().reservations())
-                .addAllAreas(areas(usage))
+                .addAllAreas(convertAreas(usage))
                 .build();
     }
 
     private static PeriodUsage decode(WeekUse week) {
         var unattributed = new PeriodUsage.Amount(week.getMinutes(), week.getReservations());
         return new PeriodUsage(
-                QuotaPeriod.WEEK, LocalDate.ofEpochDay(week.getMonday()), unattributed, areas(week.getAreasList()));
+                QuotaPeriod.WEEK,
+                LocalDate.ofEpochDay(week.getMonday()),
+                unattributed,
+                convertAreas(week.getAreasList()));
     }
 
     private static dlsms.wire.command.PeriodUse encode(PeriodUsage usage) {
         return dlsms.wire.command.PeriodUse.newBuilder()
                 .setFirstDay(usage.firstDay().toEpochDay())
-                .addAllAreas(areas(usage))
+                .addAllAreas(convertAreas(usage))
                 .build();
     }
 
-    private static List<AreaUse> areas(PeriodUsage usage) {
+    private static List<AreaUse> convertAreas(PeriodUsage usage) {
         return usage.areas().entrySet().stream()
                 .map(each -> AreaUse.newBuilder()
                         .setBranch(each.getKey().branch())
@@ -194,10 +197,10 @@ final class AccountHistoryCodec {
                 period,
                 LocalDate.ofEpochDay(record.getFirstDay()),
                 PeriodUsage.Amount.NONE,
-                areas(record.getAreasList()));
+                convertAreas(record.getAreasList()));
     }
 
-    private static SortedMap<Scope, PeriodUsage.Amount> areas(List<AreaUse> records) {
+    private static SortedMap<Scope, PeriodUsage.Amount> convertAreas(List<AreaUse> records) {
         var areas = new TreeMap<Scope, PeriodUsage.Amount>();
         records.forEach(each -> areas.put(
                 new Scope(each.getBranch(), each.getArea()),

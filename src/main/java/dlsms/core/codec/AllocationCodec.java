@@ -32,18 +32,20 @@ final class AllocationCodec {
                 .setRounds(draw.rounds())
                 .setArchived(allocation.archived());
         draw.freeze()
-                .ifPresent(freeze ->
-                        stored.setFreeze(dated(freeze.time(), freeze.sha256())).setTickets(freeze.tickets()));
+                .ifPresent(freeze -> stored.setFreeze(encodeDated(freeze.time(), freeze.sha256()))
+                        .setTickets(freeze.tickets()));
         draw.entries()
-                .forEach(entry -> stored.addEntries(
-                        dated(entry.time(), entry.number()).setUserId(entry.by().value())));
-        draw.drawn().ifPresent(drawn -> stored.setDrawn(dated(drawn.time(), drawn.number())));
+                .forEach(entry -> stored.addEntries(encodeDated(entry.time(), entry.number())
+                        .setUserId(entry.by().value())));
+        draw.drawn().ifPresent(drawn -> stored.setDrawn(encodeDated(drawn.time(), drawn.number())));
         allocation.changes().forEach(change -> stored.addChanges(encode(change)));
-        allocation.cancelled().ifPresent(cancelled -> stored.setCancelled(dated(cancelled.time(), cancelled.reason())));
+        allocation
+                .cancelled()
+                .ifPresent(cancelled -> stored.setCancelled(encodeDated(cancelled.time(), cancelled.reason())));
         return stored.build();
     }
 
-    private static StoredAllocation.Dated.Builder dated(Instant time, String text) {
+    private static StoredAllocation.Dated.Builder encodeDated(Instant time, String text) {
         return StoredAllocation.Dated.newBuilder().setTime(Micros.of(time)).setText(text);
     }
 
@@ -59,24 +61,25 @@ final class AllocationCodec {
     static Allocation decode(StoredAllocation stored) {
         var draw = new DrawProgress(
                 optionalIf(stored.hasFreeze(), stored.getFreeze())
-                        .map(freeze -> new DrawProgress.Freeze(time(freeze), freeze.getText(), stored.getTickets())),
+                        .map(freeze ->
+                                new DrawProgress.Freeze(decodeTime(freeze), freeze.getText(), stored.getTickets())),
                 stored.getEntriesList().stream()
-                        .map(entry ->
-                                new DrawProgress.Entry(new UserId(entry.getUserId()), entry.getText(), time(entry)))
+                        .map(entry -> new DrawProgress.Entry(
+                                new UserId(entry.getUserId()), entry.getText(), decodeTime(entry)))
                         .toList(),
                 stored.getMismatches(),
                 optionalIf(stored.hasDrawn(), stored.getDrawn())
-                        .map(drawn -> new DrawProgress.Drawn(drawn.getText(), time(drawn))),
+                        .map(drawn -> new DrawProgress.Drawn(drawn.getText(), decodeTime(drawn))),
                 stored.getRounds());
         return new Allocation(
                 stored.getId(),
                 decode(stored.getTerms()),
-                LoanCodec.slot(stored.getStart(), stored.getEnd()),
+                LoanCodec.decodeSlot(stored.getStart(), stored.getEnd()),
                 Micros.toInstant(stored.getAnnounced()),
                 draw,
                 stored.getChangesList().stream().map(AllocationCodec::decode).toList(),
                 optionalIf(stored.hasCancelled(), stored.getCancelled())
-                        .map(each -> new Allocation.Cancellation(time(each), each.getText())),
+                        .map(each -> new Allocation.Cancellation(decodeTime(each), each.getText())),
                 stored.getArchived());
     }
 
@@ -84,7 +87,7 @@ final class AllocationCodec {
         return isPresent ? Optional.of(value) : Optional.empty();
     }
 
-    private static Instant time(StoredAllocation.Dated dated) {
+    private static Instant decodeTime(StoredAllocation.Dated dated) {
         return Micros.toInstant(dated.getTime());
     }
 

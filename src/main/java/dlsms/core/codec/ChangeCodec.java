@@ -69,12 +69,12 @@ public final class ChangeCodec {
     public static Message recordAfter(Event event) {
         return switch (event.getKindCase()) {
             case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
-            case CHANGED -> only(event.getChanged().getAfter());
+            case CHANGED -> unwrapRecord(event.getChanged().getAfter());
             default -> (Message) event.getField(event.getOneofFieldDescriptor(KIND_ONEOF));
         };
     }
 
-    private static Message only(Message message) {
+    private static Message unwrapRecord(Message message) {
         return (Message) message.getAllFields().values().stream()
                 .findFirst()
                 .orElseThrow(() -> new CorruptDataException("an event in the outbox is about no known record"));
@@ -87,12 +87,12 @@ public final class ChangeCodec {
         }
         RecordChange change = event.getChanged();
         return new Changed(
-                cause(change.getCause()),
+                parseCause(change.getCause()),
                 change.hasBefore() ? Optional.of(RecordCodec.decode(change.getBefore())) : Optional.empty(),
                 change.hasAfter() ? Optional.of(RecordCodec.decode(change.getAfter())) : Optional.empty());
     }
 
-    private static Cause cause(String name) {
+    private static Cause parseCause(String name) {
         return Arrays.stream(Cause.values())
                 .filter(cause -> cause.name().equals(name))
                 .findFirst()

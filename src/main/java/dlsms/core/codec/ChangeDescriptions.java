@@ -34,18 +34,18 @@ final class ChangeDescriptions {
                 .add("power", change.power())
                 .add("monitor", change.monitor())
                 .add("closed", change.maintenance())
-                .add(change.features(), SeatFeature::field)
-                .add(change.quantities(), SeatQuantity::field)
+                .add(change.features(), SeatFeature::fieldName)
+                .add(change.quantities(), SeatQuantity::fieldName)
                 .add("closing", change.closing().map(ChangeDescriptions::describeClosure))
                 .add("position", change.position().map(at -> at.x() + "/" + at.y()))
                 .add("retired", change.retired())
                 .add("area", change.area())
-                .add(change.texts(), SeatText::field)
-                .text();
+                .add(change.texts(), SeatText::fieldName)
+                .join();
     }
 
-    private static String describeClosure(SeatDetails.Closure closing) {
-        Slot slot = closing.slot();
+    private static String describeClosure(SeatDetails.Closure closure) {
+        Slot slot = closure.slot();
         return slot.end().isAfter(slot.start()) ? "from " + slot.start() + " to " + slot.end() : "";
     }
 
@@ -53,8 +53,8 @@ final class ChangeDescriptions {
         return new ChangeDescriptions()
                 .add("name", change.name())
                 .add("role", change.role())
-                .add(change.texts(), ProfileField::field)
-                .add(change.flags(), AccountFlag::field)
+                .add(change.texts(), ProfileField::fieldName)
+                .add(change.flags(), AccountFlag::fieldName)
                 .add("forgive no-shows", change.forgive() ? Optional.of(true) : Optional.empty())
                 .add(
                         "staff in",
@@ -66,10 +66,10 @@ final class ChangeDescriptions {
                         "as",
                         change.assignment()
                                 .filter(assignment -> assignment.needsStaffRoles())
-                                .map(assignment -> assignment.role().field()))
+                                .map(assignment -> assignment.role().externalName()))
                 .add("student ID", change.studentId())
                 .add("unlink", change.unlink() ? Optional.of(true) : Optional.empty())
-                .text();
+                .join();
     }
 
     static String of(PlaceDetails.Change change) {
@@ -81,15 +81,15 @@ final class ChangeDescriptions {
                 .add("floor", change.floor())
                 .add("contact", change.contact())
                 .add("plan", change.plan().map(shapes -> "with " + shapes.size() + " shapes"))
-                .add(library, LibraryDetail::field)
-                .text();
+                .add(library, LibraryDetail::fieldName)
+                .join();
     }
 
     static String ofDays(Map<LocalDate, SpecialDay> days) {
         var texts = new ChangeDescriptions();
         days.forEach((day, hours) ->
                 texts.add(day.toString(), Optional.of(hours.open().isEmpty() ? "closed" : hours.open())));
-        return texts.text();
+        return texts.join();
     }
 
     private <K> ChangeDescriptions add(Map<K, ?> values, Function<K, String> name) {
@@ -103,7 +103,7 @@ final class ChangeDescriptions {
         return this;
     }
 
-    private String text() {
+    private String join() {
         return parts.isEmpty() ? "nothing" : String.join(", ", parts);
     }
 }

@@ -53,8 +53,9 @@ public final class CommandCodec {
      */
     public static boolean supports(byte[] command) {
         try {
-            Command known = KNOWN_FIELDS_PARSER.parseFrom(command);
-            return known.getBodyCase() != Command.BodyCase.BODY_NOT_SET && known.getSerializedSize() == command.length;
+            Command knownFields = KNOWN_FIELDS_PARSER.parseFrom(command);
+            return knownFields.getBodyCase() != Command.BodyCase.BODY_NOT_SET
+                    && knownFields.getSerializedSize() == command.length;
         } catch (InvalidProtocolBufferException e) {
             return false;
         }

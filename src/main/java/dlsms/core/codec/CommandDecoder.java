@@ -26,148 +26,154 @@ import java.util.function.Function;
 final class CommandDecoder {
 
     private static final Map<BodyCase, Function<Command, LibraryCommand>> DECODERS = requireComplete(Map.ofEntries(
-            body(
+            decoderEntry(
                     BodyCase.FOUND,
                     command -> new LibraryCommand.InitializeCluster(ValueCodec.decode(command.getFound()))),
-            body(BodyCase.REGISTER, command -> UserCodec.decode(command.getRegister())),
-            body(BodyCase.ADD_SEAT, command -> SeatCodec.decode(command.getAddSeat())),
-            body(BodyCase.RESERVE, command -> ReservationCodec.decode(command.getReserve())),
-            body(
+            decoderEntry(BodyCase.REGISTER, command -> UserCodec.decode(command.getRegister())),
+            decoderEntry(BodyCase.ADD_SEAT, command -> SeatCodec.decode(command.getAddSeat())),
+            decoderEntry(BodyCase.RESERVE, command -> ReservationCodec.decode(command.getReserve())),
+            decoderEntry(
                     BodyCase.CHECK_IN,
                     command -> new LibraryCommand.CheckIn(
                             new ReservationId(command.getCheckIn().getReservationId()),
                             PresenceCodec.decodeProof(command.getCheckIn().getProof()))),
-            body(
+            decoderEntry(
                     BodyCase.CANCEL,
                     command -> new LibraryCommand.Cancel(
                             new ReservationId(command.getCancel().getReservationId()))),
-            body(BodyCase.JOIN_WAITLIST, command -> WaitlistCodec.decode(command.getJoinWaitlist())),
-            body(
+            decoderEntry(BodyCase.JOIN_WAITLIST, command -> WaitlistCodec.decode(command.getJoinWaitlist())),
+            decoderEntry(
                     BodyCase.LEAVE_WAITLIST,
                     command -> new LibraryCommand.LeaveWaitlist(
                             new WaitlistId(command.getLeaveWaitlist().getWaitlistId()))),
-            body(
+            decoderEntry(
                     BodyCase.NOTIFY,
                     command -> new LibraryCommand.Notify(
                             new SeatId(command.getNotify().getSeatId()),
                             command.getNotify().getMessage())),
-            body(
+            decoderEntry(
                     BodyCase.OPERATION,
                     command -> new LibraryCommand.Operation(
                             command.getOperation().getText(),
                             command.getOperation().getSourceId())),
-            body(BodyCase.TICK, command -> new LibraryCommand.Tick()),
-            body(
+            decoderEntry(BodyCase.TICK, command -> new LibraryCommand.Tick()),
+            decoderEntry(
                     BodyCase.SET_RETENTION,
                     command -> new LibraryCommand.SetRetention(
                             command.getSetRetention().getDays())),
-            body(BodyCase.DROP_HISTORY, command -> new LibraryCommand.DropHistory()),
-            body(
+            decoderEntry(BodyCase.DROP_HISTORY, command -> new LibraryCommand.DropHistory()),
+            decoderEntry(
                     BodyCase.RAISE_LEVEL,
                     command -> new LibraryCommand.RaiseLevel(
                             LevelCodec.decode(command.getRaiseLevel().getLevel()),
                             command.getRaiseLevel().getAsOf())),
-            body(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
-            body(BodyCase.END_SEAT_REPORT, command -> SeatCodec.decode(command.getEndSeatReport())),
-            body(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
-            body(BodyCase.UNDO, command -> ReservationCodec.decode(command.getUndo())),
-            body(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
-            body(BodyCase.RESERVE_ANY, command -> SeatCriteriaCodec.decode(command.getReserveAny())),
-            body(BodyCase.ENTER_DRAW, command -> SeatCriteriaCodec.decode(command.getEnterDraw())),
-            body(BodyCase.LEAVE_DRAW, command -> new DrawCommand.LeaveDraw(command.getLeaveDraw())),
-            body(BodyCase.SERVE_DRAW, command -> new DrawCommand.ServeDraw(command.getServeDraw())),
-            body(BodyCase.RESERVE_SEVERAL, command -> ReservationCodec.decode(command.getReserveSeveral())),
-            body(
+            decoderEntry(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
+            decoderEntry(BodyCase.END_SEAT_REPORT, command -> SeatCodec.decode(command.getEndSeatReport())),
+            decoderEntry(BodyCase.REPORT_PROBLEM, command -> ReservationCodec.decode(command.getReportProblem())),
+            decoderEntry(BodyCase.UNDO, command -> ReservationCodec.decode(command.getUndo())),
+            decoderEntry(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
+            decoderEntry(BodyCase.RESERVE_ANY, command -> SeatCriteriaCodec.decode(command.getReserveAny())),
+            decoderEntry(BodyCase.ENTER_DRAW, command -> SeatCriteriaCodec.decode(command.getEnterDraw())),
+            decoderEntry(BodyCase.LEAVE_DRAW, command -> new DrawCommand.LeaveDraw(command.getLeaveDraw())),
+            decoderEntry(BodyCase.SERVE_DRAW, command -> new DrawCommand.ServeDraw(command.getServeDraw())),
+            decoderEntry(BodyCase.RESERVE_SEVERAL, command -> ReservationCodec.decode(command.getReserveSeveral())),
+            decoderEntry(
                     BodyCase.SET_TIME_BACK,
                     command -> new LibraryCommand.SetTimeBack(
                             Micros.toInstant(command.getSetTimeBack().getNow()))),
-            body(BodyCase.SIT_DOWN, command -> ReservationCodec.decode(command.getSitDown())),
-            body(
+            decoderEntry(BodyCase.SIT_DOWN, command -> ReservationCodec.decode(command.getSitDown())),
+            decoderEntry(
                     BodyCase.STEP_AWAY,
                     command -> new LibraryCommand.StepAway(
                             new ReservationId(command.getStepAway().getReservationId()))),
-            body(
+            decoderEntry(
                     BodyCase.END,
                     command -> new LibraryCommand.End(
                             new ReservationId(command.getEnd().getReservationId()))),
-            body(BodyCase.CHANGE_SEAT, command -> SeatCodec.decode(command.getChangeSeat())),
-            body(BodyCase.IMPORT_SEATS, command -> SeatCodec.decode(command.getImportSeats())),
-            body(
+            decoderEntry(BodyCase.CHANGE_SEAT, command -> SeatCodec.decode(command.getChangeSeat())),
+            decoderEntry(BodyCase.IMPORT_SEATS, command -> SeatCodec.decode(command.getImportSeats())),
+            decoderEntry(
                     BodyCase.ERASE_USER,
                     command -> new LibraryCommand.EraseUser(
                             new UserId(command.getEraseUser().getUserId()))),
-            body(
+            decoderEntry(
                     BodyCase.SIGN_OUT,
                     command -> new LibraryCommand.SignOut(
                             new UserId(command.getSignOut().getUserId()))),
-            body(BodyCase.SET_CODE, command -> UserCodec.decode(command.getSetCode())),
-            body(BodyCase.IMPORT_USERS, command -> UserCodec.decode(command.getImportUsers())),
-            body(
+            decoderEntry(BodyCase.SET_CODE, command -> UserCodec.decode(command.getSetCode())),
+            decoderEntry(BodyCase.IMPORT_USERS, command -> UserCodec.decode(command.getImportUsers())),
+            decoderEntry(
                     BodyCase.SET_PASSWORD,
                     command -> new LibraryCommand.SetPassword(
                             new UserId(command.getSetPassword().getUserId()),
                             command.getSetPassword().getPasswordHash(),
                             command.getSetPassword().getProof())),
-            body(BodyCase.SET_TEXTS, command -> CustomTextCodec.decode(command.getSetTexts())),
-            body(BodyCase.SET_PICTURE, command -> PictureCodec.decode(command.getSetPicture())),
-            body(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
-            body(BodyCase.SET_BOOKING_RULES, command -> setRules(PlaceCodec.decode(command.getSetBookingRules()))),
-            body(BodyCase.CHANGE_USER, command -> UserCodec.decode(command.getChangeUser())),
-            body(BodyCase.SET_OPENING_HOURS, command -> HoursCodec.decode(command.getSetOpeningHours())),
-            body(
+            decoderEntry(BodyCase.SET_TEXTS, command -> CustomTextCodec.decode(command.getSetTexts())),
+            decoderEntry(BodyCase.SET_PICTURE, command -> PictureCodec.decode(command.getSetPicture())),
+            decoderEntry(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
+            decoderEntry(
+                    BodyCase.SET_BOOKING_RULES,
+                    command -> toSetBookingRules(PlaceCodec.decode(command.getSetBookingRules()))),
+            decoderEntry(BodyCase.CHANGE_USER, command -> UserCodec.decode(command.getChangeUser())),
+            decoderEntry(BodyCase.SET_OPENING_HOURS, command -> HoursCodec.decode(command.getSetOpeningHours())),
+            decoderEntry(
                     BodyCase.RENEW_TIME_ZONE,
                     command -> new LibraryCommand.RenewTimeZone(HoursCodec.decode(command.getRenewTimeZone()))),
-            body(
+            decoderEntry(
                     BodyCase.KEEP_NAMES,
                     command -> new NameRetentionCommand.KeepNames(
                             command.getKeepNames().getDays())),
-            body(BodyCase.DROP_NAMES, command -> NameRetentionCodec.decode(command.getDropNames())),
-            body(BodyCase.CHOOSE_MESSAGES, command -> UserCodec.decode(command.getChooseMessages())),
-            body(BodyCase.MARK_ADDRESS, command -> UserCodec.decode(command.getMarkAddress())),
-            body(BodyCase.SUBSCRIBE, command -> SubscriptionCodec.decode(command.getSubscribe())),
-            body(BodyCase.LINK_PERSON, command -> UserCodec.decode(command.getLinkPerson())),
-            body(BodyCase.QUEUE_MESSAGES, command -> MessageCodec.decode(command.getQueueMessages())),
-            body(BodyCase.SETTLE_MESSAGES, command -> MessageCodec.decode(command.getSettleMessages())),
-            body(
+            decoderEntry(BodyCase.DROP_NAMES, command -> NameRetentionCodec.decode(command.getDropNames())),
+            decoderEntry(BodyCase.CHOOSE_MESSAGES, command -> UserCodec.decode(command.getChooseMessages())),
+            decoderEntry(BodyCase.MARK_ADDRESS, command -> UserCodec.decode(command.getMarkAddress())),
+            decoderEntry(BodyCase.SUBSCRIBE, command -> SubscriptionCodec.decode(command.getSubscribe())),
+            decoderEntry(BodyCase.LINK_PERSON, command -> UserCodec.decode(command.getLinkPerson())),
+            decoderEntry(BodyCase.QUEUE_MESSAGES, command -> MessageCodec.decode(command.getQueueMessages())),
+            decoderEntry(BodyCase.SETTLE_MESSAGES, command -> MessageCodec.decode(command.getSettleMessages())),
+            decoderEntry(
                     BodyCase.SET_WEBHOOK,
                     command -> new MessagingCommand.SetWebhook(MessageCodec.decode(command.getSetWebhook()))),
-            body(
+            decoderEntry(
                     BodyCase.REMOVE_WEBHOOK,
                     command -> new MessagingCommand.RemoveWebhook(
                             command.getRemoveWebhook().getName())),
-            body(BodyCase.ARRIVE, command -> PresenceCodec.decode(command.getArrive())),
-            body(BodyCase.PASS_GATE, command -> PresenceCodec.decode(command.getPassGate())),
-            body(BodyCase.REPORT_EMPTY, command -> PresenceCodec.decode(command.getReportEmpty())),
-            body(
+            decoderEntry(BodyCase.ARRIVE, command -> PresenceCodec.decode(command.getArrive())),
+            decoderEntry(BodyCase.PASS_GATE, command -> PresenceCodec.decode(command.getPassGate())),
+            decoderEntry(BodyCase.REPORT_EMPTY, command -> PresenceCodec.decode(command.getReportEmpty())),
+            decoderEntry(
                     BodyCase.SEE_SCREEN,
                     command -> new PresenceCommand.SeeScreen(PresenceCodec.decode(command.getSeeScreen()))),
-            body(
+            decoderEntry(
                     BodyCase.SUSPEND_PRESENCE,
                     command -> new PresenceCommand.SuspendPresence(PresenceCodec.decode(command.getSuspendPresence()))),
-            body(BodyCase.CHANGE_PARTY, command -> PartyCodec.decode(command.getChangeParty())),
-            body(BodyCase.ANSWER_INVITATION, command -> PartyCodec.decode(command.getAnswerInvitation())),
-            body(BodyCase.DECIDE_APPROVAL, command -> PartyCodec.decode(command.getDecideApproval())),
-            body(BodyCase.IMPORT_RESERVATIONS, command -> ReservationCodec.decode(command.getImportReservations())),
-            body(BodyCase.LENDING, command -> LendingCommandCodec.decode(command.getLending())),
-            body(
+            decoderEntry(BodyCase.CHANGE_PARTY, command -> PartyCodec.decode(command.getChangeParty())),
+            decoderEntry(BodyCase.ANSWER_INVITATION, command -> PartyCodec.decode(command.getAnswerInvitation())),
+            decoderEntry(BodyCase.DECIDE_APPROVAL, command -> PartyCodec.decode(command.getDecideApproval())),
+            decoderEntry(
+                    BodyCase.IMPORT_RESERVATIONS, command -> ReservationCodec.decode(command.getImportReservations())),
+            decoderEntry(BodyCase.LENDING, command -> LendingCommandCodec.decode(command.getLending())),
+            decoderEntry(
                     BodyCase.SET_UNUSED_MONTHS,
                     command -> new AccountCommand.SetUnusedMonths(command.getSetUnusedMonths())),
-            body(
+            decoderEntry(
                     BodyCase.RENEW_CALENDAR,
                     command -> new PrivacyCommand.RenewCalendar(AccountExpiryCodec.decodeUsers(
                                     command.getRenewCalendar().getUserIdsList())
                             .getFirst())),
-            body(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
-            body(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
-            body(BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
-            body(BodyCase.USE_SECOND_FACTOR, command -> CredentialCodec.decodeUse(command.getUseSecondFactor())),
-            body(
+            decoderEntry(BodyCase.END_SESSION, command -> UserCodec.decode(command.getEndSession())),
+            decoderEntry(BodyCase.ISSUE_KEY, command -> CredentialCodec.decode(command.getIssueKey())),
+            decoderEntry(
+                    BodyCase.ADD_SECOND_FACTOR, command -> CredentialCodec.decodeAdd(command.getAddSecondFactor())),
+            decoderEntry(
+                    BodyCase.USE_SECOND_FACTOR, command -> CredentialCodec.decodeUse(command.getUseSecondFactor())),
+            decoderEntry(
                     BodyCase.REMOVE_SECOND_FACTOR,
                     command -> new CredentialCommand.RemoveSecondFactor(new UserId(command.getRemoveSecondFactor()))),
-            body(BodyCase.SET_TERMS, command -> UserCodec.decode(command.getSetTerms())),
-            body(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
-            body(BodyCase.ACCEPT_TRANSLATED_TERMS, command -> UserCodec.decode(command.getAcceptTranslatedTerms())),
-            body(
+            decoderEntry(BodyCase.SET_TERMS, command -> UserCodec.decode(command.getSetTerms())),
+            decoderEntry(BodyCase.ACCEPT_TERMS, command -> new PrivacyCommand.AcceptTerms(command.getAcceptTerms())),
+            decoderEntry(
+                    BodyCase.ACCEPT_TRANSLATED_TERMS, command -> UserCodec.decode(command.getAcceptTranslatedTerms())),
+            decoderEntry(
                     BodyCase.NOTE_EXPORT,
                     command -> new PrivacyCommand.NoteExport(
                             AccountExpiryCodec.decodeUsers(
@@ -175,21 +181,21 @@ final class CommandDecoder {
                                     .stream()
                                     .findFirst(),
                             command.getNoteExport().getTable())),
-            body(
+            decoderEntry(
                     BodyCase.NOTE_USE,
                     command -> new AccountCommand.NoteUse(
                             AccountExpiryCodec.decodeUsers(command.getNoteUse().getUserIdsList()))),
-            body(
+            decoderEntry(
                     BodyCase.END_ACCOUNTS,
                     command -> new AccountCommand.EndAccounts(
                             AccountExpiryCodec.decodeUsers(
                                     command.getEndAccounts().getUserIdsList()),
                             command.getEndAccounts().getDays())),
-            body(
+            decoderEntry(
                     BodyCase.REVIEW_ACCOUNTS,
                     command -> new AccountCommand.ReviewAccounts(AccountExpiryCodec.decodeUsers(
                             command.getReviewAccounts().getUserIdsList()))),
-            body(BodyCase.BODY_NOT_SET, CommandDecoder::rejectUnknown)));
+            decoderEntry(BodyCase.BODY_NOT_SET, CommandDecoder::rejectUnknown)));
 
     private CommandDecoder() {}
 
@@ -197,7 +203,7 @@ final class CommandDecoder {
         return DECODERS.get(command.getBodyCase()).apply(command);
     }
 
-    private static Map.Entry<BodyCase, Function<Command, LibraryCommand>> body(
+    private static Map.Entry<BodyCase, Function<Command, LibraryCommand>> decoderEntry(
             BodyCase body, Function<Command, LibraryCommand> decoder) {
         return Map.entry(body, decoder);
     }
@@ -211,7 +217,7 @@ final class CommandDecoder {
         return new EnumMap<>(decoders);
     }
 
-    private static LibraryCommand setRules(BookingRules rules) {
+    private static LibraryCommand toSetBookingRules(BookingRules rules) {
         return new LibraryCommand.SetBookingRules(rules.scope(), new TreeMap<>(rules.values()), rules.terms());
     }
 

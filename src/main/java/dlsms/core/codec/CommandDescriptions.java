@@ -120,7 +120,7 @@ final class CommandDescriptions {
             case LibraryCommand.SetPassword set -> "set the password of user " + set.user();
             case CredentialCommand credential -> CredentialCodec.describe(credential);
             case LibraryCommand.EraseUser(UserId user) -> "erase user " + user;
-            case LibraryCommand.MessageSettingsCommand own -> describe(own);
+            case LibraryCommand.MessageSettingsCommand settings -> describe(settings);
             case NameRetentionCommand names -> NameRetentionCodec.describe(names);
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list ->
@@ -134,7 +134,7 @@ final class CommandDescriptions {
                 "accept version " + version + " of the terms of use"
                         + (language.isEmpty() ? "" : " in " + toOneLine(language));
             case PrivacyCommand.EndSession end -> "end a session of user " + end.user();
-            case PrivacyCommand.NoteExport export -> "export " + export.subject();
+            case PrivacyCommand.NoteExport export -> "export " + export.describeExport();
             case AccountCommand accounts -> AccountExpiryCodec.describe(accounts);
             case LibraryCommand.ReserveAny any -> "reserve " + any.together() + " of " + describe(any.criteria());
             case DrawCommand.EnterDraw enter -> "enter the draw for " + describe(enter.criteria());
@@ -224,7 +224,7 @@ final class CommandDescriptions {
     }
 
     private static String describeProof(Optional<Proof> proof) {
-        return proof.map(kind -> ", proven by " + kind.field()).orElse("");
+        return proof.map(kind -> ", proven by " + kind.apiName()).orElse("");
     }
 
     private static String describeParty(PartyRequest party) {

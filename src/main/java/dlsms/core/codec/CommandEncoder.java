@@ -48,7 +48,8 @@ final class CommandEncoder {
 
     static void put(Command.Builder target, LibraryCommand command) {
         switch (command) {
-            case LibraryCommand.InitializeCluster(Cluster cluster) -> target.setFound(ValueCodec.encodeClusterIdentity(cluster));
+            case LibraryCommand.InitializeCluster(Cluster cluster) ->
+                target.setFound(ValueCodec.encodeClusterIdentity(cluster));
             case LibraryCommand.Register register -> target.setRegister(UserCodec.encode(register));
             case LibraryCommand.AddSeat addSeat -> target.setAddSeat(SeatCodec.encode(addSeat));
             case LibraryCommand.Reserve reserve -> target.setReserve(ReservationCodec.encode(reserve));

@@ -33,7 +33,7 @@ public final class CommandIdentity {
     public static byte[] of(byte[] encoded, Request request) {
         // Most commands need no re-encoding: it is enough to strip the leading request id and actor fields.
         return variesBetweenAttempts(request.command()) || !request.inputHash().isEmpty()
-                ? withoutVaryingParts(request.command())
+                ? encodeStableParts(request.command())
                 : Arrays.copyOfRange(encoded, bodyOffset(encoded), encoded.length);
     }
 
@@ -76,23 +76,23 @@ public final class CommandIdentity {
     private static int bodyOffset(byte[] encoded) {
         try {
             var fields = CodedInputStream.newInstance(encoded);
-            int from = 0;
-            for (int tag = fields.readTag(); isBeforeCommand(tag); tag = fields.readTag()) {
+            int offset = 0;
+            for (int tag = fields.readTag(); isHeaderField(tag); tag = fields.readTag()) {
                 fields.skipField(tag);
-                from = fields.getTotalBytesRead();
+                offset = fields.getTotalBytesRead();
             }
-            return from;
+            return offset;
         } catch (IOException e) {
             throw new CorruptDataException("a command of " + encoded.length + " bytes can't be decoded", e);
         }
     }
 
-    private static boolean isBeforeCommand(int tag) {
+    private static boolean isHeaderField(int tag) {
         int field = WireFormat.getTagFieldNumber(tag);
         return field == Command.REQUEST_ID_FIELD_NUMBER || field == Command.ACTOR_FIELD_NUMBER;
     }
 
-    private static byte[] withoutVaryingParts(LibraryCommand command) {
+    private static byte[] encodeStableParts(LibraryCommand command) {
         var target = Command.newBuilder();
         CommandEncoder.put(target, command);
         if (target.hasRegister()) {

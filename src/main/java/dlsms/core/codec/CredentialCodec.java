@@ -86,13 +86,15 @@ final class CredentialCodec {
                         .setKind(key.kind())
                         .setIssuerId(key.issuer().value())
                         .setDays(key.days()));
-            case CredentialCommand.AddSecondFactor add -> target.setAddSecondFactor(code(user, add.seed(), add.step()));
-            case CredentialCommand.UseSecondFactor use -> target.setUseSecondFactor(code(user, use.seed(), use.step()));
+            case CredentialCommand.AddSecondFactor add ->
+                target.setAddSecondFactor(encodeCode(user, add.seed(), add.step()));
+            case CredentialCommand.UseSecondFactor use ->
+                target.setUseSecondFactor(encodeCode(user, use.seed(), use.step()));
             case CredentialCommand.RemoveSecondFactor _ -> target.setRemoveSecondFactor(user);
         };
     }
 
-    private static SecondFactorCode.Builder code(int user, String seed, long step) {
+    private static SecondFactorCode.Builder encodeCode(int user, String seed, long step) {
         return SecondFactorCode.newBuilder().setUserId(user).setSeed(seed).setStep(step);
     }
 

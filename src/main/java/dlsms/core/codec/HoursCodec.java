@@ -24,24 +24,27 @@ final class HoursCodec {
 
     private HoursCodec() {}
 
-    static dlsms.wire.command.OpeningHours encode(OpeningHours set) {
+    static dlsms.wire.command.OpeningHours encode(OpeningHours openingHours) {
         var record = dlsms.wire.command.OpeningHours.newBuilder()
-                .setNumber(set.number())
-                .setBranch(set.scope().branch())
-                .setArea(set.scope().area());
-        set.zone().ifPresent(zone -> record.setZone(encode(zone)));
-        set.hours()
+                .setNumber(openingHours.number())
+                .setBranch(openingHours.scope().branch())
+                .setArea(openingHours.scope().area());
+        openingHours.zone().ifPresent(zone -> record.setZone(encode(zone)));
+        openingHours
+                .hours()
                 .week()
                 .forEach((day, open) -> record.addWeek(WeekdayHours.newBuilder()
                         .setDay(day.getValue())
                         .addAllOpen(open.stream().map(HoursCodec::encode).toList())));
-        set.hours()
+        openingHours
+                .hours()
                 .special()
-                .forEach((day, special) -> record.addSpecial(dlsms.wire.command.SpecialDay.newBuilder()
+                .forEach((day, specialDays) -> record.addSpecial(dlsms.wire.command.SpecialDay.newBuilder()
                         .setDay(day.toEpochDay())
-                        .setReason(special.reason())
-                        .addAllOpen(
-                                special.open().stream().map(HoursCodec::encode).toList())));
+                        .setReason(specialDays.reason())
+                        .addAllOpen(specialDays.open().stream()
+                                .map(HoursCodec::encode)
+                                .toList())));
         return record.build();
     }
 
@@ -50,16 +53,16 @@ final class HoursCodec {
         try {
             var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
             record.getWeekList().forEach(day -> week.put(DayOfWeek.of(day.getDay()), decode(day.getOpenList())));
-            var special = new TreeMap<LocalDate, SpecialDay>();
+            var specialDays = new TreeMap<LocalDate, SpecialDay>();
             record.getSpecialList()
-                    .forEach(day -> special.put(
+                    .forEach(day -> specialDays.put(
                             LocalDate.ofEpochDay(day.getDay()),
                             new SpecialDay(decode(day.getOpenList()), day.getReason())));
             return new OpeningHours(
                     record.getNumber(),
                     new Scope(record.getBranch(), record.getArea()),
                     record.hasZone() ? Optional.of(decode(record.getZone())) : Optional.empty(),
-                    new Hours(week, special));
+                    new Hours(week, specialDays));
         } catch (IllegalArgumentException | java.time.DateTimeException e) {
             throw new CorruptDataException("opening hours that can't be: " + e.getMessage(), e);
         }
@@ -103,7 +106,7 @@ final class HoursCodec {
     }
 
     static SetOpeningHours encode(LibraryCommand.SetOpeningHours command) {
-        var set = new OpeningHours(
+        var openingHours = new OpeningHours(
                 0,
                 command.scope(),
                 command.usual().flatMap(LibraryCommand.UsualHours::zone),
@@ -111,7 +114,7 @@ final class HoursCodec {
                         command.usual().map(LibraryCommand.UsualHours::week).orElseGet(TreeMap::new),
                         command.special()));
         return SetOpeningHours.newBuilder()
-                .setHours(encode(set))
+                .setHours(encode(openingHours))
                 .setUsual(command.usual().isPresent())
                 .addAllUsualAgain(
                         command.usualAgain().stream().map(LocalDate::toEpochDay).toList())
@@ -120,17 +123,17 @@ final class HoursCodec {
     }
 
     static LibraryCommand decode(SetOpeningHours command) {
-        OpeningHours set = decode(command.getHours());
-        var usualAgain = new TreeSet<LocalDate>();
-        command.getUsualAgainList().forEach(day -> usualAgain.add(LocalDate.ofEpochDay(day)));
+        OpeningHours openingHours = decode(command.getHours());
+        var resetDates = new TreeSet<LocalDate>();
+        command.getUsualAgainList().forEach(day -> resetDates.add(LocalDate.ofEpochDay(day)));
         return new LibraryCommand.SetOpeningHours(
-                set.scope(),
+                openingHours.scope(),
                 command.getUsual()
                         ? Optional.of(new LibraryCommand.UsualHours(
-                                set.zone(), set.hours().week()))
+                                openingHours.zone(), openingHours.hours().week()))
                         : Optional.empty(),
-                set.hours().special(),
-                usualAgain,
+                openingHours.hours().special(),
+                resetDates,
                 command.getCancelReservations());
     }
 }

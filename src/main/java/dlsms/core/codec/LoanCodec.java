@@ -71,7 +71,7 @@ final class LoanCodec {
     static Loan decode(StoredLoan loan) {
         var term = new Loan.Term(
                 decode(loan.getDays()),
-                slot(loan.getStart(), loan.getEnd()),
+                decodeSlot(loan.getStart(), loan.getEnd()),
                 loan.getExtensionDays(),
                 loan.getExtended(),
                 ValueCodec.optionalInstant(loan.hasEnded(), loan.getEnded()));
@@ -105,7 +105,7 @@ final class LoanCodec {
         return new RuleTerms.Days(LocalDate.ofEpochDay(days.getFirst()), LocalDate.ofEpochDay(days.getLast()));
     }
 
-    static Slot slot(long startMicros, long endMicros) {
+    static Slot decodeSlot(long startMicros, long endMicros) {
         return new Slot(Micros.toInstant(startMicros), Micros.toInstant(endMicros));
     }
 

@@ -115,16 +115,16 @@ public final class NameRetentionCodec {
     public static DayTotals decode(TotalsRecord record) {
         SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
         for (TotalsRecord.Series series : record.getSeriesList()) {
-            Optional<Figure> known = Figure.of(series.getFigure());
-            if (known.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) {
+            Optional<Figure> knownFigure = Figure.of(series.getFigure());
+            if (knownFigure.isEmpty() || series.getKeyStepsCount() != series.getAmountsCount()) {
                 throw new CorruptDataException("figure " + series.getFigure() + " can't be read");
             }
-            Figure figure = known.get();
+            Figure figure = knownFigure.get();
             SortedMap<Integer, Long> amounts = new TreeMap<>();
             int key = 0;
-            for (int at = 0; at < series.getAmountsCount(); at++) {
-                key += series.getKeySteps(at);
-                amounts.put(key, series.getAmounts(at));
+            for (int index = 0; index < series.getAmountsCount(); index++) {
+                key += series.getKeySteps(index);
+                amounts.put(key, series.getAmounts(index));
             }
             figures.put(figure, amounts);
         }

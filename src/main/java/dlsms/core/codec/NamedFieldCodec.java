@@ -31,7 +31,7 @@ public final class NamedFieldCodec {
         }
     }
 
-    static Profile read(Message message) {
+    static Profile readProfile(Message message) {
         return Profile.of(field -> (String) message.getField(descriptor(message, field)));
     }
 
@@ -83,6 +83,6 @@ public final class NamedFieldCodec {
     }
 
     private static FieldDescriptor descriptor(MessageOrBuilder message, NamedField field) {
-        return message.getDescriptorForType().findFieldByName(field.field());
+        return message.getDescriptorForType().findFieldByName(field.fieldName());
     }
 }

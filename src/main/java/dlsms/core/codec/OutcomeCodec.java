@@ -68,7 +68,7 @@ public final class OutcomeCodec {
         rejected.possibleFrom().map(Micros::of).ifPresent(rejection::setPossibleFrom);
         rejected.item().ifPresent(rejection::setItem);
         rejected.setting()
-                .ifPresent(named -> rejection.setSettingName(named.name()).setSetting(named.value()));
+                .ifPresent(setting -> rejection.setSettingName(setting.name()).setSetting(setting.value()));
         return rejection.build();
     }
 

@@ -57,21 +57,21 @@ final class PlaceCodec {
         return new BookingRules(
                 record.getNumber(),
                 new Scope(record.getBranch(), record.getArea(), record.getGroup()),
-                byRule(record.getValuesMap(), Function.identity()),
+                decodeRuleMap(record.getValuesMap(), Function.identity()),
                 new RuleTerms(
-                        byRule(record.getTextsMap(), Function.identity()),
+                        decodeRuleMap(record.getTextsMap(), Function.identity()),
                         days,
                         record.getWeekdaysList().stream().map(DayOfWeek::of).toList(),
                         record.getExplanation()),
-                byRule(record.getSinceMap(), Micros::toInstant));
+                decodeRuleMap(record.getSinceMap(), Micros::toInstant));
     }
 
-    private static <S, V> SortedMap<BookingRule, V> byRule(Map<String, S> stored, Function<S, V> read) {
+    private static <S, V> SortedMap<BookingRule, V> decodeRuleMap(Map<String, S> stored, Function<S, V> decoder) {
         var values = new TreeMap<BookingRule, V>();
         stored.forEach((name, value) -> values.put(
                 BookingRule.of(name)
                         .orElseThrow(() -> new CorruptDataException("no rule for booking is called " + name)),
-                read.apply(value)));
+                decoder.apply(value)));
         return values;
     }
 

@@ -54,17 +54,21 @@ final class PresenceCodec {
 
     static void put(Command.Builder target, PresenceCommand command) {
         switch (command) {
-            case PresenceCommand.Arrive(UserId user, Scope place, Instant time, List<ReservationId> recent) ->
+            case PresenceCommand.Arrive(
+                    UserId user,
+                    Scope place,
+                    Instant time,
+                    List<ReservationId> recentReservations) ->
                 target.setArrive(Arrive.newBuilder()
                         .setUserId(user.value())
                         .setPlace(encode(place))
                         .setTime(Micros.of(time))
-                        .addAllRecentReservationIds(numbers(recent)));
-            case PresenceCommand.PassGate(UserId user, Passage passage, List<ReservationId> recent) ->
+                        .addAllRecentReservationIds(encodeIds(recentReservations)));
+            case PresenceCommand.PassGate(UserId user, Passage passage, List<ReservationId> recentReservations) ->
                 target.setPassGate(PassGate.newBuilder()
                         .setUserId(user.value())
                         .setPassage(encode(passage))
-                        .addAllRecentReservationIds(numbers(recent)));
+                        .addAllRecentReservationIds(encodeIds(recentReservations)));
             case PresenceCommand.ReportEmpty(SeatId seat, Optional<Proof> proof) ->
                 target.setReportEmpty(
                         ReportEmpty.newBuilder().setSeatId(seat.value()).setProof(encode(proof)));
@@ -84,11 +88,11 @@ final class PresenceCodec {
         return new Scope(place.getBranch(), place.getArea());
     }
 
-    private static List<Integer> numbers(List<ReservationId> ids) {
+    private static List<Integer> encodeIds(List<ReservationId> ids) {
         return ids.stream().map(ReservationId::value).toList();
     }
 
-    private static List<ReservationId> ids(List<Integer> numbers) {
+    private static List<ReservationId> decodeIds(List<Integer> numbers) {
         return numbers.stream().map(ReservationId::new).toList();
     }
 
@@ -97,14 +101,14 @@ final class PresenceCodec {
                 new UserId(command.getUserId()),
                 decode(command.getPlace()),
                 Micros.toInstant(command.getTime()),
-                ids(command.getRecentReservationIdsList()));
+                decodeIds(command.getRecentReservationIdsList()));
     }
 
     static LibraryCommand decode(PassGate command) {
         return new PresenceCommand.PassGate(
                 new UserId(command.getUserId()),
                 decode(command.getPassage()),
-                ids(command.getRecentReservationIdsList()));
+                decodeIds(command.getRecentReservationIdsList()));
     }
 
     static LibraryCommand decode(ReportEmpty command) {

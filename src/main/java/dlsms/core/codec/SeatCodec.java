@@ -163,7 +163,7 @@ public final class SeatCodec {
         change.power().ifPresent(encoded::setHasPower);
         change.monitor().ifPresent(encoded::setHasMonitor);
         change.maintenance().ifPresent(encoded::setMaintenance);
-        change.features().forEach((feature, has) -> encoded.putFeatures(feature.name(), has));
+        change.features().forEach((feature, isPresent) -> encoded.putFeatures(feature.name(), isPresent));
         NamedFieldCodec.write(change.quantities(), encoded);
         change.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
         change.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
@@ -174,18 +174,18 @@ public final class SeatCodec {
     }
 
     static LibraryCommand decode(ChangeSeat command) {
-        LibraryCommand.WhenReserved cancelled = command.getCancelReservations()
+        LibraryCommand.WhenReserved cancelOrRefuse = command.getCancelReservations()
                 ? LibraryCommand.WhenReserved.CANCEL
                 : LibraryCommand.WhenReserved.REFUSE;
         return new LibraryCommand.ChangeSeat(
                 new SeatId(command.getSeatId()),
                 decodeChange(command),
-                command.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelled);
+                command.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelOrRefuse);
     }
 
     private static SeatChange decodeChange(ChangeSeat change) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        change.getFeaturesMap().forEach((name, has) -> features.put(SeatFeature.valueOf(name), has));
+        change.getFeaturesMap().forEach((name, isPresent) -> features.put(SeatFeature.valueOf(name), isPresent));
         return new SeatChange(
                 change.hasLabel() ? Optional.of(change.getLabel()) : Optional.empty(),
                 change.hasHasPower() ? Optional.of(change.getHasPower()) : Optional.empty(),

@@ -41,7 +41,7 @@ final class SeatCriteriaCodec {
         switch (command) {
             case DrawCommand.EnterDraw(SeatCriteria criteria, List<DayOfWeek> weekdays) ->
                 target.setEnterDraw(
-                        EnterDraw.newBuilder().setWish(encode(criteria)).addAllWeekdays(numbers(weekdays)));
+                        EnterDraw.newBuilder().setWish(encode(criteria)).addAllWeekdays(encodeWeekdays(weekdays)));
             case DrawCommand.LeaveDraw(int entry) -> target.setLeaveDraw(entry);
             case DrawCommand.ServeDraw(long seed) -> target.setServeDraw(seed);
         }
@@ -52,15 +52,15 @@ final class SeatCriteriaCodec {
     }
 
     static LibraryCommand decode(EnterDraw command) {
-        return new DrawCommand.EnterDraw(decode(command.getWish()), weekdays(command.getWeekdaysList()));
+        return new DrawCommand.EnterDraw(decode(command.getWish()), decodeWeekdays(command.getWeekdaysList()));
     }
 
     static StoredDrawEntry encode(DrawEntry entry) {
         var record = StoredDrawEntry.newBuilder()
                 .setWish(encode(entry.criteria()))
-                .addAllWeekdays(numbers(entry.weekdays()));
+                .addAllWeekdays(encodeWeekdays(entry.weekdays()));
         entry.requested()
-                .map(times -> ValueCodec.encode(times.in(ZoneOffsets.UTC)))
+                .map(times -> ValueCodec.encode(times.toSlot(ZoneOffsets.UTC)))
                 .ifPresent(record::setRequested);
         return record.setId(entry.number())
                 .setBranch(entry.area().branch())
@@ -71,11 +71,11 @@ final class SeatCriteriaCodec {
                 .build();
     }
 
-    private static List<Integer> numbers(List<DayOfWeek> weekdays) {
+    private static List<Integer> encodeWeekdays(List<DayOfWeek> weekdays) {
         return weekdays.stream().map(DayOfWeek::getValue).toList();
     }
 
-    private static List<DayOfWeek> weekdays(List<Integer> numbers) {
+    private static List<DayOfWeek> decodeWeekdays(List<Integer> numbers) {
         return numbers.stream().map(DayOfWeek::of).toList();
     }
 
@@ -85,7 +85,7 @@ final class SeatCriteriaCodec {
                 decode(record.getWish()),
                 new Scope(record.getBranch(), record.getArea()),
                 LocalDate.ofEpochDay(record.getEpochDay()),
-                weekdays(record.getWeekdaysList()),
+                decodeWeekdays(record.getWeekdaysList()),
                 LocalDate.ofEpochDay(record.getLastEpochDay()),
                 optionalId(record.getStoppedBy()).map(ReservationId::new),
                 record.hasRequested()

@@ -111,7 +111,7 @@ public final class UserCodec {
 
     private static AccountDetails decode(dlsms.wire.command.Standing details) {
         return new AccountDetails(
-                NamedFieldCodec.read(details)
+                NamedFieldCodec.readProfile(details)
                         .withBounce(ValueCodec.optionalInstant(details.hasBounced(), details.getBounced()))
                         .withPageLanguage(details.getPageLanguage()),
                 List.copyOf(NamedFieldCodec.readFlags(details).keySet()),

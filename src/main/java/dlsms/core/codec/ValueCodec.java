@@ -55,12 +55,12 @@ public final class ValueCodec {
     }
 
     public static Cluster decode(ClusterRecord cluster) {
-        String beforeRecovery =
+        String idBeforeRecovery =
                 cluster.getFormerClusterIdsList().stream().findFirst().orElse(cluster.getClusterId());
         return new Cluster(
                 cluster.getClusterId(),
                 cluster.getTokenSecret().toByteArray(),
-                cluster.getFirstClusterId().isEmpty() ? beforeRecovery : cluster.getFirstClusterId(),
+                cluster.getFirstClusterId().isEmpty() ? idBeforeRecovery : cluster.getFirstClusterId(),
                 cluster.getPredecessorsList().stream()
                         .map(each -> new Cluster.Predecessor(
                                 each.getTokenSecret().toByteArray(),
@@ -81,7 +81,7 @@ public final class ValueCodec {
     }
 
     /** Decodes an optional time stamp. */
-    public static Optional<Instant> optionalInstant(boolean present, long micros) {
-        return present ? Optional.of(Micros.toInstant(micros)) : Optional.empty();
+    public static Optional<Instant> optionalInstant(boolean isPresent, long micros) {
+        return isPresent ? Optional.of(Micros.toInstant(micros)) : Optional.empty();
     }
 }

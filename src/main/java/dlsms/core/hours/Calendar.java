@@ -23,24 +23,24 @@ public final class Calendar {
     private static final long SECONDS_PER_DAY = 86_400;
 
     /** The day cache's size. Users seldom reserve more days ahead than this. */
-    private static final int CACHED_DAYS = 64;
+    private static final int DAY_CACHE_SIZE = 64;
 
     private final ZoneOffsets zone;
-    private final List<Hours> narrowestFirst;
+    private final List<Hours> hoursNarrowestFirst;
 
     // The cache of computed days. It needs no lock, because entries are immutable and all threads compute equal values.
-    private final Day[] cachedDays = new Day[CACHED_DAYS];
+    private final Day[] cachedDays = new Day[DAY_CACHE_SIZE];
 
     private record Span(Instant from, Instant until) {}
 
     /** A local day, numbered by epoch day, with the opening periods that start on it, in order. */
     private record Day(long number, LocalDate date, Instant begin, Span[] spans) {}
 
-    /** @param narrowestFirst the place's own opening hours, followed by those of the enclosing places */
-    public Calendar(ZoneOffsets zone, List<Hours> narrowestFirst) {
+    /** @param hoursNarrowestFirst the place's own opening hours, followed by those of the enclosing places */
+    public Calendar(ZoneOffsets zone, List<Hours> hoursNarrowestFirst) {
         this.zone = zone;
-        this.narrowestFirst =
-                narrowestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
+        this.hoursNarrowestFirst =
+                hoursNarrowestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
     }
 
     public ZoneOffsets zone() {
@@ -49,7 +49,7 @@ public final class Calendar {
 
     /** Returns whether no opening hours are set. */
     public boolean isAlwaysOpen() {
-        return narrowestFirst.isEmpty();
+        return hoursNarrowestFirst.isEmpty();
     }
 
     /** Returns the local date of {@code moment}. */
@@ -68,10 +68,10 @@ public final class Calendar {
      */
     public LocalDate openingDay(Instant moment) {
         Day day = dayOf(moment);
-        Day before = dayOfEpoch(day.number() - 1);
-        for (Span span : before.spans()) {
+        Day previousDay = dayOfEpoch(day.number() - 1);
+        for (Span span : previousDay.spans()) {
             if (span.until().isAfter(moment) && !isAlwaysOpen()) {
-                return before.date();
+                return previousDay.date();
             }
         }
         return day.date();
@@ -108,8 +108,8 @@ public final class Calendar {
 
     /** Returns the day's special opening hours, if it has any. */
     public Optional<SpecialDay> specialDay(LocalDate day) {
-        return narrowestFirst.stream()
-                .flatMap(hours -> hours.special(day).stream())
+        return hoursNarrowestFirst.stream()
+                .flatMap(hours -> hours.specialDay(day).stream())
                 .findFirst();
     }
 
@@ -120,7 +120,7 @@ public final class Calendar {
     public List<OpenSpan> openSpans(LocalDate day) {
         return OpenSpan.sorted(specialDay(day)
                 .map(SpecialDay::open)
-                .or(() -> narrowestFirst.stream()
+                .or(() -> hoursNarrowestFirst.stream()
                         .flatMap(hours -> hours.regularSpans(day).stream())
                         .findFirst())
                 .orElse(List.of(OpenSpan.WHOLE_DAY)));
@@ -148,10 +148,11 @@ public final class Calendar {
     }
 
     /**
-     * Returns the latest closing time among the day's periods that start by {@code moment}, but at least {@code known}.
+     * Returns the latest closing time among the day's periods that start by {@code moment}, but at least {@code
+     * minimumEnd}.
      */
-    private static Instant latestEnd(Day day, Instant moment, Instant known) {
-        Instant end = known;
+    private static Instant latestEnd(Day day, Instant moment, Instant minimumEnd) {
+        Instant end = minimumEnd;
         for (Span span : day.spans()) {
             if (!span.from().isAfter(moment) && span.until().isAfter(end)) {
                 end = span.until();
@@ -164,7 +165,7 @@ public final class Calendar {
      * Returns the first moment at or after {@code start} from which the place stays open for {@code length}, or empty
      * if there is no such moment in the next few months.
      */
-    public Optional<Instant> nextOpenFor(Duration length, Instant start) {
+    public Optional<Instant> findOpenPeriodStart(Duration length, Instant start) {
         Optional<Instant> from = Optional.of(start);
         while (from.isPresent()
                 && openUntil(from.get(), from.get().plus(length))
@@ -194,7 +195,7 @@ public final class Calendar {
     }
 
     private Day dayOfEpoch(long number) {
-        int cacheIndex = Math.floorMod(number, CACHED_DAYS);
+        int cacheIndex = Math.floorMod(number, DAY_CACHE_SIZE);
         Day day = cachedDays[cacheIndex];
         if (day == null || day.number() != number) {
             LocalDate date = LocalDate.ofEpochDay(number);

@@ -28,8 +28,8 @@ public final class ClockTime {
 
     /** Formats minutes after midnight as a time such as 08:00. Values past 24:00 wrap around to the next day. */
     public static String format(int minutes) {
-        int shown = minutes > MINUTES_PER_DAY ? minutes - MINUTES_PER_DAY : minutes;
-        return twoDigits(shown / MINUTES_PER_HOUR) + ":" + twoDigits(shown % MINUTES_PER_HOUR);
+        int minuteOfDay = minutes > MINUTES_PER_DAY ? minutes - MINUTES_PER_DAY : minutes;
+        return twoDigits(minuteOfDay / MINUTES_PER_HOUR) + ":" + twoDigits(minuteOfDay % MINUTES_PER_HOUR);
     }
 
     private static String twoDigits(int number) {

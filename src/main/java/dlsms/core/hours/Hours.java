@@ -34,7 +34,7 @@ public record Hours(SortedMap<DayOfWeek, List<OpenSpan>> week, SortedMap<LocalDa
     }
 
     /** Returns the day's special opening hours, if it has any. */
-    Optional<SpecialDay> special(LocalDate day) {
+    Optional<SpecialDay> specialDay(LocalDate day) {
         return Optional.ofNullable(special.get(day));
     }
 }

@@ -44,8 +44,8 @@ public record OpenSpan(int from, int until) {
     }
 
     /** Merges two lists of opening times into one sorted list without duplicates. */
-    public static List<OpenSpan> merge(List<OpenSpan> some, List<OpenSpan> more) {
-        return sorted(Stream.concat(some.stream(), more.stream()).toList());
+    public static List<OpenSpan> merge(List<OpenSpan> first, List<OpenSpan> second) {
+        return sorted(Stream.concat(first.stream(), second.stream()).toList());
     }
 
     /** Returns the instant at which this period starts on the given day. */

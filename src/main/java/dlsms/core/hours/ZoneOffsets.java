@@ -71,11 +71,11 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     }
 
     private Instant toInstant(long localSecond) {
-        int before = offsetSeconds(localSecond - ZoneOffset.MAX.getTotalSeconds());
-        int after = offsetSeconds(localSecond - ZoneOffset.MIN.getTotalSeconds());
-        boolean isFirst = before == after
-                || offsetSeconds(localSecond - before) == before
-                || offsetSeconds(localSecond - after) != after;
-        return Instant.ofEpochSecond(localSecond - (isFirst ? before : after));
+        int offsetBefore = offsetSeconds(localSecond - ZoneOffset.MAX.getTotalSeconds());
+        int offsetAfter = offsetSeconds(localSecond - ZoneOffset.MIN.getTotalSeconds());
+        boolean usesEarlierOffset = offsetBefore == offsetAfter
+                || offsetSeconds(localSecond - offsetBefore) == offsetBefore
+                || offsetSeconds(localSecond - offsetAfter) != offsetAfter;
+        return Instant.ofEpochSecond(localSecond - (usesEarlierOffset ? offsetBefore : offsetAfter));
     }
 }

@@ -19,42 +19,42 @@ import java.util.stream.IntStream;
  */
 public final class DrawOrder<T> {
 
-    private final String number;
+    private final String publicNumber;
     private final Function<T, Ticket> ticketOf;
-    private final Deque<T> unhashed;
-    private final SortedMap<byte[], T> byHash = new TreeMap<>(Arrays::compareUnsigned);
+    private final Deque<T> pendingOwners;
+    private final SortedMap<byte[], T> ownersByHash = new TreeMap<>(Arrays::compareUnsigned);
 
     /**
-     * @param number the public number, in the form that {@link PublicNumber#canonical} returns
+     * @param publicNumber the public number, in the form that {@link PublicNumber#canonical} returns
      * @param owners the items to order, whose tickets must have distinct codes
      */
-    public DrawOrder(String number, Collection<T> owners, Function<T, Ticket> ticketOf) {
-        this.number = number;
+    public DrawOrder(String publicNumber, Collection<T> owners, Function<T, Ticket> ticketOf) {
+        this.publicNumber = publicNumber;
         this.ticketOf = ticketOf;
-        this.unhashed = new ArrayDeque<>(owners);
+        this.pendingOwners = new ArrayDeque<>(owners);
     }
 
-    public static <T> List<T> of(String number, Collection<T> owners, Function<T, Ticket> ticketOf) {
-        return List.copyOf(new DrawOrder<>(number, owners, ticketOf).all());
+    public static <T> List<T> of(String publicNumber, Collection<T> owners, Function<T, Ticket> ticketOf) {
+        return List.copyOf(new DrawOrder<>(publicNumber, owners, ticketOf).all());
     }
 
     public String number() {
-        return number;
+        return publicNumber;
     }
 
     /** Computes about {@code hashesMax} more hashes. Returns whether the order is complete. */
     public boolean advance(int hashesMax) {
-        for (int hashes = 0; hashes < hashesMax && !unhashed.isEmpty(); ) {
-            Ticket next = ticketOf.apply(unhashed.getFirst());
-            byHash.put(smallestHash(next), unhashed.removeFirst());
-            hashes += next.weight();
+        for (int hashCount = 0; hashCount < hashesMax && !pendingOwners.isEmpty(); ) {
+            Ticket ticket = ticketOf.apply(pendingOwners.getFirst());
+            ownersByHash.put(smallestHash(ticket), pendingOwners.removeFirst());
+            hashCount += ticket.weight();
         }
-        return unhashed.isEmpty();
+        return pendingOwners.isEmpty();
     }
 
-    private byte[] smallestHash(Ticket next) {
-        return IntStream.rangeClosed(1, next.weight())
-                .mapToObj(copy -> Sha256.of(number + " " + next.code() + " " + copy))
+    private byte[] smallestHash(Ticket ticket) {
+        return IntStream.rangeClosed(1, ticket.weight())
+                .mapToObj(copy -> Sha256.of(publicNumber + " " + ticket.code() + " " + copy))
                 .min(Arrays::compareUnsigned)
                 .orElseThrow();
     }
@@ -62,6 +62,6 @@ public final class DrawOrder<T> {
     /** Completes the order, and returns the tickets' owners in that order. */
     public Collection<T> all() {
         advance(Integer.MAX_VALUE);
-        return Collections.unmodifiableCollection(byHash.values());
+        return Collections.unmodifiableCollection(ownersByHash.values());
     }
 }

@@ -28,34 +28,37 @@ public final class Placement {
         int[] places = claims.stream().mapToInt(Claim::place).toArray();
         var free = new BitSet();
         freePlaces.forEach(free::set);
-        var missed = new BitSet(); // places that earlier tickets prefer but didn't get
-        int at = 0;
-        while (at < places.length && !free.isEmpty()) {
-            int old = places[at];
-            places[at] = bestPlace(claims.get(at).ticket(), old, free, missed);
-            free.clear(places[at]);
-            boolean hasVacated = old != NONE && places[at] != old;
+        var missedPlaces = new BitSet(); // places that earlier tickets prefer but didn't get
+        int index = 0;
+        while (index < places.length && !free.isEmpty()) {
+            int oldPlace = places[index];
+            places[index] = bestPlace(claims.get(index).ticket(), oldPlace, free, missedPlaces);
+            free.clear(places[index]);
+            boolean hasVacated = oldPlace != NONE && places[index] != oldPlace;
             if (hasVacated) {
-                free.set(old);
+                free.set(oldPlace);
             }
-            if (hasVacated && missed.get(old)) {
-                missed.clear();
-                at = 0;
+            if (hasVacated && missedPlaces.get(oldPlace)) {
+                missedPlaces.clear();
+                index = 0;
             } else {
-                at += 1;
+                index += 1;
             }
         }
         return places;
     }
 
-    /** Returns the best available place for the ticket, and adds the places that it ranks higher to {@code missed}. */
-    private static int bestPlace(Ticket ticket, int own, BitSet free, BitSet missed) {
+    /**
+     * Returns the best available place for the ticket, and adds the places that it ranks higher to {@code
+     * missedPlaces}.
+     */
+    private static int bestPlace(Ticket ticket, int currentPlace, BitSet free, BitSet missedPlaces) {
         for (int preference : ticket.wishes()) {
-            if (preference == own || free.get(preference)) {
+            if (preference == currentPlace || free.get(preference)) {
                 return preference;
             }
-            missed.set(preference);
+            missedPlaces.set(preference);
         }
-        return own == NONE && ticket.anyOther() ? free.nextSetBit(0) : own;
+        return currentPlace == NONE && ticket.anyOther() ? free.nextSetBit(0) : currentPlace;
     }
 }

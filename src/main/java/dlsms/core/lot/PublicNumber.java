@@ -33,8 +33,8 @@ public record PublicNumber(String name, String url, Instant time, int count) {
      * Returns the canonical form of a pasted number, or empty if it has the wrong format. If several spellings were
      * accepted, staff could choose between several draws.
      */
-    public Optional<String> canonical(String pasted) {
-        String text = Normalizer.normalize(pasted, Normalizer.Form.NFKC)
+    public Optional<String> canonical(String input) {
+        String text = Normalizer.normalize(input, Normalizer.Form.NFKC)
                 .replaceAll("\\p{Cf}", "")
                 .replaceAll("[\\s\\p{Z}]+", " ")
                 .toLowerCase(Locale.ROOT);

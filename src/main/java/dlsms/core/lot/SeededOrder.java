@@ -33,8 +33,9 @@ public final class SeededOrder {
      * @param id returns a different number for each participant
      * @param priority participants with higher values come first
      */
-    public static <T> List<T> first(int max, long seed, List<T> all, ToIntFunction<T> id, ToIntFunction<T> priority) {
-        return first(max, seed, all, id, id, priority);
+    public static <T> List<T> first(
+            int max, long seed, List<T> participants, ToIntFunction<T> id, ToIntFunction<T> priority) {
+        return first(max, seed, participants, id, id, priority);
     }
 
     /**
@@ -43,22 +44,27 @@ public final class SeededOrder {
      * @param group returns the same number for all members of a group
      */
     public static <T> List<T> first(
-            int max, long seed, List<T> all, ToIntFunction<T> group, ToIntFunction<T> id, ToIntFunction<T> priority) {
-        var best = new PriorityQueue<Ranked<T>>(Comparator.reverseOrder());
-        for (T item : all) {
-            var next = new Ranked<>(
+            int max,
+            long seed,
+            List<T> participants,
+            ToIntFunction<T> group,
+            ToIntFunction<T> id,
+            ToIntFunction<T> priority) {
+        var topRanked = new PriorityQueue<Ranked<T>>(Comparator.reverseOrder());
+        for (T item : participants) {
+            var candidate = new Ranked<>(
                     priority.applyAsInt(item),
                     mix(mix(seed) ^ mix(group.applyAsInt(item))),
                     mix(seed ^ mix(id.applyAsInt(item))),
                     item);
-            if (best.size() < max) {
-                best.add(next);
-            } else if (next.compareTo(best.element()) < 0) {
-                best.remove();
-                best.add(next);
+            if (topRanked.size() < max) {
+                topRanked.add(candidate);
+            } else if (candidate.compareTo(topRanked.element()) < 0) {
+                topRanked.remove();
+                topRanked.add(candidate);
             }
         }
-        return best.stream().sorted().map(Ranked::item).toList();
+        return topRanked.stream().sorted().map(Ranked::item).toList();
     }
 
     /**

@@ -58,12 +58,12 @@ public record AccountAccess(
                 AccountSecurity.NONE);
     }
 
-    public AccountAccess with(Assignment next) {
-        return copyWith(copy -> copy.assignment = next);
+    public AccountAccess with(Assignment value) {
+        return copyWith(copy -> copy.assignment = value);
     }
 
-    public AccountAccess withRightsBlocked(boolean next) {
-        return copyWith(copy -> copy.rightsBlocked = next);
+    public AccountAccess withRightsBlocked(boolean value) {
+        return copyWith(copy -> copy.rightsBlocked = value);
     }
 
     /**
@@ -75,8 +75,8 @@ public record AccountAccess(
         return withCalendarRenewals(Math.max(calendarRenewals + 1, seconds));
     }
 
-    public AccountAccess withCalendarRenewals(int next) {
-        return copyWith(copy -> copy.calendarRenewals = next);
+    public AccountAccess withCalendarRenewals(int value) {
+        return copyWith(copy -> copy.calendarRenewals = value);
     }
 
     public AccountAccess withIdentifierChanges(boolean idChanged, boolean emailChanged) {
@@ -90,16 +90,16 @@ public record AccountAccess(
         return copyWith(copy -> copy.endedSessions = endedSessions.with(signIn, now));
     }
 
-    public AccountAccess with(TermsOfUse.Acceptance next) {
-        return copyWith(copy -> copy.terms = Optional.of(next));
+    public AccountAccess with(TermsOfUse.Acceptance value) {
+        return copyWith(copy -> copy.terms = Optional.of(value));
     }
 
-    public AccountAccess withEmailUntrusted(boolean next) {
-        return copyWith(copy -> copy.emailUntrusted = next);
+    public AccountAccess withEmailUntrusted(boolean value) {
+        return copyWith(copy -> copy.emailUntrusted = value);
     }
 
-    public AccountAccess with(AccountSecurity next) {
-        return copyWith(copy -> copy.security = next);
+    public AccountAccess with(AccountSecurity value) {
+        return copyWith(copy -> copy.security = value);
     }
 
     private AccountAccess copyWith(Consumer<Copy> change) {
@@ -147,7 +147,7 @@ public record AccountAccess(
         }
         endedSessions.signIns().forEach(signIn -> hash.add("ended session").add(Micros.of(signIn)));
         terms.ifPresent(accepted -> hash.add("terms").add(accepted.version()).add(Micros.of(accepted.time())));
-        terms.flatMap(TermsOfUse.Acceptance::translation)
+        terms.flatMap(TermsOfUse.Acceptance::translationTag)
                 .ifPresent(tag -> hash.add("terms language").add(tag));
         if (emailUntrusted) {
             hash.add("email untrusted");

@@ -76,8 +76,9 @@ public record AccountDetails(
 
     /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */
     public List<Penalties> penalties() {
-        var general = new Penalties(Scope.ALL, noShows, pausedUntil, history.pauses(), history.suspensionCauses());
-        return Stream.concat(history.localPenalties().reversed().stream(), Stream.of(general))
+        var libraryPenalties =
+                new Penalties(Scope.ALL, noShows, pausedUntil, history.pauses(), history.suspensionCauses());
+        return Stream.concat(history.localPenalties().reversed().stream(), Stream.of(libraryPenalties))
                 .toList();
     }
 
@@ -97,19 +98,19 @@ public record AccountDetails(
     }
 
     /** Replaces the penalties of one place. */
-    public AccountDetails with(Penalties next) {
-        return next.isLocal()
-                ? with(history.with(next))
-                : with(next.noShows(), next.pausedUntil())
-                        .with(history.withPauses(next.pauses(), next.suspensionCauses()));
+    public AccountDetails with(Penalties value) {
+        return value.isLocal()
+                ? with(history.with(value))
+                : with(value.noShows(), value.pausedUntil())
+                        .with(history.withSuspensions(value.pauses(), value.suspensionCauses()));
     }
 
     /** Returns a copy with the given no-shows and suspension end time. */
-    public AccountDetails with(List<Instant> counted, Optional<Instant> suspensionEnd) {
+    public AccountDetails with(List<Instant> newNoShows, Optional<Instant> suspensionEnd) {
         return new AccountDetails(
                 profile,
                 flags,
-                counted,
+                newNoShows,
                 suspensionEnd,
                 signInCode,
                 signedOutTime,
@@ -119,15 +120,15 @@ public record AccountDetails(
                 subscriptions);
     }
 
-    public AccountDetails with(Optional<OneTimeCode> next) {
+    public AccountDetails with(Optional<OneTimeCode> value) {
         return new AccountDetails(
-                profile, flags, noShows, pausedUntil, next, signedOutTime, access, history, identities, subscriptions);
+                profile, flags, noShows, pausedUntil, value, signedOutTime, access, history, identities, subscriptions);
     }
 
     /**
      * Signs the user out everywhere. Also removes all push subscriptions, as someone else may now use those browsers.
      */
-    public AccountDetails signedOutAt(Instant moment) {
+    public AccountDetails withSignOutAt(Instant moment) {
         return new AccountDetails(
                 profile,
                 flags,
@@ -135,21 +136,21 @@ public record AccountDetails(
                 pausedUntil,
                 signInCode,
                 Optional.of(moment),
-                access.with(access.security().signedOut()),
+                access.with(access.security().withoutSessionsAndKeys()),
                 history,
                 identities,
                 List.of());
     }
 
-    /** Like {@link #signedOutAt}, but always later than the last sign-out, even if the clock was set back. */
-    public AccountDetails signedOutMonotonically(Instant now) {
-        return signedOutAt(signedOutTime
+    /** Like {@link #withSignOutAt}, but always later than the last sign-out, even if the clock was set back. */
+    public AccountDetails withLaterSignOut(Instant now) {
+        return withSignOutAt(signedOutTime
                 .filter(last -> !now.isAfter(last))
                 .map(last -> last.plus(1, ChronoUnit.MICROS))
                 .orElse(now));
     }
 
-    public AccountDetails with(AccountAccess next) {
+    public AccountDetails with(AccountAccess value) {
         return new AccountDetails(
                 profile,
                 flags,
@@ -157,13 +158,13 @@ public record AccountDetails(
                 pausedUntil,
                 signInCode,
                 signedOutTime,
-                next,
+                value,
                 history,
                 identities,
                 subscriptions);
     }
 
-    public AccountDetails with(AccountHistory next) {
+    public AccountDetails with(AccountHistory value) {
         return new AccountDetails(
                 profile,
                 flags,
@@ -172,7 +173,7 @@ public record AccountDetails(
                 signInCode,
                 signedOutTime,
                 access,
-                next,
+                value,
                 identities,
                 subscriptions);
     }
@@ -185,9 +186,9 @@ public record AccountDetails(
                 .toList());
     }
 
-    private AccountDetails withIdentities(List<ExternalIdentity> next) {
+    private AccountDetails withIdentities(List<ExternalIdentity> value) {
         return new AccountDetails(
-                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, next, subscriptions);
+                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, value, subscriptions);
     }
 
     /** Adds a push subscription or replaces its keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
@@ -201,9 +202,9 @@ public record AccountDetails(
                 .toList());
     }
 
-    public AccountDetails withSubscriptions(List<PushSubscription> next) {
+    public AccountDetails withSubscriptions(List<PushSubscription> value) {
         return new AccountDetails(
-                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, identities, next);
+                profile, flags, noShows, pausedUntil, signInCode, signedOutTime, access, history, identities, value);
     }
 
     /**
@@ -215,9 +216,9 @@ public record AccountDetails(
         return with(profile.withBounce(moment));
     }
 
-    public AccountDetails with(Profile next) {
+    public AccountDetails with(Profile value) {
         return new AccountDetails(
-                next,
+                value,
                 flags,
                 noShows,
                 pausedUntil,

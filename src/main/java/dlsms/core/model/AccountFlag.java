@@ -29,7 +29,7 @@ public enum AccountFlag implements VersionedField {
     }
 
     @Override
-    public String field() {
+    public String fieldName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

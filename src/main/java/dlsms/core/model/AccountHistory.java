@@ -97,10 +97,10 @@ public record AccountHistory(
                 List.of());
     }
 
-    /** Returns the usage in the period whose first day is {@code first}. */
-    public Optional<PeriodUsage> use(QuotaPeriod period, LocalDate first) {
+    /** Returns the usage in the period whose first day is {@code firstDay}. */
+    public Optional<PeriodUsage> findUsage(QuotaPeriod period, LocalDate firstDay) {
         for (PeriodUsage each : uses) {
-            if (each.period() == period && each.firstDay().equals(first)) {
+            if (each.period() == period && each.firstDay().equals(firstDay)) {
                 return Optional.of(each);
             }
         }
@@ -112,23 +112,23 @@ public record AccountHistory(
     }
 
     /** Returns a copy with the usage added to its period. The counts of earlier periods are dropped. */
-    public AccountHistory with(PeriodUsage added) {
-        var byFirst = new TreeMap<LocalDate, PeriodUsage>();
-        Stream.concat(uses(added.period()), Stream.of(added))
-                .forEach(each -> byFirst.merge(each.firstDay(), each, PeriodUsage::plus));
-        if (added.period() == QuotaPeriod.WEEK) {
+    public AccountHistory with(PeriodUsage addedUsage) {
+        var usageByFirstDay = new TreeMap<LocalDate, PeriodUsage>();
+        Stream.concat(uses(addedUsage.period()), Stream.of(addedUsage))
+                .forEach(each -> usageByFirstDay.merge(each.firstDay(), each, PeriodUsage::plus));
+        if (addedUsage.period() == QuotaPeriod.WEEK) {
             // Weeks overlap if places begin them on different days.
-            byFirst.headMap(byFirst.lastKey().minusDays(6)).clear();
-        } else if (byFirst.size() > (added.period() == QuotaPeriod.TERM ? TERMS_MAX : 1)) {
-            byFirst.pollFirstEntry();
+            usageByFirstDay.headMap(usageByFirstDay.lastKey().minusDays(6)).clear();
+        } else if (usageByFirstDay.size() > (addedUsage.period() == QuotaPeriod.TERM ? TERMS_MAX : 1)) {
+            usageByFirstDay.pollFirstEntry();
         }
         List<PeriodUsage> all = QuotaPeriod.ALL.stream()
-                .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
+                .flatMap(period -> period == addedUsage.period() ? usageByFirstDay.values().stream() : uses(period))
                 .toList();
         return copyWith(copy -> copy.uses = all);
     }
 
-    public AccountHistory withPauses(List<Slot> recent, List<Instant> latestCauses) {
+    public AccountHistory withSuspensions(List<Slot> recent, List<Instant> latestCauses) {
         return copyWith(copy -> {
             copy.pauses = recent;
             copy.suspensionCauses = latestCauses;
@@ -145,21 +145,21 @@ public record AccountHistory(
         return copyWith(copy -> copy.localPenalties = all);
     }
 
-    public AccountHistory withCharges(List<QuotaCharge> next) {
-        return copyWith(copy -> copy.charges = next);
+    public AccountHistory withCharges(List<QuotaCharge> value) {
+        return copyWith(copy -> copy.charges = value);
     }
 
-    public AccountHistory with(DrawPriority next) {
-        return copyWith(copy -> copy.drawPriority = next);
+    public AccountHistory with(DrawPriority value) {
+        return copyWith(copy -> copy.drawPriority = value);
     }
 
     /** Sets the value that {@link #drawLosses} returns. */
-    public AccountHistory withDrawLosses(int next) {
-        return with(new DrawPriority(next, 0, drawPriority.spent()));
+    public AccountHistory withDrawLosses(int value) {
+        return with(new DrawPriority(value, 0, drawPriority.spent()));
     }
 
-    public AccountHistory withProblemReports(List<Instant> next) {
-        return copyWith(copy -> copy.problemReports = next);
+    public AccountHistory withProblemReports(List<Instant> value) {
+        return copyWith(copy -> copy.problemReports = value);
     }
 
     /** Adds a missed meeting, and forgets the oldest one if there are too many. */
@@ -179,7 +179,7 @@ public record AccountHistory(
 
     /** Returns the number of daily draws lost since the last win. */
     public int drawLosses() {
-        return drawPriority.total();
+        return drawPriority.totalLosses();
     }
 
     /** Returns a copy without suspensions, local no-shows, and charges for missed reservations. */
@@ -196,8 +196,8 @@ public record AccountHistory(
         return copyWith(copy -> copy.passage = Optional.of(newest));
     }
 
-    AccountHistory with(AccountLifecycle next) {
-        return copyWith(copy -> copy.lifecycle = next);
+    AccountHistory with(AccountLifecycle value) {
+        return copyWith(copy -> copy.lifecycle = value);
     }
 
     private AccountHistory copyWith(Consumer<Copy> change) {

@@ -28,28 +28,28 @@ public record AccountSecurity(
         keys = List.copyOf(keys);
     }
 
-    public AccountSecurity with(RevokedSessions next) {
-        return new AccountSecurity(next, knownToAdministrator, renamedByAdministrator, keys, secondFactor);
+    public AccountSecurity with(RevokedSessions value) {
+        return new AccountSecurity(value, knownToAdministrator, renamedByAdministrator, keys, secondFactor);
     }
 
-    public AccountSecurity withKnownToAdministrator(boolean next) {
-        return new AccountSecurity(revokedSessions, next, renamedByAdministrator, keys, secondFactor);
+    public AccountSecurity withKnownToAdministrator(boolean value) {
+        return new AccountSecurity(revokedSessions, value, renamedByAdministrator, keys, secondFactor);
     }
 
-    public AccountSecurity withRenamedByAdministrator(boolean next) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, next, keys, secondFactor);
+    public AccountSecurity withRenamedByAdministrator(boolean value) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, value, keys, secondFactor);
     }
 
-    public AccountSecurity withKeys(List<IssuedKey> next) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, next, secondFactor);
+    public AccountSecurity withKeys(List<IssuedKey> value) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, value, secondFactor);
     }
 
-    public AccountSecurity withSecondFactor(Optional<SecondFactor> next) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, keys, next);
+    public AccountSecurity withSecondFactor(Optional<SecondFactor> value) {
+        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, keys, value);
     }
 
     /** Returns a copy without the session and key records, because signing out on all devices invalidates them all. */
-    AccountSecurity signedOut() {
+    AccountSecurity withoutSessionsAndKeys() {
         return with(RevokedSessions.NONE).withKeys(List.of());
     }
 

@@ -64,7 +64,7 @@ public record Allocation(
 
     /** Returns whether an offer made now could be answered before the loan period ends. */
     public boolean canMakeOffers(Instant now) {
-        return isRunning(now.plus(terms.answerTime()));
+        return isRunning(now.plus(terms.offerDuration()));
     }
 
     /**
@@ -85,12 +85,12 @@ public record Allocation(
         return terms.usesFallbackNumber(moment) || isFrozenAfter(terms.number());
     }
 
-    public PublicNumber numberAt(Instant moment) {
+    public PublicNumber publicNumberAt(Instant moment) {
         return usesFallbackNumber(moment) ? terms.substitute() : terms.number();
     }
 
     /** Returns the values that staff have entered for the draw's currently applicable public number. */
-    public List<DrawProgress.Entry> entriesAt(Instant now) {
+    public List<DrawProgress.Entry> enteredNumbersAt(Instant now) {
         return draw.entries().stream()
                 .filter(entry -> terms.usesFallbackNumber(entry.time()) == terms.usesFallbackNumber(now))
                 .toList();
@@ -114,15 +114,15 @@ public record Allocation(
 
     /** Returns the places that have been removed from the allocation. */
     public SortedSet<Integer> removedPlaces() {
-        var out = new TreeSet<Integer>();
+        var removed = new TreeSet<Integer>();
         for (PlaceChange change : changes) {
             if (change.kind() == PlaceChange.Kind.PUT_BACK) {
-                out.remove(change.place());
+                removed.remove(change.place());
             } else {
-                out.add(change.place());
+                removed.add(change.place());
             }
         }
-        return out;
+        return removed;
     }
 
     /** Returns whether the place is set aside for this allocation. */
@@ -130,8 +130,8 @@ public record Allocation(
         return isRunning(now) && terms.hasPlace(place) && removalReason(place).isEmpty();
     }
 
-    public Allocation with(DrawProgress next) {
-        return new Allocation(number, terms, period, announced, next, changes, cancelled, archived);
+    public Allocation with(DrawProgress progress) {
+        return new Allocation(number, terms, period, announced, progress, changes, cancelled, archived);
     }
 
     public Allocation with(PlaceChange change) {

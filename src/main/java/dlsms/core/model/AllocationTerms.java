@@ -52,7 +52,7 @@ public record AllocationTerms(
         }
 
         /** Returns the refusal if the user may not apply. */
-        public Optional<Outcome.Rejected> check(User user) {
+        public Optional<Outcome.Rejected> checkEligibility(User user) {
             if (user.isErased()
                     || MachineAccountIds.isProgram(user.studentId())
                     || MachineAccountIds.isScreen(user.studentId())) {
@@ -102,7 +102,7 @@ public record AllocationTerms(
         return Collections.binarySearch(places, place) >= 0;
     }
 
-    public Duration answerTime() {
+    public Duration offerDuration() {
         return Duration.ofHours(answerHours);
     }
 

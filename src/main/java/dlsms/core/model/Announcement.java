@@ -24,7 +24,7 @@ public record Announcement(
     public static final int ANNOUNCEMENTS_MAX = 20;
 
     /** Log entries with the same reason belong to one staff action if they are at most this far apart. */
-    private static final Duration GAP_MAX = Duration.ofSeconds(10);
+    private static final Duration ENTRY_GAP_MAX = Duration.ofSeconds(10);
 
     /** A batch of the users affected by one log entry. */
     public record Part(long index, Instant time, String reason, List<UserId> people) {}
@@ -41,13 +41,13 @@ public record Announcement(
     }
 
     /** Returns the storage key. An announcement replaces the one with the same key, in memory and on disk. */
-    public int key() {
+    public int storageKey() {
         return number % ANNOUNCEMENTS_MAX;
     }
 
     public boolean isContinuedBy(Part part) {
         return reason.equals(part.reason())
-                && Duration.between(time, part.time()).abs().compareTo(GAP_MAX) <= 0;
+                && Duration.between(time, part.time()).abs().compareTo(ENTRY_GAP_MAX) <= 0;
     }
 
     public Announcement with(Part part) {
@@ -65,7 +65,7 @@ public record Announcement(
     }
 
     /** Returns the affected, not yet notified users that these messages would reach. */
-    public List<UserId> reachedBy(List<QueuedMessage> messages) {
+    public List<UserId> findNewlyNotifiedUsers(List<QueuedMessage> messages) {
         return messages.stream()
                 .filter(message -> message.channel() != MessageChannel.WEBHOOK)
                 .map(QueuedMessage::notice)
@@ -79,8 +79,8 @@ public record Announcement(
     }
 
     /** Returns the announcement updated for these sent messages, or empty if it is unchanged. */
-    public Optional<Announcement> afterSending(List<QueuedMessage> sent) {
-        return Optional.of(reachedBy(sent))
+    public Optional<Announcement> withSentMessages(List<QueuedMessage> sent) {
+        return Optional.of(findNewlyNotifiedUsers(sent))
                 .filter(users -> !users.isEmpty())
                 .map(users -> new Announcement(number, firstIndex, lastIndex, time, reason, people, told.with(users)));
     }

@@ -76,7 +76,7 @@ public record Application(
 
     @Override
     public Optional<UserId> owner() {
-        return Optional.of(user).filter(known -> !known.equals(ANONYMOUS_USER));
+        return Optional.of(user).filter(userId -> !userId.equals(ANONYMOUS_USER));
     }
 
     public boolean hasLeft() {
@@ -101,10 +101,10 @@ public record Application(
 
     /** Returns a copy in which the user keeps the awarded place and no longer moves to a preferred one. */
     public Application withPlaceKept(int afterRound) {
-        var settled = new Award(award.place(), award.answerBy(), award.loan(), true);
+        var keptAward = new Award(award.place(), award.answerBy(), award.loan(), true);
         List<Integer> rounds =
                 Stream.concat(keptAfter.stream(), Stream.of(afterRound)).toList();
-        return new Application(number, allocation, user, ticket, status, settled, rounds, leaving);
+        return new Application(number, allocation, user, ticket, status, keptAward, rounds, leaving);
     }
 
     public Application withoutUser() {

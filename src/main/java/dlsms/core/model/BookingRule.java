@@ -148,7 +148,7 @@ public enum BookingRule {
     /** Desk staff who don't manage the branch are treated like students for their own seats. */
     LIMITS_FOR_DESK_STAFF(Kind.FLAG);
 
-    private static final int DAY_MINUTES = 1_440;
+    private static final int MINUTES_PER_DAY = 1_440;
     private static final int BASIC_STEP_MINUTES_MAX = 60;
 
     private final Kind kind;
@@ -171,7 +171,7 @@ public enum BookingRule {
     }
 
     BookingRule(Kind kind) {
-        this(kind, 0, kind == Kind.FLAG ? 1 : DAY_MINUTES, Optional.empty());
+        this(kind, 0, kind == Kind.FLAG ? 1 : MINUTES_PER_DAY, Optional.empty());
     }
 
     BookingRule(RuleTextFormat textFormat) {

@@ -48,7 +48,7 @@ public record BookingRules(
     }
 
     /** Returns the value of an upper limit, or {@link Integer#MAX_VALUE} if it is not set. */
-    public int limit(BookingRule rule) {
+    public int upperLimit(BookingRule rule) {
         Integer value = values.get(rule);
         return value == null ? Integer.MAX_VALUE : value;
     }
@@ -73,13 +73,13 @@ public record BookingRules(
     }
 
     /** Returns the rule's string value, or empty if the rule is not set or is disabled by an empty string. */
-    public Optional<String> text(BookingRule rule) {
+    public Optional<String> textValue(BookingRule rule) {
         return Optional.ofNullable(terms.texts().get(rule)).filter(text -> !text.isEmpty());
     }
 
     /** Returns the items of a list-valued rule, or an empty list if it is not set. */
-    public List<String> list(BookingRule rule) {
-        return text(rule).map(RuleTextFormat::items).orElse(List.of());
+    public List<String> listValue(BookingRule rule) {
+        return textValue(rule).map(RuleTextFormat::splitItems).orElse(List.of());
     }
 
     /** Returns all rules that are set. */

@@ -256,7 +256,7 @@ public enum Cause {
     PICTURE_SET;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
-    public String label() {
+    public String auditName() {
         return Arrays.stream(name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))
                 .collect(Collectors.joining());

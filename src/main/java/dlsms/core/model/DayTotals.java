@@ -39,7 +39,7 @@ public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<I
         }
 
         /** Returns the totals, ordered by area and then by day. */
-        public List<DayTotals> all() {
+        public List<DayTotals> toList() {
             return areas.values().stream()
                     .flatMap(days -> days.values().stream())
                     .toList();

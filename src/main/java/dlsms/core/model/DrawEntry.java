@@ -78,14 +78,14 @@ public record DrawEntry(
     }
 
     public Slot requestedSlot(ZoneOffsets zone) {
-        return requested.map(times -> times.in(zone)).orElse(criteria.slot());
+        return requested.map(times -> times.toSlot(zone)).orElse(criteria.slot());
     }
 
-    /** Returns a copy with the requested period {@code times} and its reservable part {@code possible}. */
-    public DrawEntry withPeriod(Slot possible, LocalPeriod times, ZoneOffsets zone) {
+    /** Returns a copy with the requested period {@code times} and its reservable part {@code reservableSlot}. */
+    public DrawEntry withPeriod(Slot reservableSlot, LocalPeriod times, ZoneOffsets zone) {
         Optional<LocalPeriod> other =
-                times.equals(LocalPeriod.of(possible, zone)) ? Optional.empty() : Optional.of(times);
-        return new DrawEntry(number, criteria.withSlot(possible), area, day, weekdays, lastDay, stoppedBy, other);
+                times.equals(LocalPeriod.of(reservableSlot, zone)) ? Optional.empty() : Optional.of(times);
+        return new DrawEntry(number, criteria.withSlot(reservableSlot), area, day, weekdays, lastDay, stoppedBy, other);
     }
 
     @Override
@@ -114,7 +114,7 @@ public record DrawEntry(
         weekdays.forEach(weekday -> hash.add(weekday.getValue()));
         hash.add(lastDay.toEpochDay()).add(stoppedBy.map(ReservationId::value).orElse(0));
         requested
-                .map(times -> times.in(ZoneOffsets.UTC))
+                .map(times -> times.toSlot(ZoneOffsets.UTC))
                 .ifPresent(slot ->
                         hash.add("requested").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
     }

@@ -33,7 +33,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     }
 
     /** Returns the priority for accessible desks, which includes all losses. */
-    public int total() {
+    public int totalLosses() {
         return losses + accessibleLosses;
     }
 
@@ -50,8 +50,8 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     }
 
     /** Resets the priority after a win, and records the amount spent on the stay. */
-    public DrawPriority spentOn(ReservationId stay) {
-        return total() == 0 ? this : reset().withSpent(new Spent(stay, losses, accessibleLosses, false));
+    public DrawPriority spendOn(ReservationId stay) {
+        return totalLosses() == 0 ? this : reset().withSpent(new Spent(stay, losses, accessibleLosses, false));
     }
 
     /** Removes the record of the priority spent on a stay that has ended. */
@@ -67,23 +67,24 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
      *
      * @param mayResume whether to remember the amount, because the user can resume the stay
      */
-    public DrawPriority refunded(ReservationId stay, boolean mayResume) {
-        return find(stay, false)
+    public DrawPriority refund(ReservationId stay, boolean mayResume) {
+        return findSpent(stay, false)
                 .map(spending -> {
-                    var more = new DrawPriority(
+                    var refundedPriority = new DrawPriority(
                             losses + spending.losses(),
                             accessibleLosses + spending.accessibleLosses(),
                             withoutSpent(stay).spent);
                     return mayResume
-                            ? more.withSpent(new Spent(stay, spending.losses(), spending.accessibleLosses(), true))
-                            : more;
+                            ? refundedPriority.withSpent(
+                                    new Spent(stay, spending.losses(), spending.accessibleLosses(), true))
+                            : refundedPriority;
                 })
                 .orElse(this);
     }
 
     /** Reverses the refund for a stay that is resumed. Priority gained since the refund is kept. */
     public DrawPriority withRefundReversed(ReservationId stay) {
-        return find(stay, true)
+        return findSpent(stay, true)
                 .map(spending -> {
                     var deducted = new Spent(
                             stay,
@@ -99,7 +100,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
                 .orElse(this);
     }
 
-    private Optional<Spent> find(ReservationId stay, boolean wasRefunded) {
+    private Optional<Spent> findSpent(ReservationId stay, boolean wasRefunded) {
         return spent.stream()
                 .filter(each -> each.stay().equals(stay) && each.isRefunded() == wasRefunded)
                 .findFirst();

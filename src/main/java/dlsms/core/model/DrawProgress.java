@@ -25,7 +25,7 @@ public record DrawProgress(
     /**
      * Records that the ticket list was frozen.
      *
-     * @param sha256 the hash of {@link FrozenTicketList#text}
+     * @param sha256 the hash of {@link FrozenTicketList#format}
      */
     public record Freeze(Instant time, String sha256, int tickets) {}
 
@@ -36,7 +36,7 @@ public record DrawProgress(
     public record Drawn(String number, Instant time) {}
 
     /** Returns the number that decided the draw or, before the draw, the most recently entered number. */
-    public Optional<String> likelyNumber() {
+    public Optional<String> drawnOrLatestNumber() {
         return drawn.map(Drawn::number)
                 .or(() -> entries.reversed().stream().map(Entry::number).findFirst());
     }
@@ -45,15 +45,15 @@ public record DrawProgress(
         return new DrawProgress(Optional.of(next), entries, mismatches, drawn, rounds);
     }
 
-    public DrawProgress withEntries(List<Entry> next, boolean differs) {
-        return new DrawProgress(freeze, next, mismatches + (differs ? 1 : 0), drawn, rounds);
+    public DrawProgress withEntries(List<Entry> next, boolean isMismatch) {
+        return new DrawProgress(freeze, next, mismatches + (isMismatch ? 1 : 0), drawn, rounds);
     }
 
     public DrawProgress withDrawn(Drawn next) {
         return new DrawProgress(freeze, List.of(), mismatches, Optional.of(next), rounds);
     }
 
-    public DrawProgress afterRound() {
+    public DrawProgress withRoundCompleted() {
         return new DrawProgress(freeze, entries, mismatches, drawn, rounds + 1);
     }
 }

@@ -20,7 +20,7 @@ public record DrawResult(int number, String branch, LocalDate day, List<Integer>
         winners = List.copyOf(winners);
     }
 
-    public int entries() {
+    public int entryCount() {
         return withoutSeat + winners.stream().mapToInt(count -> count).sum();
     }
 

@@ -20,16 +20,16 @@ public final class FrozenTicketList {
      * @param places the places, in ascending order
      * @param tickets the tickets, ordered by code
      */
-    public static String text(Allocation allocation, List<LoanPlace> places, List<Ticket> tickets) {
+    public static String format(Allocation allocation, List<LoanPlace> places, List<Ticket> tickets) {
         var list = new FrozenTicketList();
         list.appendLine("allocation", allocation.number(), allocation.terms().title());
-        list.add(allocation.terms());
+        list.append(allocation.terms());
         places.forEach(place -> list.appendLine("place", place.number(), place.displayName()));
-        tickets.forEach(list::add);
+        tickets.forEach(list::append);
         return list.text.toString();
     }
 
-    private void add(AllocationTerms terms) {
+    private void append(AllocationTerms terms) {
         appendLine("branch", terms.branch());
         terms.note().lines().forEach(note -> appendLine("note", note));
         appendLine("period", terms.days().first(), terms.days().last());
@@ -37,25 +37,25 @@ public final class FrozenTicketList {
         appendLine("accounts", terms.applicants().unconfirmed() ? "all" : "confirmed");
         terms.applicants().groups().forEach(group -> appendLine("group", group));
         terms.applicants().weights().forEach((group, weight) -> appendLine("weight", weight, group));
-        add("number", terms.number());
-        add("substitute", terms.substitute());
+        append("number", terms.number());
+        append("substitute", terms.substitute());
         appendLine("answer-hours", terms.answerHours());
         appendLine("extension-days", terms.extensionDays());
     }
 
-    private void add(String word, PublicNumber number) {
-        appendLine(word, number.time(), number.count() == 0 ? "hex" : number.count(), number.url(), number.name());
+    private void append(String keyword, PublicNumber number) {
+        appendLine(keyword, number.time(), number.count() == 0 ? "hex" : number.count(), number.url(), number.name());
     }
 
-    private void add(Ticket ticket) {
+    private void append(Ticket ticket) {
         text.append("ticket ").append(ticket.code()).append(' ').append(ticket.weight());
-        ticket.wishes().forEach(wish -> text.append(' ').append(wish.intValue()));
+        ticket.wishes().forEach(preference -> text.append(' ').append(preference.intValue()));
         text.append(ticket.anyOther() ? " any\n" : "\n");
     }
 
     // Appends one line. Line breaks become spaces, because the oldest release allowed them in branch and area names.
-    private void appendLine(String word, Object... values) {
-        text.append(word);
+    private void appendLine(String keyword, Object... values) {
+        text.append(keyword);
         for (Object value : values) {
             text.append(' ').append(value.toString().replace('\n', ' ').replace('\r', ' '));
         }

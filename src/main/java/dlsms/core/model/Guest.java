@@ -27,15 +27,15 @@ public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean
     }
 
     /** Returns the address or student ID that the host entered, or empty if the account no longer has it. */
-    public Optional<String> identifier(User account) {
+    public Optional<String> enteredIdentifier(User account) {
         if (!invited(account, byEmail).equals(withoutAnswer())) {
             return Optional.empty();
         }
         return Optional.of(byEmail ? account.details().profile().get(ProfileField.EMAIL) : account.studentId());
     }
 
-    public Guest withAnswer(boolean accepts) {
-        return new Guest(user, byEmail, revision, Optional.of(accepts));
+    public Guest withAnswer(boolean isAccepted) {
+        return new Guest(user, byEmail, revision, Optional.of(isAccepted));
     }
 
     /** Returns a copy without the answer. The copy serves as the entry's key within a guest list. */

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record GuestRemoval(Instant time, Optional<Instant> guestPresentUntil, Optional<Instant> hostLeft) {
 
     /** Returns whether the host left while a removed guest was still present. */
-    public boolean excusesHost() {
+    public boolean waivesHostPenalty() {
         return hostLeft.flatMap(exit -> guestPresentUntil.filter(exit::isBefore))
                 .isPresent();
     }

@@ -51,16 +51,16 @@ public enum LibraryDetail implements NamedField {
 
     private final int charactersMax;
     private final Predicate<String> validator;
-    private final String example;
+    private final String expectedFormat;
 
-    LibraryDetail(int charactersMax, String form, String example) {
-        this(charactersMax, Pattern.compile(form).asMatchPredicate(), example);
+    LibraryDetail(int charactersMax, String pattern, String expectedFormat) {
+        this(charactersMax, Pattern.compile(pattern).asMatchPredicate(), expectedFormat);
     }
 
-    LibraryDetail(int charactersMax, Predicate<String> validator, String example) {
+    LibraryDetail(int charactersMax, Predicate<String> validator, String expectedFormat) {
         this.charactersMax = charactersMax;
         this.validator = validator;
-        this.example = example;
+        this.expectedFormat = expectedFormat;
     }
 
     /** Returns the publicly visible details. */
@@ -78,18 +78,18 @@ public enum LibraryDetail implements NamedField {
     }
 
     @Override
-    public String field() {
+    public String fieldName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns why the value is invalid, if it is. An empty value is valid and removes the detail. */
-    public Optional<String> problem(String value) {
+    public Optional<String> findProblem(String value) {
         if (value.length() > charactersMax) {
-            return Optional.of(field() + " is longer than " + charactersMax + " characters");
+            return Optional.of(fieldName() + " is longer than " + charactersMax + " characters");
         }
         return value.isEmpty() || validator.test(value)
                 ? Optional.empty()
-                : Optional.of(field() + " must be " + example);
+                : Optional.of(fieldName() + " must be " + expectedFormat);
     }
 
     private static boolean hasContrastOnWhite(String colour) {
@@ -103,8 +103,8 @@ public enum LibraryDetail implements NamedField {
     }
 
     /** Converts an sRGB colour component (0 to 255) to linear intensity, as WCAG defines it. */
-    private static double toLinear(int part) {
-        double share = part / 255.0;
-        return share <= 0.04045 ? share / 12.92 : Math.pow((share + 0.055) / 1.055, 2.4);
+    private static double toLinear(int component) {
+        double fraction = component / 255.0;
+        return fraction <= 0.04045 ? fraction / 12.92 : Math.pow((fraction + 0.055) / 1.055, 2.4);
     }
 }

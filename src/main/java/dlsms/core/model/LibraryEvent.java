@@ -20,7 +20,7 @@ public sealed interface LibraryEvent
                 NameRetentionEvent {
 
     /** Returns the record change, or empty if the event doesn't change a record. */
-    default Optional<Changed> changed() {
+    default Optional<Changed> recordChange() {
         return Optional.empty();
     }
 
@@ -41,7 +41,7 @@ public sealed interface LibraryEvent
     record Changed(Cause cause, Optional<StateRecord> before, Optional<StateRecord> after) implements LibraryEvent {
 
         @Override
-        public Optional<Changed> changed() {
+        public Optional<Changed> recordChange() {
             return Optional.of(this);
         }
 
@@ -75,7 +75,7 @@ public sealed interface LibraryEvent
         }
 
         @Override
-        public Optional<Changed> changed() {
+        public Optional<Changed> recordChange() {
             return Optional.of(change);
         }
 

@@ -47,7 +47,7 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
 
     @Override
     public Optional<UserId> owner() {
-        return Optional.of(user).filter(known -> !known.equals(ANONYMOUS_USER));
+        return Optional.of(user).filter(userId -> !userId.equals(ANONYMOUS_USER));
     }
 
     public Instant end() {

@@ -45,13 +45,14 @@ public record LoanKey(State state, String name, boolean isCode, Instant since, L
         return new LoanKey(state, name, isCode, since, List.of());
     }
 
-    public LoanKey remindedAt(Instant now) {
-        int dropped = Math.max(0, reminders.size() + 1 - LoanLimits.KEY_REMINDERS_MAX);
+    public LoanKey withReminderAt(Instant now) {
+        int droppedCount = Math.max(0, reminders.size() + 1 - LoanLimits.KEY_REMINDERS_MAX);
         return new LoanKey(
                 state,
                 name,
                 isCode,
                 since,
-                Stream.concat(reminders.stream().skip(dropped), Stream.of(now)).toList());
+                Stream.concat(reminders.stream().skip(droppedCount), Stream.of(now))
+                        .toList());
     }
 }

@@ -20,16 +20,16 @@ public record LoanPlace(
         SEAT
     }
 
-    public LoanPlace withNumber(int next) {
-        return new LoanPlace(next, branch, area, label, kind, seat, outOfOrder);
+    public LoanPlace withNumber(int value) {
+        return new LoanPlace(value, branch, area, label, kind, seat, outOfOrder);
     }
 
-    public LoanPlace withKind(Kind next) {
-        return new LoanPlace(number, branch, area, label, next, seat, outOfOrder);
+    public LoanPlace withKind(Kind value) {
+        return new LoanPlace(number, branch, area, label, value, seat, outOfOrder);
     }
 
-    public LoanPlace withOutOfOrder(boolean next) {
-        return new LoanPlace(number, branch, area, label, kind, seat, next);
+    public LoanPlace withOutOfOrder(boolean value) {
+        return new LoanPlace(number, branch, area, label, kind, seat, value);
     }
 
     /** Returns the place's display name within its branch. */

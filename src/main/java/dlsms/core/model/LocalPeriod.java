@@ -11,7 +11,7 @@ public record LocalPeriod(LocalDateTime start, LocalDateTime end) {
         return new LocalPeriod(zone.toLocal(slot.start()), zone.toLocal(slot.end()));
     }
 
-    public Slot in(ZoneOffsets zone) {
+    public Slot toSlot(ZoneOffsets zone) {
         return new Slot(zone.toInstant(start), zone.toInstant(end));
     }
 

@@ -74,8 +74,8 @@ public final class MessagePreferences {
     public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice) {
         Set<MessageChannel> chosen = channelsFor(user, notice.kind());
         return notice.loan()
-                .<Set<MessageChannel>>map(news ->
-                        chosen.contains(MessageChannel.PHONE) && !news.step().isReceipt()
+                .<Set<MessageChannel>>map(update ->
+                        chosen.contains(MessageChannel.PHONE) && !update.step().isReceipt()
                                 ? EnumSet.of(MessageChannel.MAIL, MessageChannel.PHONE)
                                 : EnumSet.of(MessageChannel.MAIL))
                 .orElse(chosen);

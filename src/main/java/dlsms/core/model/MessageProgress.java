@@ -17,7 +17,7 @@ public record MessageProgress(NoticeId lastProcessed, Instant remindedUntil, lon
         this(lastProcessed, remindedUntil, 0, 0);
     }
 
-    public MessageProgress plus(long moreSent, long moreDropped) {
-        return new MessageProgress(lastProcessed, remindedUntil, sent + moreSent, dropped + moreDropped);
+    public MessageProgress plus(long sentCount, long droppedCount) {
+        return new MessageProgress(lastProcessed, remindedUntil, sent + sentCount, dropped + droppedCount);
     }
 }

@@ -88,8 +88,8 @@ public sealed interface Outcome {
             this(refusal, status, slot, limit, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
-        Rejected with(Refusal.Setting named) {
-            return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(named));
+        Rejected with(Refusal.Setting newSetting) {
+            return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(newSetting));
         }
 
         /** Returns a copy that reports when the request would succeed. */
@@ -115,18 +115,18 @@ public sealed interface Outcome {
         /** Returns the machine-readable details of the refusal. */
         public SequencedMap<String, String> details() {
             var details = new LinkedHashMap<String, String>();
-            setting.ifPresent(named -> details.put(named.name(), named.value()));
-            status.ifPresent(found -> details.put("status", found.name()));
-            slot.ifPresent(taken -> {
-                details.put("start_time", Times.format(taken.start()));
-                details.put("end_time", Times.format(taken.end()));
+            setting.ifPresent(newSetting -> details.put(newSetting.name(), newSetting.value()));
+            status.ifPresent(actualStatus -> details.put("status", actualStatus.name()));
+            slot.ifPresent(conflict -> {
+                details.put("start_time", Times.format(conflict.start()));
+                details.put("end_time", Times.format(conflict.end()));
             });
-            limit.ifPresent(reached -> {
+            limit.ifPresent(reachedLimit -> {
                 if (refusal == Refusal.LIMIT_REACHED) {
-                    details.put("limit", reached.name());
-                    details.put("max", Long.toString(reached.max()));
+                    details.put("limit", reachedLimit.name());
+                    details.put("max", Long.toString(reachedLimit.max()));
                 } else {
-                    details.put(reached.name(), Long.toString(reached.max()));
+                    details.put(reachedLimit.name(), Long.toString(reachedLimit.max()));
                 }
             });
             possibleFrom.ifPresent(moment -> details.put("possible_from_time", Times.format(moment)));

@@ -70,27 +70,27 @@ public record Party(
     }
 
     /** Returns the entry that has the user's answer, or else the user's first entry. */
-    public Optional<Guest> guest(UserId user) {
+    public Optional<Guest> findGuest(UserId user) {
         return guests.stream()
                 .filter(each -> each.user().equals(user))
                 .reduce((first, later) -> later.accepted().isPresent() ? later : first);
     }
 
     /** Returns the entry for the same user and identifier, with its answer. */
-    public Optional<Guest> entry(Guest named) {
+    public Optional<Guest> findEntry(Guest named) {
         return guests.stream()
                 .filter(each -> each.withoutAnswer().equals(named.withoutAnswer()))
                 .findFirst();
     }
 
-    /** Returns one entry for each invited user; see {@link #guest}. */
+    /** Returns one entry for each invited user; see {@link #findGuest}. */
     public List<Guest> distinctGuests() {
         return guests.size() < 2
                 ? guests
                 : guests.stream()
                         .map(Guest::user)
                         .distinct()
-                        .map(user -> guest(user).orElseThrow())
+                        .map(user -> findGuest(user).orElseThrow())
                         .toList();
     }
 
@@ -99,18 +99,18 @@ public record Party(
      * that the answer counts once.
      */
     public List<Guest> guestsWithAnswer(UserId user, boolean accepts) {
-        Guest own = guest(user).orElseThrow();
+        Guest userEntry = findGuest(user).orElseThrow();
         return guests.stream()
-                .map(each -> each.equals(own) ? each.withAnswer(accepts) : each)
+                .map(each -> each.equals(userEntry) ? each.withAnswer(accepts) : each)
                 .toList();
     }
 
     public boolean isConfirmedBy(UserId user) {
-        return !guests.isEmpty() && guest(user).filter(Guest::hasConfirmed).isPresent();
+        return !guests.isEmpty() && findGuest(user).filter(Guest::hasConfirmed).isPresent();
     }
 
     public boolean awaitsAnswerOf(UserId user) {
-        return guest(user).filter(guest -> guest.accepted().isEmpty()).isPresent();
+        return findGuest(user).filter(guest -> guest.accepted().isEmpty()).isPresent();
     }
 
     public List<UserId> confirmedGuests() {
@@ -128,15 +128,16 @@ public record Party(
      *
      * @param deadline the confirmation deadline to use if too few guests have confirmed and no deadline is set yet
      */
-    public Party with(int otherPeople, List<Guest> others, Instant deadline) {
+    public Party with(int peopleCount, List<Guest> others, Instant deadline) {
         boolean hasEnoughConfirmations =
                 others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
-        Optional<Instant> by = hasEnoughConfirmations ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
+        Optional<Instant> confirmDeadline =
+                hasEnoughConfirmations ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
         return new Party(
-                otherPeople,
+                peopleCount,
                 others,
                 confirmationsNeeded,
-                by,
+                confirmDeadline,
                 approveBy,
                 approved,
                 confirmedLate,
@@ -166,12 +167,12 @@ public record Party(
     /** Returns a copy with the member marked as present or absent. */
     public Party withPresence(UserId member, boolean isPresent) {
         Stream<UserId> others = present.stream().filter(each -> !each.equals(member));
-        return withPresent((isPresent ? Stream.concat(others, Stream.of(member)) : others)
+        return withPresentMembers((isPresent ? Stream.concat(others, Stream.of(member)) : others)
                 .sorted()
                 .toList());
     }
 
-    public Party withPresent(List<UserId> members) {
+    public Party withPresentMembers(List<UserId> members) {
         return new Party(
                 people,
                 guests,
@@ -214,14 +215,14 @@ public record Party(
     }
 
     /** Returns a copy in which no pending deadline is before {@code earliest}. */
-    public Party withDeadlinesFrom(Instant earliest) {
-        UnaryOperator<Instant> postponed = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
+    public Party withDeadlinesNotBefore(Instant earliest) {
+        UnaryOperator<Instant> postpone = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
         return new Party(
                 people,
                 guests,
                 confirmationsNeeded,
-                confirmBy.map(postponed),
-                approveBy.map(postponed),
+                confirmBy.map(postpone),
+                approveBy.map(postpone),
                 approved,
                 confirmedLate,
                 present,

@@ -42,8 +42,8 @@ public record Penalties(
         return pausedUntil.filter(now::isBefore);
     }
 
-    public Penalties withNoShows(List<Instant> counted) {
-        return new Penalties(place, counted, pausedUntil, pauses, suspensionCauses);
+    public Penalties withNoShows(List<Instant> newNoShows) {
+        return new Penalties(place, newNoShows, pausedUntil, pauses, suspensionCauses);
     }
 
     void hashInto(StableHash hash) {

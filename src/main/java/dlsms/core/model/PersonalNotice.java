@@ -107,7 +107,7 @@ public record PersonalNotice(
         return loan.filter(update -> update.step().isBeforeDraw()).isEmpty();
     }
 
-    public PersonalNotice until(Instant moment) {
+    public PersonalNotice withUntil(Instant moment) {
         return new PersonalNotice(
                 id,
                 user,
@@ -134,7 +134,7 @@ public record PersonalNotice(
                 id, other, kind, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
     }
 
-    public PersonalNotice replacing(Optional<ReservationId> other) {
+    public PersonalNotice withReplaced(Optional<ReservationId> other) {
         return new PersonalNotice(
                 id, user, kind, time, reservation, seat, until, since, reason, period, loan, branch, other);
     }
@@ -177,7 +177,7 @@ public record PersonalNotice(
                 .orElse(this);
     }
 
-    public PersonalNotice period(Slot slot) {
+    public PersonalNotice withPeriod(Slot slot) {
         return new PersonalNotice(
                 id,
                 user,
@@ -320,7 +320,7 @@ public record PersonalNotice(
          * Returns whether webhooks receive this kind only if they opt in. These kinds were added after level 2, so
          * existing receivers don't expect them and nodes of a lower level can't queue them.
          */
-        public boolean isOptional() {
+        public boolean isOptIn() {
             return switch (this) {
                 case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
@@ -331,8 +331,8 @@ public record PersonalNotice(
         }
 
         /** Returns whether the kind needs {@link Behaviour#EXTENDED_NOTICES}. */
-        public boolean isExtended() {
-            return isOptional() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
+        public boolean needsExtendedNotices() {
+            return isOptIn() || isOnlyForWebhooks() || this == OWN_ACCEPTED || this == OWN_DECLINED;
         }
 
         /** Returns whether the kind needs {@link Behaviour#DISPLACED_REQUESTS}. */

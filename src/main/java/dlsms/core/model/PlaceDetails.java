@@ -35,7 +35,7 @@ public record PlaceDetails(
         implements PlaceRecord {
 
     /** The maximum number of translated names of one place. */
-    public static final int NAMES_MAX = 50;
+    public static final int TRANSLATED_NAMES_MAX = 50;
 
     public PlaceDetails {
         plan = List.copyOf(plan);
@@ -99,10 +99,10 @@ public record PlaceDetails(
     }
 
     public PlaceDetails asAudited() {
-        var marked = new TreeMap<>(library);
-        marked.put(LibraryDetail.AUDITED, "1");
+        var auditedDetails = new TreeMap<>(library);
+        auditedDetails.put(LibraryDetail.AUDITED, "1");
         return new PlaceDetails(
-                number, scope, name, floor, contact, plan, marked, screenOutage, translatedNames, picture);
+                number, scope, name, floor, contact, plan, auditedDetails, screenOutage, translatedNames, picture);
     }
 
     public PlaceDetails with(ScreenOutage outage) {
@@ -164,10 +164,10 @@ public record PlaceDetails(
 
         /** Applies changes to texts. An empty text removes its key. */
         static <K> SortedMap<K, String> merge(SortedMap<K, String> before, SortedMap<K, String> changes) {
-            var set = new TreeMap<>(before);
-            set.putAll(changes);
-            set.values().removeIf(String::isEmpty);
-            return set;
+            var merged = new TreeMap<>(before);
+            merged.putAll(changes);
+            merged.values().removeIf(String::isEmpty);
+            return merged;
         }
     }
 

@@ -46,7 +46,7 @@ public enum PlaceNameField implements NamedField {
     public static String fieldOf(String tag) {
         return Stream.of(values())
                 .filter(each -> each.language().equals(tag))
-                .map(PlaceNameField::field)
+                .map(PlaceNameField::fieldName)
                 .findFirst()
                 .orElse("names." + tag);
     }
@@ -56,7 +56,7 @@ public enum PlaceNameField implements NamedField {
     }
 
     @Override
-    public String field() {
+    public String fieldName() {
         return "name_" + language();
     }
 }

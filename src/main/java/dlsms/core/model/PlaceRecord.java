@@ -4,7 +4,7 @@ package dlsms.core.model;
 public sealed interface PlaceRecord extends StateRecord permits BookingRules, OpeningHours, PlaceDetails {
 
     /** The highest record number, which limits how many scopes can have settings. */
-    int NUMBERS_MAX = 1_000;
+    int RECORD_NUMBER_MAX = 1_000;
 
     Scope scope();
 }

@@ -50,12 +50,12 @@ public record Policy(
             36_500);
 
     /** Returns the refusal if the slot cannot be reserved on any seat, or empty if the slot is valid. */
-    public Optional<Outcome.Rejected> check(Slot slot, Instant now) {
-        return check(slot, Calendar.ALWAYS_OPEN, now);
+    public Optional<Outcome.Rejected> checkSlot(Slot slot, Instant now) {
+        return checkSlot(slot, Calendar.ALWAYS_OPEN, now);
     }
 
     /** Returns the refusal if the slot cannot be reserved on any seat, measuring its length in the calendar's zone. */
-    public Optional<Outcome.Rejected> check(Slot slot, Calendar calendar, Instant now) {
+    public Optional<Outcome.Rejected> checkSlot(Slot slot, Calendar calendar, Instant now) {
         if (!slot.end().isAfter(slot.start())) {
             return Optional.of(Refusal.END_NOT_AFTER_START.rejected());
         }
@@ -87,19 +87,19 @@ public record Policy(
     }
 
     /** Returns the reservation's next deadline, or empty if it has none. */
-    public Optional<Instant> dueAt(Reservation reservation) {
-        Optional<Instant> released = releasedAt(reservation);
+    public Optional<Instant> nextDeadline(Reservation reservation) {
+        Optional<Instant> releaseTime = seatReleaseTime(reservation);
         return reservation.isPending()
                 ? reservation
                         .party()
                         .deadline()
-                        .filter(released.orElseThrow()::isAfter)
-                        .or(() -> released)
-                : released;
+                        .filter(releaseTime.orElseThrow()::isAfter)
+                        .or(() -> releaseTime)
+                : releaseTime;
     }
 
     /** Returns when the reservation becomes a no-show or is completed, or empty if it has already ended. */
-    public Optional<Instant> releasedAt(Reservation reservation) {
+    public Optional<Instant> seatReleaseTime(Reservation reservation) {
         return switch (reservation.status()) {
             case CONFIRMED ->
                 reservation
@@ -115,6 +115,6 @@ public record Policy(
     /** Returns whether the reservation's check-in deadline has passed without a check-in. */
     public boolean isCheckInOverdue(Reservation reservation, Instant now) {
         return reservation.status() == Reservation.Status.CONFIRMED
-                && releasedAt(reservation).stream().noneMatch(now::isBefore);
+                && seatReleaseTime(reservation).stream().noneMatch(now::isBefore);
     }
 }

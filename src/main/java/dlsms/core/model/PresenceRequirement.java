@@ -14,7 +14,9 @@ public enum PresenceRequirement {
 
     /** Returns the proof that the rules require, or {@link #NONE} if they don't set one. */
     public static PresenceRequirement of(BookingRules rules) {
-        return rules.text(BookingRule.PRESENCE).flatMap(PresenceRequirement::of).orElse(NONE);
+        return rules.textValue(BookingRule.PRESENCE)
+                .flatMap(PresenceRequirement::of)
+                .orElse(NONE);
     }
 
     static Optional<PresenceRequirement> of(String text) {

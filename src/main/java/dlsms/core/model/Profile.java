@@ -54,8 +54,8 @@ public record Profile(List<String> texts, Optional<Instant> bouncedAt, String pa
 
     /** Returns the language that was set for messages, or else that of the pages, or else an empty string. */
     public String messageLanguage() {
-        String chosen = get(ProfileField.LANGUAGE);
-        return chosen.isEmpty() ? pageLanguage : chosen;
+        String chosenLanguage = get(ProfileField.LANGUAGE);
+        return chosenLanguage.isEmpty() ? pageLanguage : chosenLanguage;
     }
 
     /**
@@ -65,8 +65,11 @@ public record Profile(List<String> texts, Optional<Instant> bouncedAt, String pa
         if (changes.isEmpty()) {
             return this;
         }
-        Profile next = of(field -> changes.containsKey(field) ? field.clean(changes.get(field)) : get(field))
+        Profile updatedProfile = of(field ->
+                        changes.containsKey(field) ? field.normalize(changes.get(field)) : get(field))
                 .withPageLanguage(pageLanguage);
-        return next.get(ProfileField.EMAIL).equals(get(ProfileField.EMAIL)) ? next.withBounce(bouncedAt) : next;
+        return updatedProfile.get(ProfileField.EMAIL).equals(get(ProfileField.EMAIL))
+                ? updatedProfile.withBounce(bouncedAt)
+                : updatedProfile;
     }
 }

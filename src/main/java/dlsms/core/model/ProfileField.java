@@ -78,7 +78,7 @@ public enum ProfileField implements TextField {
     }
 
     @Override
-    public Optional<String> problem(String text) {
+    public Optional<String> validate(String text) {
         return rule.problem(text)
                 .or(() -> text.isEmpty() || pattern.matcher(text.strip()).matches()
                         ? Optional.empty()
@@ -91,8 +91,8 @@ public enum ProfileField implements TextField {
     }
 
     /** Normalizes user input for storage. */
-    public String clean(String typed) {
-        String clean = TypedText.clean(typed);
-        return this == GROUP || this == LANGUAGE ? clean.toLowerCase(Locale.ROOT) : clean;
+    public String normalize(String input) {
+        String normalized = TypedText.clean(input);
+        return this == GROUP || this == LANGUAGE ? normalized.toLowerCase(Locale.ROOT) : normalized;
     }
 }

@@ -33,7 +33,7 @@ public record QueuedMessage(
         this(id, channel, target, notice, 0, notice.time(), usefulUntil, "");
     }
 
-    public QueuedMessage postponed(Instant until, String failure) {
+    public QueuedMessage withFailedAttempt(Instant until, String failure) {
         return new QueuedMessage(id, channel, target, notice, attempts + 1, until, usefulUntil, failure);
     }
 }

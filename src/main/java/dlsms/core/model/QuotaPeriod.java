@@ -59,7 +59,7 @@ public enum QuotaPeriod {
     }
 
     /** Returns the first and the last day of the period to which a day belongs. */
-    public RuleTerms.Days containing(LocalDate day, BookingRules rules) {
+    public RuleTerms.Days daysContaining(LocalDate day, BookingRules rules) {
         return switch (this) {
             case WEEK -> {
                 int weekStart = rules.has(BookingRule.WEEK_START) ? rules.get(BookingRule.WEEK_START) : 1;
@@ -73,8 +73,8 @@ public enum QuotaPeriod {
 
     private static RuleTerms.Days termContaining(LocalDate day, BookingRules rules) {
         var starts = new TreeSet<LocalDate>();
-        for (String item :
-                RuleTextFormat.items(rules.text(BookingRule.TERM_STARTS).orElse("01-01"))) {
+        for (String item : RuleTextFormat.splitItems(
+                rules.textValue(BookingRule.TERM_STARTS).orElse("01-01"))) {
             MonthDay start = RuleTextFormat.parseDayOfYear(item).orElseThrow();
             IntStream.rangeClosed(-1, 1).forEach(years -> starts.add(start.atYear(day.getYear() + years)));
         }

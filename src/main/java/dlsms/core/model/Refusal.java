@@ -347,13 +347,14 @@ public enum Refusal {
     }
 
     /** Returns a refusal that reports the conflicting time. */
-    public Outcome.Rejected rejected(Slot taken) {
-        return new Outcome.Rejected(this, Optional.empty(), Optional.of(taken), Optional.empty());
+    public Outcome.Rejected rejected(Slot conflict) {
+        return new Outcome.Rejected(this, Optional.empty(), Optional.of(conflict), Optional.empty());
     }
 
     /** Returns a refusal that reports the conflicting time and the value of the limit. */
-    public Outcome.Rejected rejected(Slot taken, long max) {
-        return new Outcome.Rejected(this, Optional.empty(), Optional.of(taken), Optional.of(new Limit(limitName, max)));
+    public Outcome.Rejected rejected(Slot conflict, long max) {
+        return new Outcome.Rejected(
+                this, Optional.empty(), Optional.of(conflict), Optional.of(new Limit(limitName, max)));
     }
 
     /** Returns a refusal that reports the reservation's status. */

@@ -62,7 +62,7 @@ public record Reservation(
             return this == CONFIRMED || this == CHECKED_IN;
         }
 
-        /** Returns the status that follows when the deadline passes; see {@link Policy#dueAt}. */
+        /** Returns the status that follows when the deadline passes; see {@link Policy#nextDeadline}. */
         Status afterDeadline() {
             return switch (this) {
                 case CONFIRMED -> NO_SHOW;
@@ -73,11 +73,11 @@ public record Reservation(
     }
 
     /** Returns a copy with a different status. The list of present members is cleared when the reservation ends. */
-    public Reservation with(Status next) {
-        ReservationDetails kept = next.isOpen() || party().present().isEmpty() && !party().guestLeftLast()
+    public Reservation with(Status newStatus) {
+        ReservationDetails newDetails = newStatus.isOpen() || party().present().isEmpty() && !party().guestLeftLast()
                 ? details
-                : details.with(party().withPresent(List.of()).withGuestLeftLast(false));
-        return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, kept);
+                : details.with(party().withPresentMembers(List.of()).withGuestLeftLast(false));
+        return new Reservation(id, user, seat, slot, newStatus, created, checkedIn, checkInDeadline, newDetails);
     }
 
     public Reservation withCheckInDeadline(Optional<Instant> moment) {
@@ -94,7 +94,7 @@ public record Reservation(
     }
 
     /** Returns the newest of the given reservations that belongs to the same stay. */
-    public Optional<Reservation> latestOfStay(Collection<Reservation> others) {
+    public Optional<Reservation> findLatestOfStay(Collection<Reservation> others) {
         return others.stream()
                 .filter(each -> each.stayId().equals(stayId()))
                 .max(Comparator.comparing(Reservation::id));
@@ -128,7 +128,7 @@ public record Reservation(
     }
 
     /** Returns the time from an early check-in to the start, while the reservation is checked in. */
-    public Optional<Slot> earlyUse() {
+    public Optional<Slot> earlyCheckInPeriod() {
         return status == Status.CHECKED_IN
                 ? checkedIn.filter(slot.start()::isAfter).map(since -> new Slot(since, slot.start()))
                 : Optional.empty();
@@ -162,7 +162,7 @@ public record Reservation(
     }
 
     /** Returns a copy in which the user has returned from a break or a reported absence. */
-    public Reservation afterReturn() {
+    public Reservation withBreakEnded() {
         Reservation returned = withCheckInDeadline(Optional.empty()).withoutPenaltyWaiver();
         return details.emptyReport()
                 .map(report ->
@@ -222,7 +222,7 @@ public record Reservation(
     }
 
     /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
-    public Reservation asUsed() {
+    public Reservation asCountedInReports() {
         return status == Status.CANCELLED && checkedIn.isPresent()
                 ? details.stay().relinquishedAt().map(this::endedAt).orElse(this)
                 : this;
@@ -238,7 +238,7 @@ public record Reservation(
     }
 
     /** Returns the reservation's state after its deadline or end has passed. */
-    public Reservation afterDeadline(Instant now) {
+    public Reservation applyDeadline(Instant now) {
         if (!isAway()) {
             return with(isPending() ? Status.CANCELLED : status.afterDeadline());
         }
@@ -259,9 +259,17 @@ public record Reservation(
 
     /** Returns a copy with the status CONFIRMED and without a check-in. */
     public Reservation asConfirmed() {
-        ReservationDetails unproven = details.withProof(Optional.empty());
+        ReservationDetails detailsWithoutProof = details.withProof(Optional.empty());
         return new Reservation(
-                id, user, seat, slot, Status.CONFIRMED, created, Optional.empty(), checkInDeadline, unproven);
+                id,
+                user,
+                seat,
+                slot,
+                Status.CONFIRMED,
+                created,
+                Optional.empty(),
+                checkInDeadline,
+                detailsWithoutProof);
     }
 
     /** Returns a copy that was checked in at {@code moment}. */

@@ -52,7 +52,7 @@ public record ReservationDetails(
             Optional.empty(),
             Optional.empty(),
             Party.NONE,
-            Stay.WHOLE,
+            Stay.SINGLE_RESERVATION,
             Optional.empty(),
             false,
             0,
@@ -115,62 +115,62 @@ public record ReservationDetails(
             copy.origin = Optional.of(Origin.of(before));
             copy.source = Optional.empty();
             copy.emptyReport = Optional.empty();
-            copy.stay = Stay.WHOLE;
+            copy.stay = Stay.SINGLE_RESERVATION;
             copy.interrupted = false;
             copy.problem = Optional.empty();
         });
     }
 
-    public ReservationDetails withProof(Optional<Proof> other) {
-        return copyWith(copy -> copy.proof = other);
+    public ReservationDetails withProof(Optional<Proof> value) {
+        return copyWith(copy -> copy.proof = value);
     }
 
-    public ReservationDetails withUncounted(boolean other) {
-        return copyWith(copy -> copy.uncounted = other);
+    public ReservationDetails withUncounted(boolean value) {
+        return copyWith(copy -> copy.uncounted = value);
     }
 
-    public ReservationDetails withSource(Optional<ImportSource> other) {
-        return copyWith(copy -> copy.source = other);
+    public ReservationDetails withSource(Optional<ImportSource> value) {
+        return copyWith(copy -> copy.source = value);
     }
 
-    public ReservationDetails with(EmptyReport other) {
-        return copyWith(copy -> copy.emptyReport = Optional.of(other));
+    public ReservationDetails with(EmptyReport value) {
+        return copyWith(copy -> copy.emptyReport = Optional.of(value));
     }
 
-    public ReservationDetails with(Party other) {
-        return copyWith(copy -> copy.party = other);
+    public ReservationDetails with(Party value) {
+        return copyWith(copy -> copy.party = value);
     }
 
-    public ReservationDetails with(Stay other) {
-        return copyWith(copy -> copy.stay = other);
+    public ReservationDetails with(Stay value) {
+        return copyWith(copy -> copy.stay = value);
     }
 
-    public ReservationDetails withSeries(Optional<ReservationId> other) {
-        return copyWith(copy -> copy.series = other);
+    public ReservationDetails withSeries(Optional<ReservationId> value) {
+        return copyWith(copy -> copy.series = value);
     }
 
-    public ReservationDetails withInterrupted(boolean other) {
-        return copyWith(copy -> copy.interrupted = other);
+    public ReservationDetails withInterrupted(boolean value) {
+        return copyWith(copy -> copy.interrupted = value);
     }
 
-    public ReservationDetails withExtensions(int other) {
-        return copyWith(copy -> copy.extensions = other);
+    public ReservationDetails withExtensions(int value) {
+        return copyWith(copy -> copy.extensions = value);
     }
 
-    public ReservationDetails withNoCheckIn(boolean other) {
-        return copyWith(copy -> copy.noCheckIn = other);
+    public ReservationDetails withNoCheckIn(boolean value) {
+        return copyWith(copy -> copy.noCheckIn = value);
     }
 
-    public ReservationDetails with(SeatProblem other) {
-        return copyWith(copy -> copy.problem = Optional.of(other));
+    public ReservationDetails with(SeatProblem value) {
+        return copyWith(copy -> copy.problem = Optional.of(value));
     }
 
-    public ReservationDetails withRoomAnswer(String other) {
-        return copyWith(copy -> copy.roomAnswer = other);
+    public ReservationDetails withRoomAnswer(String value) {
+        return copyWith(copy -> copy.roomAnswer = value);
     }
 
-    public ReservationDetails withCountedFrom(Optional<Instant> other) {
-        return copyWith(copy -> copy.countedFrom = other);
+    public ReservationDetails withCountedFrom(Optional<Instant> value) {
+        return copyWith(copy -> copy.countedFrom = value);
     }
 
     private ReservationDetails copyWith(Consumer<Copy> change) {
@@ -225,7 +225,7 @@ public record ReservationDetails(
         if (!party.equals(Party.NONE)) {
             party.hashInto(hash);
         }
-        if (!stay.equals(Stay.WHOLE)) {
+        if (!stay.equals(Stay.SINGLE_RESERVATION)) {
             stay.hashInto(hash);
         }
         series.ifPresent(first -> hash.add("series").add(first.value()));

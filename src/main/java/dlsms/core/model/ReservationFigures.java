@@ -26,54 +26,55 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     private static final int SECONDS_PER_HOUR = 3_600;
 
     public void add(Reservation stored) {
-        Reservation reservation = stored.asUsed();
+        Reservation reservation = stored.asCountedInReports();
         LocalDate day = calendar.day(reservation.slot().start());
-        count(day, reservation, Figure.RESERVATIONS, 0);
+        countStay(day, reservation, Figure.RESERVATIONS, 0);
         if (reservation.status() != Reservation.Status.CANCELLED) {
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
         }
         // Ignore the time before the reservation was created: it may belong to another user's no-show.
         var slot = new Slot(reservation.usableFrom(), reservation.slot().end());
         switch (reservation.status()) {
-            case CANCELLED -> count(day, reservation, Figure.CANCELLED, 0);
+            case CANCELLED -> countStay(day, reservation, Figure.CANCELLED, 0);
             case NO_SHOW -> addNoShow(day, reservation, slot);
             case CONFIRMED -> addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
-            case CHECKED_IN, COMPLETED -> addUse(day, reservation, slot);
+            case CHECKED_IN, COMPLETED -> addUsedReservation(day, reservation, slot);
         }
     }
 
     /** Adds 1 to the figure if this is the stay's last reservation, so that each stay is counted once. */
-    private void count(LocalDate day, Reservation reservation, Figure figure, int key) {
+    private void countStay(LocalDate day, Reservation reservation, Figure figure, int key) {
         if (!reservation.isContinued()) {
             tally.add(day, figure, key, 1);
         }
     }
 
     private void addNoShow(LocalDate day, Reservation reservation, Slot slot) {
-        Instant released = Policy.DEFAULT
-                .releasedAt(reservation.asConfirmed())
+        Instant releaseTime = Policy.DEFAULT
+                .seatReleaseTime(reservation.asConfirmed())
                 .filter(due -> due.isBefore(slot.end()))
                 .orElse(slot.end());
-        var kept = new Slot(slot.start(), released);
-        long seconds = kept.length().toSeconds();
+        var heldSlot = new Slot(slot.start(), releaseTime);
+        long seconds = heldSlot.length().toSeconds();
         tally.add(day, Figure.NO_SHOWS, 0, 1);
         addIfPositive(day, Figure.NO_SHOW_SECONDS, 0, seconds);
         addIfPositive(day, Figure.NO_SHOW_BOOKED_SECONDS, 0, slot.length().toSeconds());
-        for (int limit : CHECK_IN_DEADLINE_MINUTES) {
-            addIfPositive(day, Figure.FREED_SECONDS, limit, seconds - (long) limit * SECONDS_PER_MINUTE);
+        for (int deadlineMinutes : CHECK_IN_DEADLINE_MINUTES) {
+            addIfPositive(
+                    day, Figure.FREED_SECONDS, deadlineMinutes, seconds - (long) deadlineMinutes * SECONDS_PER_MINUTE);
         }
-        addTime(kept, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+        addTime(heldSlot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
     }
 
-    private void addUse(LocalDate day, Reservation reservation, Slot slot) {
-        count(day, reservation, Figure.USED, 0);
-        reservation.details().proof().ifPresent(proof -> count(day, reservation, Figure.PROVEN, proof.ordinal()));
+    private void addUsedReservation(LocalDate day, Reservation reservation, Slot slot) {
+        countStay(day, reservation, Figure.USED, 0);
+        reservation.details().proof().ifPresent(proof -> countStay(day, reservation, Figure.PROVEN, proof.ordinal()));
         // An early check-in counts only from the start, because the seat may be someone else's until then.
         Instant arrival = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
         Duration delay = Duration.between(slot.start(), arrival);
-        for (int limit : CHECK_IN_DEADLINE_MINUTES) {
-            if (delay.compareTo(Duration.ofMinutes(limit)) > 0) {
-                tally.add(day, Figure.LATE_CHECK_INS, limit, 1);
+        for (int deadlineMinutes : CHECK_IN_DEADLINE_MINUTES) {
+            if (delay.compareTo(Duration.ofMinutes(deadlineMinutes)) > 0) {
+                tally.add(day, Figure.LATE_CHECK_INS, deadlineMinutes, 1);
             }
         }
         addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
@@ -85,13 +86,13 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         for (LocalDate day = calendar.day(slot.start());
                 calendar.startOfDay(day).isBefore(slot.end());
                 day = day.plusDays(1)) {
-            Instant begin = calendar.startOfDay(day);
-            Slot part = slot.intersection(new Slot(begin, calendar.startOfDay(day.plusDays(1))));
-            int first = (int) Duration.between(begin, part.start()).toMinutes();
-            int last = (int) Duration.between(begin, part.end()).toMinutes();
-            if (first < last) {
-                tally.add(day, changes, first, 1);
-                tally.add(day, changes, last, -1);
+            Instant dayStart = calendar.startOfDay(day);
+            Slot part = slot.intersection(new Slot(dayStart, calendar.startOfDay(day.plusDays(1))));
+            int startMinute = (int) Duration.between(dayStart, part.start()).toMinutes();
+            int endMinute = (int) Duration.between(dayStart, part.end()).toMinutes();
+            if (startMinute < endMinute) {
+                tally.add(day, changes, startMinute, 1);
+                tally.add(day, changes, endMinute, -1);
             }
             forEachHour(
                     calendar,

@@ -47,16 +47,17 @@ public record RevokedSessions(
     }
 
     /** Adds a session, and drops those whose tokens have expired. */
-    public RevokedSessions with(Session ended, Instant now) {
+    public RevokedSessions with(Session endedSession, Instant now) {
         return merge(
-                new RevokedSessions(List.of(ended), allUntil, universityUntil, persistentUntil, rightsLostAt), now);
+                new RevokedSessions(List.of(endedSession), allUntil, universityUntil, persistentUntil, rightsLostAt),
+                now);
     }
 
     /**
      * Permanently revokes the sessions that the account's state disallows, so that a later change of the account can't
      * make them valid again.
      */
-    public RevokedSessions afterChange(User before, User after, Instant now) {
+    public RevokedSessions revokeForAccountChange(User before, User after, Instant now) {
         boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();
         boolean endsPersistent = needsDailySignIn(before) && !needsDailySignIn(after);
         boolean losesRights = !before.rights().isNone() && after.rights().isNone();
@@ -74,19 +75,19 @@ public record RevokedSessions(
 
     /** Returns the sessions that have ended in either record. */
     public RevokedSessions merge(RevokedSessions other, Instant now) {
-        var ends = new TreeMap<Instant, Instant>();
+        var expiryBySignIn = new TreeMap<Instant, Instant>();
         Stream.concat(sessions.stream(), other.sessions.stream())
                 .filter(each -> now.isBefore(each.expiresAt()))
-                .forEach(each -> ends.merge(each.signIn(), each.expiresAt(), RevokedSessions::later));
-        Instant all = later(allUntil, other.allUntil);
-        while (ends.size() > SESSIONS_MAX) {
-            all = later(all, ends.pollFirstEntry().getKey());
+                .forEach(each -> expiryBySignIn.merge(each.signIn(), each.expiresAt(), RevokedSessions::later));
+        Instant revokedUntil = later(allUntil, other.allUntil);
+        while (expiryBySignIn.size() > SESSIONS_MAX) {
+            revokedUntil = later(revokedUntil, expiryBySignIn.pollFirstEntry().getKey());
         }
         return new RevokedSessions(
-                ends.entrySet().stream()
+                expiryBySignIn.entrySet().stream()
                         .map(each -> new Session(each.getKey(), each.getValue()))
                         .toList(),
-                all,
+                revokedUntil,
                 later(universityUntil, other.universityUntil),
                 later(persistentUntil, other.persistentUntil),
                 later(rightsLostAt, other.rightsLostAt));

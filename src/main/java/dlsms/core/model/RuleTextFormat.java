@@ -23,7 +23,7 @@ public enum RuleTextFormat {
     GROUPS("a list of groups, such as doctoral, staff"),
     NETWORKS("a list of networks, such as 192.0.2.0/24, 2001:db8:7::/48"),
     PRESENCE("none, network, code or desk"),
-    QUESTION("one line of at most " + TextRule.ROOM_QUESTION.max() + " characters");
+    QUESTION("one line of at most " + TextRule.ROOM_QUESTION.maxLength() + " characters");
 
     /** The maximum number of items in a list. */
     public static final int ITEMS_MAX = 100;
@@ -34,15 +34,15 @@ public enum RuleTextFormat {
     private static final Pattern INPUT_SEPARATOR = Pattern.compile("[,;\\n\u3001]");
     private static final Pattern DASH = Pattern.compile("[-\u2010-\u2015~]");
 
-    private final String expected;
+    private final String expectedFormat;
 
-    RuleTextFormat(String expected) {
-        this.expected = expected;
+    RuleTextFormat(String expectedFormat) {
+        this.expectedFormat = expectedFormat;
     }
 
     /** Describes a valid value, for use in error messages. */
-    public String expected() {
-        return expected;
+    public String expectedFormat() {
+        return expectedFormat;
     }
 
     public boolean isList() {
@@ -50,39 +50,41 @@ public enum RuleTextFormat {
     }
 
     /** Normalizes user input for storage. Returns empty if the input is not in this format. */
-    public Optional<String> clean(String typed) {
+    public Optional<String> clean(String input) {
         if (this == QUESTION) {
-            return cleanItem(typed.strip());
+            return normalizeItem(input.strip());
         }
         List<Optional<String>> items = INPUT_SEPARATOR
-                .splitAsStream(Normalizer.normalize(typed, Normalizer.Form.NFKC))
+                .splitAsStream(Normalizer.normalize(input, Normalizer.Form.NFKC))
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
                 .limit(ITEMS_MAX + 1)
-                .map(this::cleanItem)
+                .map(this::normalizeItem)
                 .toList();
-        boolean fits = this == PRESENCE ? items.size() == 1 : items.size() <= ITEMS_MAX;
-        if (!fits || items.stream().anyMatch(Optional::isEmpty)) {
+        boolean hasValidSize = this == PRESENCE ? items.size() == 1 : items.size() <= ITEMS_MAX;
+        if (!hasValidSize || items.stream().anyMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        Stream<String> clean = items.stream().flatMap(Optional::stream);
-        boolean sortable = this == TIMES || this == DAYS_OF_YEAR;
-        return Optional.of((sortable ? clean.distinct().sorted() : clean).collect(Collectors.joining(SEPARATOR)));
+        Stream<String> normalizedItems = items.stream().flatMap(Optional::stream);
+        boolean isSortable = this == TIMES || this == DAYS_OF_YEAR;
+        return Optional.of((isSortable ? normalizedItems.distinct().sorted() : normalizedItems)
+                .collect(Collectors.joining(SEPARATOR)));
     }
 
-    private Optional<String> cleanItem(String item) {
-        String lower = item.toLowerCase(Locale.ROOT);
+    private Optional<String> normalizeItem(String item) {
+        String lowerCase = item.toLowerCase(Locale.ROOT);
         return switch (this) {
             case TIMES -> parseSpan(item).map(OpenSpan::toString);
             case DAYS_OF_YEAR -> parseDayOfYear(item).map(day -> day.toString().substring(2));
             case NUMBERS_OF_DAYS ->
                 Optional.of(item).filter(text -> text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= DAYS_MAX);
             case GROUPS ->
-                Optional.of(ProfileField.GROUP.clean(item))
-                        .filter(group -> TextRule.GROUP.problemIfRequired(group).isEmpty());
+                Optional.of(ProfileField.GROUP.normalize(item))
+                        .filter(group -> TextRule.GROUP.validateRequired(group).isEmpty());
             case NETWORKS ->
-                Optional.of(lower).filter(text -> text.length() <= NETWORK_CHARS_MAX && text.matches("[0-9a-f.:/]+"));
-            case PRESENCE -> PresenceRequirement.of(lower).map(PresenceRequirement::field);
+                Optional.of(lowerCase)
+                        .filter(text -> text.length() <= NETWORK_CHARS_MAX && text.matches("[0-9a-f.:/]+"));
+            case PRESENCE -> PresenceRequirement.of(lowerCase).map(PresenceRequirement::field);
             case QUESTION ->
                 Optional.of(item)
                         .filter(text -> TextRule.ROOM_QUESTION.problem(text).isEmpty());
@@ -90,13 +92,13 @@ public enum RuleTextFormat {
     }
 
     /** Splits a stored list into its items. */
-    public static List<String> items(String stored) {
+    public static List<String> splitItems(String stored) {
         return stored.isEmpty() ? List.of() : List.of(stored.split(SEPARATOR));
     }
 
     /** Returns whether a stored list contains the item. */
     public static boolean hasItem(String stored, String item) {
-        return !item.isEmpty() && stored.contains(item) && items(stored).contains(item);
+        return !item.isEmpty() && stored.contains(item) && splitItems(stored).contains(item);
     }
 
     /** Reads an item of {@link #TIMES}. An end that is not later than the start is on the next day. */

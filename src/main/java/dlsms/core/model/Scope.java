@@ -30,7 +30,7 @@ public record Scope(String branch, String area, String group) implements Compara
     }
 
     /** Returns this scope followed by its enclosing scopes. Scopes for a group come before those for everybody. */
-    public List<Scope> narrowestFirst() {
+    public List<Scope> selfAndEnclosingScopes() {
         List<Scope> places = branch.isEmpty()
                 ? List.of(ALL)
                 : area.isEmpty() ? List.of(new Scope(branch, ""), ALL) : List.of(of(""), new Scope(branch, ""), ALL);

@@ -46,7 +46,7 @@ public record Seat(
         if (monitor) {
             names.add(MONITOR);
         }
-        details.features().forEach(feature -> names.add(feature.field()));
+        details.features().forEach(feature -> names.add(feature.fieldName()));
         return names;
     }
 
@@ -127,13 +127,13 @@ public record Seat(
     }
 
     /** Returns whether a report of a problem is open during any part of the slot. */
-    public boolean isReported(Slot slot) {
+    public boolean hasOpenReport(Slot slot) {
         return details.report().isPresent() && details.report().get().period().overlaps(slot);
     }
 
     private Seat with(
             List<SeatDetails.Closure> closures, List<Slot> lent, Optional<SeatReport> report, Picture picture) {
-        var next = new SeatDetails(
+        var newDetails = new SeatDetails(
                 details.features(),
                 details.quantities(),
                 closures,
@@ -143,7 +143,7 @@ public record Seat(
                 lent,
                 report,
                 picture);
-        return new Seat(id, branch, area, power, monitor, maintenance, label, next);
+        return new Seat(id, branch, area, power, monitor, maintenance, label, newDetails);
     }
 
     /** Returns whether the seat is closed or lent during the whole slot. */

@@ -25,14 +25,14 @@ public enum SeatFeature implements VersionedField {
     }
 
     @Override
-    public String field() {
+    public String fieldName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the feature with this field name, or empty if there is none. */
     public static Optional<SeatFeature> of(String name) {
         return Arrays.stream(values())
-                .filter(feature -> feature.field().equals(name))
+                .filter(feature -> feature.fieldName().equals(name))
                 .findFirst();
     }
 }

@@ -26,7 +26,7 @@ public record SeatPreference(Optional<SeatId> seat, Scope place, List<String> fe
         return new SeatPreference(
                 seat,
                 place,
-                Stream.concat(features.stream(), Stream.of(feature.field())).toList(),
+                Stream.concat(features.stream(), Stream.of(feature.fieldName())).toList(),
                 near);
     }
 

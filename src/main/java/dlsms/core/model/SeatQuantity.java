@@ -37,7 +37,7 @@ public enum SeatQuantity implements VersionedField {
     }
 
     @Override
-    public String field() {
+    public String fieldName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -16,7 +16,7 @@ public record SecondFactor(String seed, long lastStep, int failures, Instant loc
     /** The number of consecutive wrong codes after which every further failure locks the second factor. */
     public static final int FAILURES_MAX = 5;
 
-    private static final Duration LOCK_MIN = Duration.ofMinutes(1);
+    private static final Duration LOCKOUT_MIN = Duration.ofMinutes(1);
 
     /** How many times the lockout period doubles, up to a maximum of 17 hours. */
     private static final int DOUBLINGS_MAX = 10;
@@ -25,10 +25,11 @@ public record SecondFactor(String seed, long lastStep, int failures, Instant loc
         return new SecondFactor(seed, step, 0, Instant.EPOCH);
     }
 
-    public SecondFactor failedAt(Instant now) {
+    public SecondFactor withFailureAt(Instant now) {
         int doublings = failures + 1 - FAILURES_MAX;
-        Instant until =
-                doublings < 0 ? lockedUntil : now.plus(LOCK_MIN.multipliedBy(1L << Math.min(doublings, DOUBLINGS_MAX)));
+        Instant until = doublings < 0
+                ? lockedUntil
+                : now.plus(LOCKOUT_MIN.multipliedBy(1L << Math.min(doublings, DOUBLINGS_MAX)));
         return new SecondFactor(seed, lastStep, failures + 1, until);
     }
 }

@@ -27,7 +27,7 @@ public record Stay(
         Optional<Instant> releasedUntil) {
 
     /** The value for a stay that consists of a single reservation. */
-    public static final Stay WHOLE = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
+    public static final Stay SINGLE_RESERVATION = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     public Stay(
             Optional<Instant> start,

@@ -36,7 +36,7 @@ public record TermsOfUse(int version, String text, String url, String storedTran
             this(version, time, "");
         }
 
-        public Optional<String> translation() {
+        public Optional<String> translationTag() {
             return language.isEmpty() ? Optional.empty() : Optional.of(language);
         }
     }
@@ -51,7 +51,7 @@ public record TermsOfUse(int version, String text, String url, String storedTran
     }
 
     /** Returns the stored form of translations, without the empty ones. */
-    public static String stored(SortedMap<String, String> translations) {
+    public static String encodeTranslations(SortedMap<String, String> translations) {
         return translations.entrySet().stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .map(each -> each.getKey() + SEPARATOR + each.getValue())
@@ -62,8 +62,8 @@ public record TermsOfUse(int version, String text, String url, String storedTran
     public SortedMap<String, String> translations() {
         String[] parts = storedTranslations.split(SEPARATOR, -1);
         var translations = new TreeMap<String, String>();
-        for (int at = 1; at < parts.length; at += 2) {
-            translations.put(parts[at - 1], parts[at]);
+        for (int index = 1; index < parts.length; index += 2) {
+            translations.put(parts[index - 1], parts[index]);
         }
         return translations;
     }

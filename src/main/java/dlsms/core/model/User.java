@@ -33,14 +33,14 @@ public record User(
     }
 
     /** Returns the placeholder for an erased account. It has no name, and nobody can sign in to it. */
-    public static User erasedPlaceholder(UserId id, Instant created, Instant erased) {
+    public static User erasedPlaceholder(UserId id, Instant created, Instant erasedAt) {
         var emptyDetails = new AccountDetails(
                 Profile.EMPTY,
                 List.of(AccountFlag.BLOCKED),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(erased),
+                Optional.of(erasedAt),
                 AccountAccess.NONE,
                 AccountHistory.NONE,
                 List.of(),
@@ -70,20 +70,20 @@ public record User(
         return details.history().lifecycle();
     }
 
-    public User with(AccountLifecycle next) {
-        return with(details.with(details.history().with(next)));
+    public User with(AccountLifecycle value) {
+        return with(details.with(details.history().with(value)));
     }
 
     public AccountSecurity security() {
         return details.access().security();
     }
 
-    public User with(AccountSecurity next) {
-        return with(details.with(details.access().with(next)));
+    public User with(AccountSecurity value) {
+        return with(details.with(details.access().with(value)));
     }
 
-    public User with(AccountHistory next) {
-        return with(details.with(next));
+    public User with(AccountHistory value) {
+        return with(details.with(value));
     }
 
     @Override
@@ -127,13 +127,13 @@ public record User(
         return new User(id, studentId, name, hash, role, created, details.with(Optional.empty()));
     }
 
-    public User with(AccountDetails next) {
-        return new User(id, studentId, name, passwordHash, role, created, next);
+    public User with(AccountDetails value) {
+        return new User(id, studentId, name, passwordHash, role, created, value);
     }
 
     /** Returns a copy without secrets: no password hash, one-time code or push subscriptions. */
     public User withoutSecrets() {
-        AccountDetails open = details.with(Optional.empty()).withSubscriptions(List.of());
-        return new User(id, studentId, name, "", role, created, open);
+        AccountDetails publicDetails = details.with(Optional.empty()).withSubscriptions(List.of());
+        return new User(id, studentId, name, "", role, created, publicDetails);
     }
 }

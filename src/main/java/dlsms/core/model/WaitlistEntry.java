@@ -55,7 +55,7 @@ public record WaitlistEntry(
     }
 
     /** Returns a copy that is marked as notified at {@code moment}. */
-    public WaitlistEntry notifiedAt(Instant moment) {
+    public WaitlistEntry withNotifiedAt(Instant moment) {
         return new WaitlistEntry(
                 id,
                 user,
@@ -112,7 +112,7 @@ public record WaitlistEntry(
     }
 
     /** Returns the requested period, or empty if the entry lacks a start or an end. */
-    public Optional<Slot> span() {
+    public Optional<Slot> requestedPeriod() {
         return desired.flatMap(start -> end.map(until -> new Slot(start, until)));
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * @param url the URL that receives the messages
  * @param secret the key that signs the messages, so that the receiver can verify the sender
  * @param problem why the webhook was disabled; empty if it is enabled
- * @param extraKinds the {@linkplain PersonalNotice.Kind#isOptional optional} kinds of notice that it receives
+ * @param extraKinds the {@linkplain PersonalNotice.Kind#isOptIn optional} kinds of notice that it receives
  * @param ownActions whether it receives notices about users' {@linkplain PersonalNotice.Kind#isOwnAction own actions}
  * @param token the bearer token that the receiver requires; empty for none
  */
@@ -34,14 +34,14 @@ public record Webhook(
     public boolean isSubscribedTo(PersonalNotice notice) {
         return notice.isForWebhooks()
                 && (!notice.kind().isOwnAction() || ownActions)
-                && (!notice.kind().isOptional() || extraKinds.contains(notice.kind()));
+                && (!notice.kind().isOptIn() || extraKinds.contains(notice.kind()));
     }
 
     public boolean isEnabled() {
         return problem.isEmpty();
     }
 
-    public Webhook disabled(String reason) {
+    public Webhook asDisabled(String reason) {
         return new Webhook(name, url, secret, created, reason, extraKinds, ownActions, token);
     }
 

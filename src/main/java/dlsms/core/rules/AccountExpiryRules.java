@@ -66,14 +66,14 @@ final class AccountExpiryRules {
         var events = new ArrayList<LibraryEvent>();
         new TreeSet<>(users)
                 .forEach(id -> context.state().user(id).stream().flatMap(change).forEach(events::add));
-        var removed = new TreeSet<UserId>();
+        var removedUsers = new TreeSet<UserId>();
         for (LibraryEvent event : events) {
             if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.ACCOUNT_REMOVED) {
-                removed.add(((User) changed.record()).id());
+                removedUsers.add(((User) changed.record()).id());
             }
         }
-        if (!removed.isEmpty()) {
-            MessageRules.removeMessagesOf(context, removed::contains).ifPresent(events::add);
+        if (!removedUsers.isEmpty()) {
+            MessageRules.removeMessagesOf(context, removedUsers::contains).ifPresent(events::add);
         }
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
@@ -102,8 +102,9 @@ final class AccountExpiryRules {
     }
 
     private static LibraryEvent announceExpiry(RuleContext context, User user, Duration noticePeriod, boolean byStaff) {
-        AccountLifecycle ending = user.lifecycle().withExpiry(context.now().plus(noticePeriod), byStaff);
-        return LibraryEvent.Changed.updated(Cause.ACCOUNT_ENDS, user, user.with(ending));
+        AccountLifecycle newLifecycle =
+                user.lifecycle().withExpiry(context.now().plus(noticePeriod), byStaff);
+        return LibraryEvent.Changed.updated(Cause.ACCOUNT_ENDS, user, user.with(newLifecycle));
     }
 
     /** Removes the account. The user has no offer, so removing their waitlist entries affects nobody else. */

@@ -40,22 +40,24 @@ final class AccountLinkRules {
         if (linked.isPresent()) {
             return toDecision(Cause.USER_CHANGED, linked.get(), applyAttributes(context, linked.get(), command));
         }
-        Optional<User> known = state.userByStudentId(command.studentId());
-        if (known.isEmpty()) {
+        Optional<User> existingUser = state.userByStudentId(command.studentId());
+        if (existingUser.isEmpty()) {
             return createAccount(context, command);
         }
-        boolean hasCode = hasCode(context, known.get(), command);
-        return check(state, known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
-            User own = hasCode ? withoutPassword(context, known.get()) : known.get();
-            return toDecision(
-                    Cause.USER_LINKED,
-                    known.get(),
-                    withIdentity(applyAttributes(context, own, command), command.identity()));
-        });
+        boolean hasValidCode = hasValidSignInCode(context, existingUser.get(), command);
+        return checkMayLink(state, existingUser.get(), command, hasValidCode)
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    User securedUser = hasValidCode ? withoutPassword(context, existingUser.get()) : existingUser.get();
+                    return toDecision(
+                            Cause.USER_LINKED,
+                            existingUser.get(),
+                            withIdentity(applyAttributes(context, securedUser, command), command.identity()));
+                });
     }
 
-    private static Optional<Outcome> check(
-            LibraryState state, User user, LibraryCommand.LinkPerson command, boolean hasCode) {
+    private static Optional<Outcome> checkMayLink(
+            LibraryState state, User user, LibraryCommand.LinkPerson command, boolean hasValidCode) {
         if (user.isErased()) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
@@ -63,22 +65,24 @@ final class AccountLinkRules {
                 .anyMatch(each -> each.issuer().equals(command.identity().issuer()))) {
             return Optional.of(Refusal.LINKED_TO_ANOTHER.rejected());
         }
-        boolean isProven = user.passwordHash().isEmpty()
-                ? hasRightsOf(state, user, command.attributes())
+        boolean isOwnershipProven = user.passwordHash().isEmpty()
+                ? coversAccountRights(state, user, command.attributes())
                 : user.passwordHash().equals(command.proof());
-        return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
+        return hasValidCode || isOwnershipProven
+                ? Optional.empty()
+                : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
     }
 
     /** Returns whether the reported roles include every right that the account has. */
-    private static boolean hasRightsOf(LibraryState state, User user, UserChange fromUniversity) {
-        Assignment reported =
-                fromUniversity.assignment().orElse(Assignment.NONE).withBranchesRenamed(state.places()::branch);
+    private static boolean coversAccountRights(LibraryState state, User user, UserChange fromUniversity) {
+        Assignment reportedAssignment =
+                fromUniversity.assignment().orElse(Assignment.NONE).withBranchesRenamed(state.places()::resolveBranch);
         return fromUniversity.role().equals(Optional.of(Role.STAFF))
-                || reported.includes(user.assignment())
+                || reportedAssignment.includes(user.assignment())
                         && (user.role() == Role.STUDENT || fromUniversity.role().equals(Optional.of(user.role())));
     }
 
-    private static boolean hasCode(RuleContext context, User user, LibraryCommand.LinkPerson command) {
+    private static boolean hasValidSignInCode(RuleContext context, User user, LibraryCommand.LinkPerson command) {
         Optional<OneTimeCode> code = user.details().signInCode();
         return code.filter(each ->
                         each.hash().equals(command.proof()) && context.now().isBefore(each.expiresAt()))
@@ -108,7 +112,7 @@ final class AccountLinkRules {
                 .withAssignment(
                         user.passwordHash().isEmpty() ? command.attributes().assignment() : Optional.empty())
                 .role(command.attributes().role().filter(next -> mayAssignRole(state, user, next)))
-                .studentId(studentId);
+                .withStudentId(studentId);
         // The identity is confirmed if the university reports the same student ID as the account has, or if the
         // university assigns a privileged role.
         boolean isConfirmed = TypedText.areEquivalent(studentId.orElse(user.studentId()), command.studentId())
@@ -131,8 +135,11 @@ final class AccountLinkRules {
         if (!user.security().renamedByAdministrator() || linked.stream().allMatch(identity::equals)) {
             return next;
         }
-        User unlinked = context.signedOut(UserChange.NONE.withUnlink().applyTo(next));
-        return linked.contains(identity) ? unlinked.with(unlinked.details().with(identity)) : unlinked;
+        User unlinkedUser =
+                context.signOutEverywhere(UserChange.NONE.withUnlink().applyTo(next));
+        return linked.contains(identity)
+                ? unlinkedUser.with(unlinkedUser.details().with(identity))
+                : unlinkedUser;
     }
 
     /**
@@ -149,7 +156,7 @@ final class AccountLinkRules {
         if (state.isStudentIdTaken(command.studentId(), new UserId(0))) {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (Capacity.users(state) >= policy.usersMax()) {
+        if (Capacity.countUsers(state) >= policy.usersMax()) {
             return Decision.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
         var user = new User(

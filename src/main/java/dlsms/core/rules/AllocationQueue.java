@@ -19,47 +19,47 @@ import java.util.stream.IntStream;
 final class AllocationQueue {
 
     private final LoanDraft draft;
-    private final int number;
+    private final int allocationNumber;
     private final Applications applications;
 
     AllocationQueue(LoanDraft draft, int allocation) {
         this.draft = draft;
-        this.number = allocation;
-        this.applications = draft.book().applications(allocation);
+        this.allocationNumber = allocation;
+        this.applications = draft.loanBook().applications(allocation);
     }
 
     Allocation allocation() {
-        return draft.allocation(number);
+        return draft.allocation(allocationNumber);
     }
 
     /** Finds the application whose current award refers to the given loan. */
     Optional<Application> applicationFor(Loan loan) {
         return applications
                 .of(loan.user())
-                .map(draft::current)
+                .map(draft::currentVersion)
                 .filter(each -> each.award().loan() == loan.number());
     }
 
     /** Removes the ticket from the allocation and ends its loan. */
-    Application leave(Application application, Application.Why cause, String reason) {
+    Application removeTicket(Application application, Application.Why cause, String reason) {
         endLoan(application);
         var leaving = new Application.Leaving(cause, allocation().draw().rounds(), draft.now(), reason);
-        return draft.change(Cause.APPLICATION_LEFT, application, application.with(leaving));
+        return draft.update(Cause.APPLICATION_LEFT, application, application.with(leaving));
     }
 
     private void endLoan(Application application) {
         if (application.award().loan() != 0) {
-            draft.book()
+            draft.loanBook()
                     .loan(application.award().loan())
                     .ifPresent(loan -> LoanRules.end(draft, draft.loan(loan.number())));
         }
     }
 
     /** Pins the ticket to its current place, so that it no longer moves to a preferred place. */
-    Application keepPlace(Application application) {
+    Application pinPlace(Application application) {
         return application.award().kept()
                 ? application
-                : draft.change(
+                : draft.update(
                         Cause.PLACE_KEPT,
                         application,
                         application.withPlaceKept(allocation().draw().rounds()));
@@ -70,13 +70,13 @@ final class AllocationQueue {
         Allocation before = allocation();
         String reason = draft.context().actor().reason();
         var change = new Allocation.PlaceChange(kind, place, before.draw().rounds(), draft.now(), reason);
-        draft.change(Cause.ALLOCATION_CHANGED, before, before.with(change));
+        draft.update(Cause.ALLOCATION_CHANGED, before, before.with(change));
         draft.markPlaceChanged(place);
-        withStatus(Status.OFFERED, Status.ACCEPTED).stream()
+        placeHoldersWithStatus(Status.OFFERED, Status.ACCEPTED).stream()
                 .filter(each -> each.award().place() == place)
                 .forEach(holder -> {
                     endLoan(holder);
-                    draft.change(Cause.PLACE_LOST, holder, holder.with(Status.WAITING, Award.NONE));
+                    draft.update(Cause.PLACE_LOST, holder, holder.with(Status.WAITING, Award.NONE));
                 });
         runRound();
     }
@@ -88,7 +88,7 @@ final class AllocationQueue {
     void runRoundIfAllAnswered() {
         if (applications
                 .withStatus(Status.OFFERED)
-                .map(draft::current)
+                .map(draft::currentVersion)
                 .noneMatch(each -> each.status() == Status.OFFERED)) {
             runRound();
         }
@@ -101,62 +101,63 @@ final class AllocationQueue {
             return;
         }
         if (!draft.now().isBefore(allocation.period().start())) {
-            withStatus(Status.ACCEPTED).forEach(this::keepPlace); // the holders may already be using their places
+            placeHoldersWithStatus(Status.ACCEPTED)
+                    .forEach(this::pinPlace); // the holders may already be using their places
         }
-        List<Application> queued = applications
+        List<Application> queuedApplications = applications
                 .inDrawOrder(allocation.draw().drawn().orElseThrow().number())
-                .map(draft::current)
+                .map(draft::currentVersion)
                 .filter(each -> !each.hasLeft() && !each.award().kept())
                 .toList();
         int[] places = Placement.assign(
-                queued.stream()
+                queuedApplications.stream()
                         .map(each ->
                                 new Placement.Claim(each.ticket(), each.award().place()))
                         .toList(),
                 freePlaces(allocation));
-        int[] moved = IntStream.range(0, places.length)
-                .filter(at -> places[at] != queued.get(at).award().place())
+        int[] movedIndexes = IntStream.range(0, places.length)
+                .filter(i -> places[i] != queuedApplications.get(i).award().place())
                 .toArray();
-        if (moved.length > 0) {
-            draft.change(
+        if (movedIndexes.length > 0) {
+            draft.update(
                     Cause.PLACES_COMPUTED,
                     allocation,
-                    allocation.with(allocation.draw().afterRound()));
-            IntStream.of(moved).forEach(at -> assignPlace(queued.get(at), places[at]));
+                    allocation.with(allocation.draw().withRoundCompleted()));
+            IntStream.of(movedIndexes).forEach(i -> assignPlace(queuedApplications.get(i), places[i]));
         }
     }
 
     private SortedSet<Integer> freePlaces(Allocation allocation) {
-        var free = new TreeSet<>(allocation.terms().places());
-        free.removeAll(allocation.removedPlaces());
-        withStatus(Status.OFFERED, Status.ACCEPTED)
-                .forEach(holder -> free.remove(holder.award().place()));
-        return free;
+        var freePlaces = new TreeSet<>(allocation.terms().places());
+        freePlaces.removeAll(allocation.removedPlaces());
+        placeHoldersWithStatus(Status.OFFERED, Status.ACCEPTED)
+                .forEach(holder -> freePlaces.remove(holder.award().place()));
+        return freePlaces;
     }
 
     private void assignPlace(Application application, int place) {
-        Award old = application.award();
+        Award oldAward = application.award();
         if (!application.hasPlace()) {
-            Instant answerBy = draft.now().plus(allocation().terms().answerTime());
-            var offer = new Award(place, Optional.of(answerBy), 0, false);
-            draft.change(Cause.PLACE_OFFERED, application, application.with(Status.OFFERED, offer));
+            Instant answerDeadline = draft.now().plus(allocation().terms().offerDuration());
+            var offer = new Award(place, Optional.of(answerDeadline), 0, false);
+            draft.update(Cause.PLACE_OFFERED, application, application.with(Status.OFFERED, offer));
             return;
         }
-        var better = new Award(place, old.answerBy(), old.loan(), false);
-        draft.change(Cause.PLACE_IMPROVED, application, application.with(application.status(), better));
-        if (old.loan() != 0) {
-            Loan loan = draft.loan(old.loan());
-            draft.change(Cause.LOAN_MOVED, loan, loan.withPlace(place));
+        var improvedAward = new Award(place, oldAward.answerBy(), oldAward.loan(), false);
+        draft.update(Cause.PLACE_IMPROVED, application, application.with(application.status(), improvedAward));
+        if (oldAward.loan() != 0) {
+            Loan loan = draft.loan(oldAward.loan());
+            draft.update(Cause.LOAN_MOVED, loan, loan.withPlace(place));
         }
     }
 
     /** Returns the tickets that have a place and one of these statuses. A log entry runs at most one round. */
-    private List<Application> withStatus(Status... statuses) {
-        List<Status> wanted = List.of(statuses);
+    private List<Application> placeHoldersWithStatus(Status... statuses) {
+        List<Status> wantedStatuses = List.of(statuses);
         return applications
                 .withStatus(Status.OFFERED, Status.ACCEPTED)
-                .map(draft::current)
-                .filter(each -> wanted.contains(each.status()))
+                .map(draft::currentVersion)
+                .filter(each -> wantedStatuses.contains(each.status()))
                 .toList();
     }
 }

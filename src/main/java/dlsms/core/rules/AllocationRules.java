@@ -42,11 +42,11 @@ final class AllocationRules {
         var draft = new LoanDraft(context);
         return switch (command) {
             case AllocationCommand.Announce announce -> announce(draft, announce);
-            case AllocationCommand.AllocationScoped one ->
-                draft.book()
-                        .allocation(one.allocation())
+            case AllocationCommand.AllocationScoped scopedCommand ->
+                draft.loanBook()
+                        .allocation(scopedCommand.allocation())
                         .map(found -> found.isRunning(draft.now())
-                                ? decide(draft, found, one)
+                                ? decide(draft, found, scopedCommand)
                                 : Decision.of(Refusal.ALLOCATION_OVER.rejected()))
                         .orElseGet(() -> Decision.of(Refusal.ALLOCATION_UNKNOWN.rejected()));
         };
@@ -58,7 +58,8 @@ final class AllocationRules {
             case AllocationCommand.Withdraw withdraw -> ApplicationRules.withdraw(draft, allocation);
             case AllocationCommand.Accept accept -> ApplicationRules.accept(draft, allocation, accept);
             case AllocationCommand.EnterNumber enter -> enterNumber(draft, allocation, enter);
-            case AllocationCommand.TakeOut take -> requireReason(draft, () -> takeOut(draft, allocation, take));
+            case AllocationCommand.TakeOut takeOut ->
+                requireReason(draft, () -> removeOrRestorePlace(draft, allocation, takeOut));
             case AllocationCommand.RemoveTicket remove ->
                 requireReason(draft, () -> removeTicket(draft, allocation, remove.code()));
             case AllocationCommand.CancelAllocation cancel -> requireReason(draft, () -> cancel(draft, allocation));
@@ -76,12 +77,12 @@ final class AllocationRules {
         if (!draft.now().isBefore(terms.applyUntil())) {
             return Decision.of(Refusal.APPLICATIONS_CLOSED.rejected());
         }
-        if (draft.book().allocations().size() >= LoanLimits.ALLOCATIONS_MAX) {
+        if (draft.loanBook().allocations().size() >= LoanLimits.ALLOCATIONS_MAX) {
             return Decision.of(Refusal.limitReached("allocationsMax", LoanLimits.ALLOCATIONS_MAX));
         }
-        Slot period = LoanRules.slot(draft.context(), terms.branch(), terms.days());
+        Slot period = LoanRules.toSlot(draft.context(), terms.branch(), terms.days());
         for (int number : terms.places()) {
-            Optional<Outcome.Rejected> refusal = draft.book()
+            Optional<Outcome.Rejected> refusal = draft.loanBook()
                     .place(number)
                     .filter(place -> place.branch().equals(terms.branch()))
                     .map(place -> draft.checkLendable(place, period))
@@ -90,7 +91,7 @@ final class AllocationRules {
                 return Decision.of(refusal.get());
             }
         }
-        int number = LoanBook.nextNumber(draft.book().allocations());
+        int number = LoanBook.nextNumber(draft.loanBook().allocations());
         var allocation = new Allocation(
                 number, terms, period, draft.now(), DrawProgress.NONE, List.of(), Optional.empty(), false);
         terms.places().forEach(draft::markPlaceChanged);
@@ -99,7 +100,7 @@ final class AllocationRules {
     }
 
     private static Decision enterNumber(LoanDraft draft, Allocation allocation, AllocationCommand.EnterNumber command) {
-        PublicNumber source = allocation.numberAt(draft.now());
+        PublicNumber source = allocation.publicNumberAt(draft.now());
         String format = source.count() == 0 ? "64 hexadecimal digits" : source.count() + " whole numbers";
         return checkNumberEntry(draft, allocation, command.substitute())
                 .map(Decision::of)
@@ -108,9 +109,9 @@ final class AllocationRules {
     }
 
     private static Optional<Outcome.Rejected> checkNumberEntry(
-            LoanDraft draft, Allocation allocation, boolean substitute) {
+            LoanDraft draft, Allocation allocation, boolean isFallback) {
         AllocationTerms terms = allocation.terms();
-        Instant publishedAt = (substitute ? terms.substitute() : terms.number()).time();
+        Instant publishedAt = (isFallback ? terms.substitute() : terms.number()).time();
         // API keys are refused, because one staff member could create one and then count as two people.
         if (draft.context()
                 .state()
@@ -128,37 +129,38 @@ final class AllocationRules {
         if (draft.now().isBefore(publishedAt) || allocation.draw().freeze().isEmpty()) {
             return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().retryableFrom(publishedAt));
         }
-        return !substitute && allocation.usesFallbackNumber(draft.now())
+        return !isFallback && allocation.usesFallbackNumber(draft.now())
                 ? Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected())
                 : Optional.empty();
     }
 
     private static Decision enterNumber(LoanDraft draft, Allocation allocation, String number) {
-        UserId by = draft.context().actor().user();
-        List<DrawProgress.Entry> others = allocation.entriesAt(draft.now()).stream()
-                .filter(entry -> !entry.by().equals(by))
+        UserId enteredBy = draft.context().actor().user();
+        List<DrawProgress.Entry> entriesByOthers = allocation.enteredNumbersAt(draft.now()).stream()
+                .filter(entry -> !entry.by().equals(enteredBy))
                 .toList();
-        if (others.stream().anyMatch(entry -> entry.number().equals(number))) {
+        if (entriesByOthers.stream().anyMatch(entry -> entry.number().equals(number))) {
             var drawn = new DrawProgress.Drawn(number, draft.now());
-            draft.change(
+            draft.update(
                     Cause.ALLOCATION_DRAWN,
                     allocation,
                     allocation.with(allocation.draw().withDrawn(drawn)));
             new AllocationQueue(draft, allocation.number()).runRound();
         } else {
             List<DrawProgress.Entry> entries = Stream.concat(
-                            others.stream().skip(Math.max(0, others.size() + 1 - NUMBER_ENTRIES_MAX)),
-                            Stream.of(new DrawProgress.Entry(by, number, draft.now())))
+                            entriesByOthers.stream().skip(Math.max(0, entriesByOthers.size() + 1 - NUMBER_ENTRIES_MAX)),
+                            Stream.of(new DrawProgress.Entry(enteredBy, number, draft.now())))
                     .toList();
-            draft.change(
+            draft.update(
                     Cause.NUMBER_ENTERED,
                     allocation,
-                    allocation.with(allocation.draw().withEntries(entries, !others.isEmpty())));
+                    allocation.with(allocation.draw().withEntries(entries, !entriesByOthers.isEmpty())));
         }
         return draft.toDecision(draft.allocation(allocation.number()));
     }
 
-    private static Decision takeOut(LoanDraft draft, Allocation allocation, AllocationCommand.TakeOut command) {
+    private static Decision removeOrRestorePlace(
+            LoanDraft draft, Allocation allocation, AllocationCommand.TakeOut command) {
         if (!allocation.terms().hasPlace(command.place())) {
             return Decision.of(Refusal.NOT_IN_ALLOCATION.rejected());
         }
@@ -168,7 +170,7 @@ final class AllocationRules {
         if (allocation.changes().size() >= LoanLimits.MANUAL_PLACE_CHANGES_MAX) {
             return Decision.of(Refusal.limitReached("chosenChangesMax", LoanLimits.MANUAL_PLACE_CHANGES_MAX));
         }
-        LoanPlace place = draft.book().place(command.place()).orElseThrow();
+        LoanPlace place = draft.loanBook().place(command.place()).orElseThrow();
         Optional<Outcome.Rejected> refusal =
                 command.out() ? Optional.empty() : draft.checkLendableAndUnreserved(place, allocation.period());
         return refusal.map(Decision::of).orElseGet(() -> {
@@ -183,18 +185,18 @@ final class AllocationRules {
             return Decision.of(Refusal.NOT_DRAWN_YET.rejected());
         }
         var queue = new AllocationQueue(draft, allocation.number());
-        return draft.book()
+        return draft.loanBook()
                 .applications(allocation.number())
                 .byCode(code)
                 .map(application -> {
                     if (!application.hasLeft()) {
-                        queue.leave(
+                        queue.removeTicket(
                                 application,
                                 Application.Why.REMOVED,
                                 draft.context().actor().reason());
                         queue.runRound();
                     }
-                    return draft.toDecision(draft.current(application));
+                    return draft.toDecision(draft.currentVersion(application));
                 })
                 .orElseGet(() -> Decision.of(Refusal.APPLICATION_UNKNOWN.rejected()));
     }
@@ -203,6 +205,6 @@ final class AllocationRules {
         var cancellation =
                 new Allocation.Cancellation(draft.now(), draft.context().actor().reason());
         allocation.terms().places().forEach(draft::markPlaceChanged);
-        return draft.toDecision(draft.change(Cause.ALLOCATION_CANCELLED, allocation, allocation.with(cancellation)));
+        return draft.toDecision(draft.update(Cause.ALLOCATION_CANCELLED, allocation, allocation.with(cancellation)));
     }
 }

@@ -16,12 +16,12 @@ import java.util.function.Function;
 /** Reserves the best seats that match the criteria, for {@link LibraryCommand.ReserveAny} and for the daily draw. */
 final class AnySeatRules {
 
-    private final ReservationRules reservations;
-    private final WaitlistRules waitlist;
+    private final ReservationRules reservationRules;
+    private final WaitlistRules waitlistRules;
 
-    AnySeatRules(ReservationRules reservations, WaitlistRules waitlist) {
-        this.reservations = reservations;
-        this.waitlist = waitlist;
+    AnySeatRules(ReservationRules reservationRules, WaitlistRules waitlistRules) {
+        this.reservationRules = reservationRules;
+        this.waitlistRules = waitlistRules;
     }
 
     /**
@@ -55,8 +55,8 @@ final class AnySeatRules {
         RuleContext context = baseContext.forSlot(criteria.slot());
         SeatRequest request = baseRequest.with(criteria.party());
         List<Decision> partialRefusals = new ArrayList<>();
-        Optional<Choice> found =
-                SeatChooser.firstResult(context, criteria, command.together(), seat -> true, candidate -> {
+        Optional<Choice> choice =
+                SeatChooser.tryCandidates(context, criteria, command.together(), seat -> true, candidate -> {
                     Decision decision = reserve(context, request, candidate.seats());
                     if (decision.outcome() instanceof Outcome.Rejected rejected) {
                         if (rejected.item().orElse(1) > 1) {
@@ -67,23 +67,25 @@ final class AnySeatRules {
                     return maySelectSeat(
                                     context,
                                     criteria,
-                                    criteria.preferences().get(candidate.preference()),
+                                    criteria.preferences().get(candidate.preferenceIndex()),
                                     candidate.seats().getFirst())
-                            ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preference())))
+                            ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preferenceIndex())))
                             : Optional.empty();
                 });
         // If the rules allow one seat but not the whole group, that refusal is the most informative.
-        return found.orElseGet(() -> new Choice(
+        return choice.orElseGet(() -> new Choice(
                 partialRefusals.isEmpty() ? decideWithoutSeat(context, request, command) : partialRefusals.getFirst(),
                 OptionalInt.empty()));
     }
 
     private Decision reserve(RuleContext context, SeatRequest request, List<Seat> seats) {
-        List<LibraryCommand.SeatTime> wanted = seats.stream()
+        List<LibraryCommand.SeatTime> seatTimes = seats.stream()
                 .map(seat -> new LibraryCommand.SeatTime(seat.id(), request.slot()))
                 .toList();
-        return reservations.reserveSeveral(
-                context, new LibraryCommand.ReserveSeveral(request.user(), wanted, request.party()), request::withSlot);
+        return reservationRules.reserveSeveral(
+                context,
+                new LibraryCommand.ReserveSeveral(request.user(), seatTimes, request.party()),
+                request::withSlot);
     }
 
     /**
@@ -109,22 +111,22 @@ final class AnySeatRules {
     private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();
         Function<Seat, Optional<Outcome.Rejected>> check = seat -> Eligibility.checkAssumingFree(context, seat, request)
-                .or(() -> reservations.checkNotOverdue(
+                .or(() -> reservationRules.checkNotOverdue(
                         context, ReservationRules.newReservation(context, seat.id(), request)));
-        Outcome.Rejected full = Refusal.NO_SEAT_FITS.rejected();
+        Outcome.Rejected noSeatRefusal = Refusal.NO_SEAT_FITS.rejected();
         for (SeatPreference preference : criteria.preferences().reversed()) {
             if (SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)
                     .map(check)
                     .anyMatch(Optional::isEmpty)) {
                 return command.orWait() && command.together() == 1
-                        ? waitlist.join(context, criteria, preference)
-                        : Decision.of(full);
+                        ? waitlistRules.join(context, criteria, preference)
+                        : Decision.of(noSeatRefusal);
             }
         }
         return Decision.of(criteria.preferences().stream()
                 .flatMap(preference -> SeatPreferences.oneSeatPerArea(context.state(), criteria, preference))
                 .findFirst()
                 .flatMap(check)
-                .orElse(full));
+                .orElse(noSeatRefusal));
     }
 }

@@ -44,41 +44,41 @@ final class ApplicationRules {
         var ticket = new Ticket(
                 command.code(), applicants.weightOf(User.groupOf(user)), command.wishes(), command.anyOther());
         return applicants
-                .check(user.get())
+                .checkEligibility(user.get())
                 .map(Decision::of)
                 .orElseGet(() -> ownApplication(draft, allocation)
-                        .map(before -> change(
+                        .map(before -> updateTicket(
                                 draft, before, ticket.withCode(before.ticket().code())))
-                        .orElseGet(() -> add(draft, allocation, ticket)));
+                        .orElseGet(() -> addApplication(draft, allocation, ticket)));
     }
 
     private static Optional<Application> ownApplication(LoanDraft draft, Allocation allocation) {
-        return draft.book()
+        return draft.loanBook()
                 .applications(allocation.number())
                 .of(draft.context().actor().user());
     }
 
-    private static Decision change(LoanDraft draft, Application before, Ticket ticket) {
+    private static Decision updateTicket(LoanDraft draft, Application before, Ticket ticket) {
         return draft.toDecision(
                 ticket.equals(before.ticket())
                         ? before
-                        : draft.change(Cause.WISHES_CHANGED, before, before.with(ticket)));
+                        : draft.update(Cause.WISHES_CHANGED, before, before.with(ticket)));
     }
 
-    private static Decision add(LoanDraft draft, Allocation allocation, Ticket ticket) {
-        Applications others = draft.book().applications(allocation.number());
-        if (others.size() >= LoanLimits.TICKETS_MAX) {
+    private static Decision addApplication(LoanDraft draft, Allocation allocation, Ticket ticket) {
+        Applications applications = draft.loanBook().applications(allocation.number());
+        if (applications.size() >= LoanLimits.TICKETS_MAX) {
             return Decision.of(Refusal.limitReached("ticketsMax", LoanLimits.TICKETS_MAX));
         }
-        if (draft.book().applications().size() >= LoanLimits.APPLICATIONS_MAX) {
+        if (draft.loanBook().applications().size() >= LoanLimits.APPLICATIONS_MAX) {
             return Decision.of(Refusal.limitReached("applicationsMax", LoanLimits.APPLICATIONS_MAX));
         }
         String code = ticket.code();
-        while (others.byCode(code).isPresent()) {
+        while (applications.byCode(code).isPresent()) {
             code = Ticket.code(Sha256.of(code));
         }
         var application = new Application(
-                LoanBook.nextNumber(draft.book().applications()),
+                LoanBook.nextNumber(draft.loanBook().applications()),
                 allocation.number(),
                 draft.context().actor().user(),
                 ticket.withCode(code),
@@ -93,11 +93,11 @@ final class ApplicationRules {
      * Withdraws an application. After the application period, its ticket stays in the public list, marked as withdrawn.
      */
     static Decision withdraw(LoanDraft draft, Allocation allocation) {
-        Optional<Application> found = ownApplication(draft, allocation);
-        if (found.isEmpty()) {
+        Optional<Application> foundApplication = ownApplication(draft, allocation);
+        if (foundApplication.isEmpty()) {
             return Decision.of(Refusal.APPLICATION_UNKNOWN.rejected());
         }
-        Application application = found.get();
+        Application application = foundApplication.get();
         if (application.status() == Status.ACCEPTED) {
             return Decision.of(Refusal.PLACE_ACCEPTED_ALREADY.rejected());
         }
@@ -105,12 +105,12 @@ final class ApplicationRules {
             draft.remove(Cause.APPLICATION_WITHDRAWN, application);
         } else if (!application.hasLeft()) {
             var queue = new AllocationQueue(draft, allocation.number());
-            queue.leave(application, Application.Why.DECLINED, "");
+            queue.removeTicket(application, Application.Why.DECLINED, "");
             if (application.hasPlace()) {
                 queue.runRoundIfAllAnswered();
             }
         }
-        return draft.toDecision(draft.current(application));
+        return draft.toDecision(draft.currentVersion(application));
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
@@ -120,7 +120,7 @@ final class ApplicationRules {
         if (!actor.mayActFor(command.user()) || command.keep() && !actor.user().equals(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        Optional<Application> found = draft.book()
+        Optional<Application> foundApplication = draft.loanBook()
                 .applications(allocation.number())
                 .of(command.user())
                 .filter(each -> each.hasPlace()
@@ -128,40 +128,42 @@ final class ApplicationRules {
                                 || command.place() == each.award().place()))
                 .filter(each ->
                         each.award().answerBy().map(draft.now()::isBefore).orElse(true));
-        if (found.isEmpty()) {
+        if (foundApplication.isEmpty()) {
             return Decision.of(Refusal.NO_OFFER.rejected());
         }
-        boolean isNew = found.get().status() == Status.OFFERED;
-        Optional<Outcome.Rejected> full = isNew ? LoanRules.checkCapacity(draft) : Optional.empty();
-        if (full.isPresent()) {
-            return Decision.of(full.get());
+        boolean isFirstAcceptance = foundApplication.get().status() == Status.OFFERED;
+        Optional<Outcome.Rejected> capacityRefusal =
+                isFirstAcceptance ? LoanRules.checkCapacity(draft) : Optional.empty();
+        if (capacityRefusal.isPresent()) {
+            return Decision.of(capacityRefusal.get());
         }
         var queue = new AllocationQueue(draft, allocation.number());
-        Application accepted = isNew ? lend(draft, allocation, found.get()) : found.get();
+        Application acceptedApplication =
+                isFirstAcceptance ? lend(draft, allocation, foundApplication.get()) : foundApplication.get();
         if (command.keep() || !draft.now().isBefore(allocation.period().start())) {
-            queue.keepPlace(accepted);
+            queue.pinPlace(acceptedApplication);
         }
-        if (isNew) {
+        if (isFirstAcceptance) {
             queue.runRoundIfAllAnswered();
         }
-        return draft.toDecision(draft.current(accepted));
+        return draft.toDecision(draft.currentVersion(acceptedApplication));
     }
 
     private static Application lend(LoanDraft draft, Allocation allocation, Application offered) {
         AllocationTerms terms = allocation.terms();
         LocalDate today = LoanRules.calendar(draft.context(), terms.branch()).day(draft.now());
-        LocalDate first = Collections.min(List.of(
+        LocalDate firstDay = Collections.min(List.of(
                 Collections.max(List.of(terms.days().first(), today)),
                 terms.days().last()));
         var term = new Loan.Term(
-                new RuleTerms.Days(first, terms.days().last()),
-                draft.context().remainder(allocation.period()),
+                new RuleTerms.Days(firstDay, terms.days().last()),
+                draft.context().remainingSlot(allocation.period()),
                 terms.extensionDays(),
                 false,
                 Optional.empty());
         int place = offered.award().place();
         Loan loan = LoanRules.addLoan(draft, place, offered.user(), allocation.number(), term);
         var award = new Award(place, Optional.empty(), loan.number(), false);
-        return draft.change(Cause.PLACE_ACCEPTED, offered, offered.with(Status.ACCEPTED, award));
+        return draft.update(Cause.PLACE_ACCEPTED, offered, offered.with(Status.ACCEPTED, award));
     }
 }

@@ -36,20 +36,20 @@ import java.util.stream.Stream;
 final class ArrivalRules {
 
     private final Policy policy;
-    private final ReservationRules reservations;
-    private final DeadlineExtensions deadlines;
+    private final ReservationRules reservationRules;
+    private final DeadlineExtensions deadlineExtensions;
 
-    ArrivalRules(Policy policy, ReservationRules reservations, DeadlineExtensions deadlines) {
+    ArrivalRules(Policy policy, ReservationRules reservationRules, DeadlineExtensions deadlineExtensions) {
         this.policy = policy;
-        this.reservations = reservations;
-        this.deadlines = deadlines;
+        this.reservationRules = reservationRules;
+        this.deadlineExtensions = deadlineExtensions;
     }
 
     Decision arrive(RuleContext context, PresenceCommand.Arrive command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        List<Reservation> known = reservationsAt(
+        List<Reservation> candidates = reservationsAt(
                 context,
                 command.user(),
                 command.place(),
@@ -57,15 +57,15 @@ final class ArrivalRules {
                 Stream.concat(
                         meetingsForScan(context, command.user()),
                         missedMeetings(context, command.user(), command.time())));
-        var arrival = new Arrival(command.user(), Proof.CODE, context.notAfterNow(command.time()), known);
+        var arrival = new Arrival(command.user(), Proof.CODE, context.notAfterNow(command.time()), candidates);
         List<LibraryEvent> events = applyArrival(context, arrival, new PartialDecision());
         var present = new TreeMap<ReservationId, Reservation>();
-        Stream.concat(known.stream(), changedReservations(events).stream())
+        Stream.concat(candidates.stream(), changedReservations(events).stream())
                 .filter(each -> each.status() == Status.CHECKED_IN && !each.isAway())
                 .filter(each -> each.slot().end().isAfter(context.now()))
                 .forEach(each -> present.put(each.id(), each));
         return present.isEmpty() && events.isEmpty()
-                ? Decision.of(explainRefusal(context, known))
+                ? Decision.of(explainRefusal(context, candidates))
                 : new Decision(new Outcome.ReservedSeveral(List.copyOf(present.values())), events);
     }
 
@@ -77,13 +77,13 @@ final class ArrivalRules {
     }
 
     /** Returns the refusal that explains why the user can't check in to their next reservation in the area. */
-    private static Outcome.Rejected explainRefusal(RuleContext context, List<Reservation> known) {
-        return known.stream()
+    private static Outcome.Rejected explainRefusal(RuleContext context, List<Reservation> candidates) {
+        return candidates.stream()
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(context.now()))
                 .min(Comparator.comparing(each -> each.slot().start()))
-                .flatMap(next -> PartyRules.checkNotPending(context, next)
-                        .or(() -> ProofRules.check(context, next, Optional.of(Proof.CODE)))
-                        .or(() -> Optional.of(BookingRuleChecks.earliestCheckIn(context, next))
+                .flatMap(nextReservation -> PartyRules.checkNotPending(context, nextReservation)
+                        .or(() -> ProofRules.check(context, nextReservation, Optional.of(Proof.CODE)))
+                        .or(() -> Optional.of(BookingRuleChecks.earliestCheckIn(context, nextReservation))
                                 .filter(context.now()::isBefore)
                                 .map(from ->
                                         Refusal.TOO_EARLY_TO_CHECK_IN.rejected().retryableFrom(from))))
@@ -98,52 +98,54 @@ final class ArrivalRules {
             return Decision.of(Refusal.USER_UNKNOWN.rejected());
         }
         AccountDetails details = user.get().details();
-        Optional<Passage> latest = details.history().passage();
-        if (!latest.stream().allMatch(passage::isNewerThan)) {
-            boolean counts =
-                    passage.entered() && latest.get().isNewerThan(passage) && context.has(Behaviour.UNORDERED_PASSAGES);
-            var partial = new PartialDecision();
+        Optional<Passage> latestPassage = details.history().passage();
+        if (!latestPassage.stream().allMatch(passage::isNewerThan)) {
+            boolean isLateEntry = passage.entered()
+                    && latestPassage.get().isNewerThan(passage)
+                    && context.has(Behaviour.UNORDERED_PASSAGES);
+            var partialDecision = new PartialDecision();
             List<LibraryEvent> effects = new ArrayList<>();
-            if (counts) {
-                effects.addAll(applyLateEntry(context, command, latest.get(), partial));
-                effects.addAll(RemovedGuests.applyPassage(context, command.user(), passage, Stream.empty(), partial));
+            if (isLateEntry) {
+                effects.addAll(applyLateEntry(context, command, latestPassage.get(), partialDecision));
+                effects.addAll(
+                        RemovedGuests.applyPassage(context, command.user(), passage, Stream.empty(), partialDecision));
             }
             return new Decision(
                     effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changedReservations(effects)),
                     List.copyOf(effects));
         }
         User after = user.get().with(details.with(details.history().with(passage)));
-        var partial = new PartialDecision();
-        partial.putUser(after);
+        var partialDecision = new PartialDecision();
+        partialDecision.putUser(after);
         Instant time = context.notAfterNow(passage.time());
         // First perform any automatic check-ins that the previous passage justifies. The account stores only the latest
         // passage, so a later tick could no longer perform them.
         List<LibraryEvent> events = new ArrayList<>();
-        var started = new TreeMap<ReservationId, Reservation>();
+        var checkedInById = new TreeMap<ReservationId, Reservation>();
         for (Reservation each : Stream.concat(
                         context.state().reservationsOf(command.user()).stream(),
                         meetingsForGate(context, command.user()))
                 .toList()) {
-            ProofRules.checkedInByGate(context, each, time).ifPresent(present -> {
-                started.put(present.id(), present);
+            ProofRules.tryCheckInByGate(context, each, time).ifPresent(present -> {
+                checkedInById.put(present.id(), present);
                 events.add(LibraryEvent.Changed.updated(Cause.CHECKED_IN, each, present));
             });
         }
-        List<Reservation> known = reservationsAt(context, command).stream()
-                .map(each -> started.getOrDefault(each.id(), each))
+        List<Reservation> candidates = reservationsAt(context, command).stream()
+                .map(each -> checkedInById.getOrDefault(each.id(), each))
                 .toList();
         List<LibraryEvent> effects = passage.entered()
-                ? applyArrival(context, new Arrival(command.user(), Proof.GATE, time, known), partial)
-                : known.stream()
+                ? applyArrival(context, new Arrival(command.user(), Proof.GATE, time, candidates), partialDecision)
+                : candidates.stream()
                         .flatMap(each -> DepartureRules.applyExit(context, each, command.user(), time)
-                                .or(() ->
-                                        PartyPresence.onExitBeforeReport(context, each, command.user(), time, partial))
+                                .or(() -> PartyPresence.onExitBeforeReport(
+                                        context, each, command.user(), time, partialDecision))
                                 .stream())
                         .toList();
         events.add(LibraryEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
         events.addAll(effects);
-        Stream<Reservation> unchanged = known.stream().filter(each -> !isChanged(each, effects));
-        events.addAll(RemovedGuests.applyPassage(context, command.user(), passage, unchanged, partial));
+        Stream<Reservation> unchanged = candidates.stream().filter(each -> !isChanged(each, effects));
+        events.addAll(RemovedGuests.applyPassage(context, command.user(), passage, unchanged, partialDecision));
         return new Decision(new Outcome.ReservedSeveral(changedReservations(effects)), List.copyOf(events));
     }
 
@@ -152,23 +154,28 @@ final class ArrivalRules {
      * restored, and a break starts at the time of the later passage.
      */
     private List<LibraryEvent> applyLateEntry(
-            RuleContext context, PresenceCommand.PassGate command, Passage latest, PartialDecision partial) {
+            RuleContext context,
+            PresenceCommand.PassGate command,
+            Passage latestPassage,
+            PartialDecision partialDecision) {
         var arrival = new Arrival(
                 command.user(),
                 Proof.GATE,
                 context.notAfterNow(command.passage().time()),
                 reservationsAt(context, command));
-        if (latest.entered() && latest.branch().equals(command.passage().branch())) {
+        if (latestPassage.entered()
+                && latestPassage.branch().equals(command.passage().branch())) {
             // The later entry has already checked in the open reservations, so only the ended ones remain.
             List<Reservation> released = arrival.reservations().stream()
                     .filter(each -> !each.status().isOpen())
                     .toList();
-            return applyArrival(context, new Arrival(command.user(), Proof.GATE, arrival.time(), released), partial);
+            return applyArrival(
+                    context, new Arrival(command.user(), Proof.GATE, arrival.time(), released), partialDecision);
         }
-        Instant left = context.notAfterNow(latest.time());
+        Instant leftAt = context.notAfterNow(latestPassage.time());
         List<LibraryEvent> events = new ArrayList<>();
         for (Reservation each : arrival.reservations()) {
-            if (left.isBefore(each.usableFrom())) {
+            if (leftAt.isBefore(each.usableFrom())) {
                 continue;
             }
             switch (each.status()) {
@@ -177,24 +184,26 @@ final class ArrivalRules {
                         Reservation present = each.checkedInAt(
                                 Collections.max(List.of(arrival.time(), each.usableFrom())), Optional.of(Proof.GATE));
                         events.add(LibraryEvent.Changed.updated(Cause.CHECKED_IN, each, present));
-                        DepartureRules.applyExit(context, present, command.user(), left)
+                        DepartureRules.applyExit(context, present, command.user(), leftAt)
                                 .ifPresent(events::add);
                     }
                 }
                 case CHECKED_IN ->
                     tryEndBreak(context, arrival, each)
-                            .flatMap(back -> DepartureRules.restartBreak(context, each, command.user(), left))
+                            .flatMap(back -> DepartureRules.restartBreak(context, each, command.user(), leftAt))
                             .ifPresent(events::add);
                 case NO_SHOW -> {
-                    if (isInTime(context, arrival, each) || wasPresentBeforeRelease(arrival, each)) {
+                    if (isWithinCheckInWindow(context, arrival, each) || wasPresentBeforeRelease(arrival, each)) {
                         events.add(LibraryEvent.Changed.updated(
                                 Cause.NO_SHOW_WITHDRAWN, each, each.with(Status.CANCELLED)));
-                        NoShowRules.withdrawNoShow(context, each, partial).ifPresent(events::add);
+                        NoShowRules.withdrawNoShow(context, each, partialDecision)
+                                .ifPresent(events::add);
                     }
                 }
                 case COMPLETED -> {
                     if (isTimelyReturn(context, arrival, each)) {
-                        NoShowRules.withdrawNoShow(context, each, partial).ifPresent(events::add);
+                        NoShowRules.withdrawNoShow(context, each, partialDecision)
+                                .ifPresent(events::add);
                     }
                 }
                 case CANCELLED -> {}
@@ -217,7 +226,7 @@ final class ArrivalRules {
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
                 .flatMap(user -> user.details().history().missedMeetingsAt(arrival))
-                .flatMap(id -> reservations.find(context, id).stream())
+                .flatMap(id -> reservationRules.find(context, id).stream())
                 .filter(room -> room.status() == Status.NO_SHOW);
     }
 
@@ -235,28 +244,32 @@ final class ArrivalRules {
 
     /** Returns the user's own reservations and the given meetings, filtered by place and ordered by ID. */
     private List<Reservation> reservationsAt(
-            RuleContext context, UserId user, Scope place, List<ReservationId> recent, Stream<Reservation> meetings) {
-        Stream<Reservation> own = Stream.concat(
+            RuleContext context,
+            UserId user,
+            Scope place,
+            List<ReservationId> recentIds,
+            Stream<Reservation> meetings) {
+        Stream<Reservation> ownReservations = Stream.concat(
                         context.state().reservationsOf(user).stream(),
-                        recent.stream().flatMap(id -> reservations.find(context, id).stream()))
+                        recentIds.stream().flatMap(id -> reservationRules.find(context, id).stream()))
                 .filter(each -> each.user().equals(user));
-        var known = new TreeMap<ReservationId, Reservation>();
-        Stream.concat(own, meetings)
+        var candidates = new TreeMap<ReservationId, Reservation>();
+        Stream.concat(ownReservations, meetings)
                 .filter(each -> place.contains(context.seatOf(each)))
-                .forEach(each -> known.put(each.id(), each));
-        return List.copyOf(known.values());
+                .forEach(each -> candidates.put(each.id(), each));
+        return List.copyOf(candidates.values());
     }
 
     private static boolean isChanged(Reservation reservation, List<LibraryEvent> events) {
         return events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .anyMatch(changed ->
                         changed.record() instanceof Reservation one && one.id().equals(reservation.id()));
     }
 
     private static List<Reservation> changedReservations(List<LibraryEvent> events) {
         return events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() != Cause.NO_SHOW_WITHDRAWN
                         && changed.cause() != Cause.UNDONE
                         && changed.cause() != Cause.PARTY_PRESENCE_CHANGED)
@@ -266,11 +279,11 @@ final class ArrivalRules {
                 .toList();
     }
 
-    private List<LibraryEvent> applyArrival(RuleContext context, Arrival arrival, PartialDecision partial) {
+    private List<LibraryEvent> applyArrival(RuleContext context, Arrival arrival, PartialDecision partialDecision) {
         List<LibraryEvent> events = new ArrayList<>();
-        List<Reservation> restored = new ArrayList<>();
+        List<Reservation> restoredReservations = new ArrayList<>();
         for (Reservation each : arrival.reservations()) {
-            if (!ProofRules.requirement(context, each).accepts(arrival.proof())) {
+            if (!ProofRules.requiredProof(context, each).accepts(arrival.proof())) {
                 continue;
             }
             switch (each.status()) {
@@ -281,14 +294,14 @@ final class ArrivalRules {
                                     : PartyPresence.onMemberJoined(context, each, arrival.user()))
                             .ifPresent(events::add);
                 case NO_SHOW -> {
-                    if (isInTime(context, arrival, each) || wasPresentBeforeRelease(arrival, each)) {
-                        boolean isDue = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
+                    if (isWithinCheckInWindow(context, arrival, each) || wasPresentBeforeRelease(arrival, each)) {
+                        boolean shouldRestore = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
                                 ? context.now().isBefore(each.slot().end())
-                                : isInTime(context, arrival, each);
-                        Optional<Reservation> replacement = isDue
-                                ? SeatRestorationRules.afterNoShow(context, arrival, each, restored)
+                                : isWithinCheckInWindow(context, arrival, each);
+                        Optional<Reservation> replacement = shouldRestore
+                                ? SeatRestorationRules.restoreAfterNoShow(context, arrival, each, restoredReservations)
                                 : Optional.empty();
-                        replacement.ifPresent(restored::add);
+                        replacement.ifPresent(restoredReservations::add);
                         if (context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
                             Reservation excused = each.with(Status.CANCELLED);
                             events.add(LibraryEvent.Changed.updated(
@@ -296,27 +309,34 @@ final class ArrivalRules {
                                     each,
                                     replacement.isEmpty() ? excused : Stays.markContinued(context, excused)));
                         }
-                        NoShowRules.withdrawNoShow(context, each, partial).ifPresent(events::add);
+                        NoShowRules.withdrawNoShow(context, each, partialDecision)
+                                .ifPresent(events::add);
                     }
                 }
                 case COMPLETED -> {
                     if (isTimelyReturn(context, arrival, each)) {
-                        NoShowRules.withdrawNoShow(context, each, partial).ifPresent(events::add);
-                        SeatRestorationRules.afterBreak(context, arrival, each, restored)
+                        NoShowRules.withdrawNoShow(context, each, partialDecision)
+                                .ifPresent(events::add);
+                        SeatRestorationRules.restoreAfterBreak(context, arrival, each, restoredReservations)
                                 .ifPresent(events::add);
                     }
                 }
                 case CANCELLED -> {}
             }
         }
-        restored.forEach(each -> events.add(LibraryEvent.Changed.added(Cause.GIVEN_AGAIN, each)));
+        restoredReservations.forEach(each -> events.add(LibraryEvent.Changed.added(Cause.GIVEN_AGAIN, each)));
         return List.copyOf(events);
     }
 
     /** Returns whether the user came back from a break before the seat was released. */
     private static boolean isTimelyReturn(RuleContext context, Arrival arrival, Reservation completed) {
         return (arrival.countsForParty(context, completed)
-                        || completed.details().stay().lastArrival().or(() -> checkInOfStay(context, completed)).stream()
+                        || completed
+                                .details()
+                                .stay()
+                                .lastArrival()
+                                .or(() -> stayCheckInTime(context, completed))
+                                .stream()
                                 .allMatch(arrival.time()::isAfter))
                 && arrival.time().isBefore(completed.slot().end());
     }
@@ -325,7 +345,7 @@ final class ArrivalRules {
      * Returns the check-in time. For a moved reservation this is the start of the stay, because a break carries over to
      * the new seat.
      */
-    static Optional<Instant> checkInOfStay(RuleContext context, Reservation reservation) {
+    static Optional<Instant> stayCheckInTime(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
         boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
         return reservation.checkedIn().map(time -> isMoved ? start : time);
@@ -334,24 +354,25 @@ final class ArrivalRules {
     private Optional<LibraryEvent> tryCheckIn(RuleContext context, Arrival arrival, Reservation due) {
         Reservation present =
                 arrival.markPresent(context, due.checkedInAt(arrival.time(), Optional.of(arrival.proof())));
-        return !due.isPending() && isInTime(context, arrival, due)
+        return !due.isPending() && isWithinCheckInWindow(context, arrival, due)
                 ? Optional.of(LibraryEvent.Changed.updated(Cause.CHECKED_IN, due, present))
                 : Optional.empty();
     }
 
     /** Returns whether the arrival was within the check-in window, and the reservation has not ended. */
-    private boolean isInTime(RuleContext context, Arrival arrival, Reservation reservation) {
+    private boolean isWithinCheckInWindow(RuleContext context, Arrival arrival, Reservation reservation) {
         return !arrival.time().isBefore(reservation.created())
                 && !arrival.time().isBefore(BookingRuleChecks.earliestCheckIn(context, reservation))
                 && arrival.time()
-                        .isBefore(policy.releasedAt(
-                                        deadlines.extended(context, reservation).asConfirmed())
+                        .isBefore(policy.seatReleaseTime(deadlineExtensions
+                                        .extendDeadlines(context, reservation)
+                                        .asConfirmed())
                                 .orElseThrow())
                 && context.now().isBefore(reservation.slot().end());
     }
 
     private Optional<LibraryEvent> tryEndBreak(RuleContext context, Arrival arrival, Reservation away) {
-        Instant left = away.details()
+        Instant leftAt = away.details()
                 .emptyReport()
                 .filter(ReservationDetails.EmptyReport::isOpen)
                 .map(ReservationDetails.EmptyReport::time)
@@ -359,11 +380,11 @@ final class ArrivalRules {
                         ? Instant.EPOCH
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
-                                checkInOfStay(context, away).orElseThrow())));
-        boolean isInTime = deadlines
-                .extended(context, away)
+                                stayCheckInTime(context, away).orElseThrow())));
+        boolean isInTime = deadlineExtensions
+                .extendDeadlines(context, away)
                 .checkInDeadline()
-                .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
+                .filter(deadline -> new Slot(leftAt, deadline).contains(arrival.time()))
                 .isPresent();
         if (!isInTime || !context.now().isBefore(away.slot().end())) {
             return Optional.empty();
@@ -371,7 +392,7 @@ final class ArrivalRules {
         return Optional.of(LibraryEvent.Changed.updated(
                 Cause.CAME_BACK,
                 away,
-                arrival.markPresent(context, Stays.withArrival(context, away.afterReturn(), arrival.time()))));
+                arrival.markPresent(context, Stays.withArrival(context, away.withBreakEnded(), arrival.time()))));
     }
 
     /**
@@ -390,9 +411,9 @@ final class ArrivalRules {
      * couldn't check in while the gate was offline.
      */
     private boolean wasPresentBeforeRelease(Arrival arrival, Reservation missed) {
-        Instant released = policy.releasedAt(missed.asConfirmed()).orElseThrow();
-        Duration stay = arrival.proof() == Proof.GATE ? Passage.PRESENCE_DURATION_MAX : Duration.ZERO;
+        Instant released = policy.seatReleaseTime(missed.asConfirmed()).orElseThrow();
+        Duration proofValidity = arrival.proof() == Proof.GATE ? Passage.PRESENCE_DURATION_MAX : Duration.ZERO;
         return arrival.time().isBefore(released)
-                && !arrival.time().plus(stay).isBefore(missed.slot().start());
+                && !arrival.time().plus(proofValidity).isBefore(missed.slot().start());
     }
 }

@@ -16,20 +16,20 @@ import java.util.Optional;
 /** Rules for sitting down without a reservation, taking a break and checking out. */
 final class AttendanceRules {
 
-    private final ReservationRules reservations;
+    private final ReservationRules reservationRules;
 
-    AttendanceRules(ReservationRules reservations) {
-        this.reservations = reservations;
+    AttendanceRules(ReservationRules reservationRules) {
+        this.reservationRules = reservationRules;
     }
 
     /** Reserves a seat and checks in atomically. */
     Decision sitDown(RuleContext context, LibraryCommand.SitDown command) {
         var slot = new Slot(context.now(), command.end());
         var request = new SeatRequest(BookingPath.SIT_DOWN, command.user(), slot);
-        Decision reserved = reservations.reserve(
+        Decision reserveDecision = reservationRules.reserve(
                 context, new LibraryCommand.Reserve(command.user(), command.seat(), slot), request);
-        if (!(reserved.outcome() instanceof Outcome.Reserved(Reservation reservation))) {
-            return reserved;
+        if (!(reserveDecision.outcome() instanceof Outcome.Reserved(Reservation reservation))) {
+            return reserveDecision;
         }
         Optional<Proof> proof = ProofRules.strongestProof(context, reservation, command.proof());
         Reservation checkedIn = reservation
@@ -47,7 +47,8 @@ final class AttendanceRules {
 
     Decision startBreak(RuleContext context, LibraryCommand.StepAway command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_LEAVE, status -> status != Status.CHECKED_IN);
-        return reservations.change(context, command.reservation(), statusCheck, found -> startBreak(context, found));
+        return reservationRules.checkAndChange(
+                context, command.reservation(), statusCheck, found -> startBreak(context, found));
     }
 
     private static Decision startBreak(RuleContext context, Reservation reservation) {
@@ -61,13 +62,14 @@ final class AttendanceRules {
                             .toList());
         }
         return LocalDayRules.breakLength(context, reservation, context.now())
-                .map(time -> {
-                    Reservation away = PartyPresence.withPresence(context, reservation, reservation.user(), false)
+                .map(breakLength -> {
+                    Reservation awayReservation = PartyPresence.withPresence(
+                                    context, reservation, reservation.user(), false)
                             .withGuestLeftLast(false)
-                            .withCheckInDeadline(Optional.of(context.now().plus(time)));
+                            .withCheckInDeadline(Optional.of(context.now().plus(breakLength)));
                     return Decision.of(
-                            new Outcome.Changed(away),
-                            LibraryEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));
+                            new Outcome.Changed(awayReservation),
+                            LibraryEvent.Changed.updated(Cause.WENT_AWAY, reservation, awayReservation));
                 })
                 .orElseGet(() -> Decision.of(Refusal.NO_BREAKS
                         .rejected()
@@ -77,12 +79,12 @@ final class AttendanceRules {
     /** Checks out, which frees the remaining time. */
     Decision checkOut(RuleContext context, LibraryCommand.End command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
-            Reservation ended = Stays.markRelinquished(context, found, found.endedAt(context.now()));
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
+            Reservation endedReservation = Stays.markRelinquished(context, found, found.endedAt(context.now()));
             return ReservationRules.withOfferOfFreedTime(
                     context,
-                    new Outcome.Changed(ended),
-                    LibraryEvent.Changed.updated(Cause.ENDED, found, ended),
+                    new Outcome.Changed(endedReservation),
+                    LibraryEvent.Changed.updated(Cause.ENDED, found, endedReservation),
                     found);
         });
     }

@@ -29,18 +29,18 @@ final class AvailabilityChecks {
         SeatRequest request = attempt.request();
         Slot slot = attempt.addedSlot();
         return checkSeatOpen(seat, slot)
-                .or(() -> firstConflict(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
-                .or(() -> earlyOccupancy(context.state(), seat, slot, request.user())
+                .or(() -> findFirstConflict(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
+                .or(() -> findEarlyOccupancy(context.state(), seat, slot, request.user())
                         .map(Refusal.SEAT_TAKEN::rejected))
                 .or(() -> OfferRules.checkNotHeld(context, request.user(), seat, slot));
     }
 
     /** Returns the period in which another user's early check-in occupies the seat, if it overlaps the slot. */
-    static Optional<Slot> earlyOccupancy(LibraryState state, Seat seat, Slot slot, UserId user) {
-        for (Reservation early : state.checkedInEarly(seat.id())) {
-            Slot used = early.earlyUse().orElseThrow();
-            if (used.overlaps(slot) && !early.user().equals(user)) {
-                return Optional.of(used.union(early.slot()));
+    static Optional<Slot> findEarlyOccupancy(LibraryState state, Seat seat, Slot slot, UserId user) {
+        for (Reservation earlyCheckIn : state.earlyCheckInsOf(seat.id())) {
+            Slot earlyUse = earlyCheckIn.earlyCheckInPeriod().orElseThrow();
+            if (earlyUse.overlaps(slot) && !earlyCheckIn.user().equals(user)) {
+                return Optional.of(earlyUse.union(earlyCheckIn.slot()));
             }
         }
         return Optional.empty();
@@ -52,43 +52,48 @@ final class AvailabilityChecks {
             return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
         if (seat.isClosed(slot)) {
-            Optional<Slot> lent = seat.lentPeriodIn(slot);
-            Slot closed = lent.orElseGet(() -> seat.closureIn(slot).orElseThrow());
-            Refusal refusal = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
-            return Optional.of(refusal.rejected(closed).retryableFrom(closed.end()));
+            Optional<Slot> lentPeriod = seat.lentPeriodIn(slot);
+            Slot closedPeriod = lentPeriod.orElseGet(() -> seat.closureIn(slot).orElseThrow());
+            Refusal refusal = lentPeriod.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
+            return Optional.of(refusal.rejected(closedPeriod).retryableFrom(closedPeriod.end()));
         }
         return Optional.empty();
     }
 
     /** Returns the slot of the earliest conflicting reservation, including reservations made by the same command. */
-    private static Optional<Slot> firstConflict(RuleContext context, Seat seat, SeatRequest request, Slot slot) {
-        Optional<Reservation> found = context.state().overlapping(seat.id(), slot);
-        if (found.isPresent() && request.replaces(found.get())) {
-            var after = new Slot(found.get().slot().end(), slot.end());
-            found = after.start().isBefore(after.end())
-                    ? context.state().overlapping(seat.id(), after)
+    private static Optional<Slot> findFirstConflict(RuleContext context, Seat seat, SeatRequest request, Slot slot) {
+        Optional<Reservation> conflict = context.state().findOverlapping(seat.id(), slot);
+        if (conflict.isPresent() && request.replaces(conflict.get())) {
+            var remainingSlot = new Slot(conflict.get().slot().end(), slot.end());
+            conflict = remainingSlot.start().isBefore(remainingSlot.end())
+                    ? context.state().findOverlapping(seat.id(), remainingSlot)
                     : Optional.empty();
         }
-        Optional<Slot> first = found.map(Reservation::slot);
-        for (Reservation made : request.uncommitted()) {
-            boolean isEarlier =
-                    first.isEmpty() || made.slot().start().isBefore(first.get().start());
-            if (isEarlier && made.seat().equals(seat.id()) && made.slot().overlaps(slot)) {
-                first = Optional.of(made.slot());
+        Optional<Slot> earliestConflict = conflict.map(Reservation::slot);
+        for (Reservation uncommitted : request.uncommittedReservations()) {
+            boolean isEarlier = earliestConflict.isEmpty()
+                    || uncommitted
+                            .slot()
+                            .start()
+                            .isBefore(earliestConflict.get().start());
+            if (isEarlier
+                    && uncommitted.seat().equals(seat.id())
+                    && uncommitted.slot().overlaps(slot)) {
+                earliestConflict = Optional.of(uncommitted.slot());
             }
         }
-        return first;
+        return earliestConflict;
     }
 
     static Optional<Outcome.Rejected> checkCapacity(BookingAttempt attempt) {
         LibraryState state = attempt.context().state();
         Policy policy = state.policy();
-        int made = attempt.request().uncommitted().size();
-        if (state.liveReservationCount() >= policy.liveReservationsMax() - made) {
+        int uncommitted = attempt.request().uncommittedReservations().size();
+        if (state.liveReservationCount() >= policy.liveReservationsMax() - uncommitted) {
             return Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()));
         }
         // Reservation numbers are never reused, so they can run out.
-        if (state.lastIds().reservation() >= Integer.MAX_VALUE - made) {
+        if (state.lastIds().reservation() >= Integer.MAX_VALUE - uncommitted) {
             return Optional.of(Refusal.limitReached("reservationNumbersMax", Integer.MAX_VALUE));
         }
         return Optional.empty();

@@ -24,7 +24,7 @@ import java.util.function.Function;
  * reservation, so the common case uses loops instead of streams.
  *
  * @param rules the rules that apply to the actor
- * @param others see {@link SeatRequest#otherReservations}
+ * @param otherReservations see {@link SeatRequest#otherReservations}
  */
 record BookingAttempt(
         RuleContext context,
@@ -32,52 +32,52 @@ record BookingAttempt(
         SeatRequest request,
         BookingRules rules,
         Calendar calendar,
-        List<LiveReservation> others) {
+        List<LiveReservation> otherReservations) {
 
     /** An upper bound on the number of days that a valid slot can span. */
     private static final int DAYS_MAX = 4;
 
     static BookingAttempt of(RuleContext baseContext, Seat seat, SeatRequest request) {
         RuleContext context = baseContext.forSlot(request.slot());
-        BookingRules rules = context.bindingRules(seat, request.user());
+        BookingRules rules = context.enforcedRules(seat, request.user());
         return new BookingAttempt(
                 context, seat, request, rules, context.calendar(seat), request.otherReservations(context, rules));
     }
 
     /** Returns the user's other reservations that count towards a limit at the seat. */
-    List<LiveReservation> countedTowards(BookingRule limit) {
-        return context.countedTowards(limit, seat, user(), others);
+    List<LiveReservation> reservationsCountedFor(BookingRule limit) {
+        return context.countedTowards(limit, seat, user(), otherReservations);
     }
 
     /** Returns a copy that ignores the given reservations of the user. */
-    BookingAttempt without(Set<ReservationId> ignored) {
-        List<LiveReservation> rest = others.stream()
-                .filter(each -> !ignored.contains(each.toReservation().id()))
+    BookingAttempt without(Set<ReservationId> ignoredIds) {
+        List<LiveReservation> rest = otherReservations.stream()
+                .filter(each -> !ignoredIds.contains(each.toReservation().id()))
                 .toList();
         return new BookingAttempt(context, seat, request, rules, calendar, rest);
     }
 
     /** Splits the request by opening day. Each part has that day's rules and that day's portion of the slot. */
-    List<BookingAttempt> days() {
+    List<BookingAttempt> splitByDay() {
         if (!context.state().rules().dependsOnDay() || !context.has(Behaviour.PER_DAY_RULE_CHECKS)) {
             return List.of(this);
         }
-        List<BookingAttempt> days = new ArrayList<>();
+        List<BookingAttempt> dailyAttempts = new ArrayList<>();
         LocalDate day = calendar.openingDay(slot().start());
-        for (Instant from = slot().start(); from.isBefore(slot().end()) && days.size() < DAYS_MAX; ) {
+        for (Instant from = slot().start(); from.isBefore(slot().end()) && dailyAttempts.size() < DAYS_MAX; ) {
             day = day.plusDays(1);
             Slot part = slot().intersection(new Slot(from, calendar.startOfOpeningDay(day)));
             if (part.end().isAfter(from)) {
-                days.add(part.equals(slot()) ? this : of(context, seat, request.withSlot(part)));
+                dailyAttempts.add(part.equals(slot()) ? this : of(context, seat, request.withSlot(part)));
                 from = part.end();
             }
         }
-        return days.isEmpty() ? List.of(this) : days;
+        return dailyAttempts.isEmpty() ? List.of(this) : dailyAttempts;
     }
 
-    /** Runs the check for each of the {@link #days}, and returns the first refusal. */
+    /** Runs the check for each of the {@link #splitByDay}, and returns the first refusal. */
     Optional<Outcome.Rejected> checkEachDay(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
-        for (BookingAttempt day : days()) {
+        for (BookingAttempt day : splitByDay()) {
             Optional<Outcome.Rejected> refusal = check.apply(day);
             if (refusal.isPresent()) {
                 return refusal;
@@ -88,21 +88,27 @@ record BookingAttempt(
 
     /**
      * Returns the attempt to check against the slot and length rules. It uses the period that the user originally
-     * requested (see {@link SeatRequest#requested}), and the rules of the day on which the stay began.
+     * requested (see {@link SeatRequest#requestedSlot}), and the rules of the day on which the stay began.
      */
     BookingAttempt asRequested() {
-        if (request.requested().isPresent()) {
-            return of(context, seat, request.withSlot(request.requested().get()));
+        if (request.requestedSlot().isPresent()) {
+            return of(context, seat, request.withSlot(request.requestedSlot().get()));
         }
         if (request.startedStay(context).isEmpty() || !context.has(Behaviour.PER_DAY_RULE_CHECKS)) {
             return this;
         }
-        RuleContext first = context.forSlot(replaced().staySlot());
-        return new BookingAttempt(first, seat, request, first.bindingRules(seat, user()), calendar, others);
+        RuleContext firstDayContext = context.forSlot(replacedReservation().staySlot());
+        return new BookingAttempt(
+                firstDayContext,
+                seat,
+                request,
+                firstDayContext.enforcedRules(seat, user()),
+                calendar,
+                otherReservations);
     }
 
     /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
-    boolean isUncounted() {
+    boolean isExemptFromQuotas() {
         return QuotaExemptions.isExempt(context, seat, request, rules);
     }
 
@@ -111,13 +117,15 @@ record BookingAttempt(
     }
 
     /** Returns the reservation that the request changes or replaces. */
-    Reservation replaced() {
+    Reservation replacedReservation() {
         return request.replaced().orElseThrow();
     }
 
     /** Returns the time that the request adds: only the new part for an extension, otherwise the whole slot. */
     Slot addedSlot() {
-        return path() == BookingPath.EXTEND ? new Slot(replaced().slot().end(), slot().end()) : slot();
+        return path() == BookingPath.EXTEND
+                ? new Slot(replacedReservation().slot().end(), slot().end())
+                : slot();
     }
 
     UserId user() {

@@ -40,30 +40,30 @@ public final class BookingRuleChecks {
     }
 
     private static Decision setRules(RuleContext context, LibraryCommand.SetBookingRules command, Scope scope) {
-        RuleBook book = context.state().rules();
-        Optional<BookingRules> before = book.get(scope, command.terms());
-        return book.numberFor(scope, command.terms())
+        RuleBook ruleBook = context.state().rules();
+        Optional<BookingRules> before = ruleBook.get(scope, command.terms());
+        return ruleBook.recordNumberFor(scope, command.terms())
                 .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
                 .map(after -> context.has(Behaviour.RULE_TERMS) ? after.withChangeTimes(before, context.now()) : after)
                 .map(after -> Decision.ofSettings(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
-                .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
+                .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.RECORD_NUMBER_MAX)));
     }
 
     /** Refuses a slot that the rules forbid in every part of the place, unless the user is exempt from the rules. */
     public static Optional<Outcome.Rejected> check(
             LibraryState state, Scope place, Optional<User> user, Slot slot, Instant now) {
-        Rights own = user.map(User::rights).orElse(Rights.NONE);
+        Rights userRights = user.map(User::rights).orElse(Rights.NONE);
         String group = User.groupOf(user);
-        RuleBook book = state.rules();
-        List<Optional<Outcome.Rejected>> all = Stream.concat(
+        RuleBook ruleBook = state.rules();
+        List<Optional<Outcome.Rejected>> refusals = Stream.concat(
                         Stream.of(place),
-                        book.all().stream().map(BookingRules::scope).filter(place::encloses))
-                .map(part -> book.resolve(part.of(group), slot.start()))
-                .map(rules -> StaffRights.isExempt(own, rules)
+                        ruleBook.all().stream().map(BookingRules::scope).filter(place::encloses))
+                .map(part -> ruleBook.resolve(part.of(group), slot.start()))
+                .map(rules -> StaffRights.isExempt(userRights, rules)
                         ? Optional.<Outcome.Rejected>empty()
                         : check(rules, state, rules.scope(), slot, now))
                 .toList();
-        return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
+        return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
     }
 
     /** Returns a refusal if the rules never allow this slot in the place. */
@@ -82,13 +82,13 @@ public final class BookingRuleChecks {
      */
     static Optional<Outcome.Rejected> checkGroup(BookingRules rules) {
         String group = rules.scope().group();
-        String only = rules.text(BookingRule.GROUPS_ONLY).orElse("");
-        if (!only.isEmpty() && !RuleTextFormat.hasItem(only, group)) {
-            return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only));
+        String allowedGroups = rules.textValue(BookingRule.GROUPS_ONLY).orElse("");
+        if (!allowedGroups.isEmpty() && !RuleTextFormat.hasItem(allowedGroups, group)) {
+            return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), allowedGroups));
         }
-        String excluded = rules.text(BookingRule.GROUPS_EXCLUDED).orElse("");
-        return RuleTextFormat.hasItem(excluded, group)
-                ? Optional.of(Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded))
+        String excludedGroups = rules.textValue(BookingRule.GROUPS_EXCLUDED).orElse("");
+        return RuleTextFormat.hasItem(excludedGroups, group)
+                ? Optional.of(Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excludedGroups))
                 : Optional.empty();
     }
 
@@ -99,8 +99,8 @@ public final class BookingRuleChecks {
      */
     static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
         RuleContext context = attempt.context();
-        Optional<Reservation> old = attempt.request().startedStay(context);
-        if (old.isEmpty()) {
+        Optional<Reservation> startedStay = attempt.request().startedStay(context);
+        if (startedStay.isEmpty()) {
             return checkLengthAndStart(
                     attempt.rules(),
                     context.state(),
@@ -109,17 +109,18 @@ public final class BookingRuleChecks {
                     attempt.now());
         }
         Slot stay = context.truncatedIfStarted(
-                old.get().withEnd(attempt.slot().end()).staySlot());
-        if (!context.isSameLimit(
+                startedStay.get().withEnd(attempt.slot().end()).staySlot());
+        if (!context.seatsShareLimit(
                 BookingRule.MINUTES_MAX,
                 attempt.user(),
-                old.get().seat(),
+                startedStay.get().seat(),
                 attempt.seat().id())) {
             return checkMaxLength(attempt.rules(), stay);
         }
-        int extra = attempt.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
+        int extraMinutes = attempt.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
         return context.has(Behaviour.CONTINUATION_CHECKS)
-                ? checkMaxLength(attempt.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extra)), stay.end()))
+                ? checkMaxLength(
+                        attempt.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extraMinutes)), stay.end()))
                 : Optional.empty();
     }
 
@@ -132,21 +133,21 @@ public final class BookingRuleChecks {
 
     private static Optional<Outcome.Rejected> checkLengthAndStart(
             BookingRules rules, LibraryState state, Calendar calendar, Slot slot, Instant now) {
-        Optional<Outcome.Rejected> wrongLength = checkMinLength(rules, slot).or(() -> checkMaxLength(rules, slot));
-        if (wrongLength.isPresent()) {
-            return wrongLength;
+        Optional<Outcome.Rejected> lengthRefusal = checkMinLength(rules, slot).or(() -> checkMaxLength(rules, slot));
+        if (lengthRefusal.isPresent()) {
+            return lengthRefusal;
         }
         if (!rules.has(BookingRule.START_STEP_MINUTES) || !slot.start().isAfter(now)) {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.START_STEP_MINUTES);
         // Below level 2 the steps were counted from midnight in UTC.
-        Instant next = state.has(Behaviour.LOCAL_START_STEPS)
+        Instant nextValidStart = state.has(Behaviour.LOCAL_START_STEPS)
                 ? calendar.nextStep(slot.start(), step)
                 : nextUtcStep(slot.start(), step);
-        return next.equals(slot.start())
+        return nextValidStart.equals(slot.start())
                 ? Optional.empty()
-                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(next));
+                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(nextValidStart));
     }
 
     static Optional<Outcome.Rejected> checkMinLength(BookingRules rules, Slot slot) {
@@ -158,8 +159,8 @@ public final class BookingRuleChecks {
 
     private static Instant nextUtcStep(Instant start, int minutes) {
         Duration step = Duration.ofMinutes(minutes);
-        long past = start.toEpochMilli() % step.toMillis();
-        return past == 0 ? start : start.minusMillis(past).plus(step);
+        long millisPastStep = start.toEpochMilli() % step.toMillis();
+        return millisPastStep == 0 ? start : start.minusMillis(millisPastStep).plus(step);
     }
 
     /**
@@ -172,27 +173,28 @@ public final class BookingRuleChecks {
             return SimultaneousSeatLimit.check(attempt, slot);
         }
         return attempt.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
-            List<Slot> overlapping = openSlots(attempt.now(), attempt.others())
+            List<Slot> overlappingSlots = openSlots(attempt.now(), attempt.otherReservations())
                     .filter(slot::overlaps)
                     .toList();
-            return overlapping.size() >= max
-                    ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(overlapping.getFirst()))
+            return overlappingSlots.size() >= max
+                    ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(overlappingSlots.getFirst()))
                     : Optional.empty();
         });
     }
 
     static Optional<Outcome.Rejected> checkOpenReservations(BookingAttempt attempt) {
-        int max = attempt.rules().limit(BookingRule.OPEN_RESERVATIONS_MAX);
-        if (attempt.others().size() < max) {
+        int max = attempt.rules().upperLimit(BookingRule.OPEN_RESERVATIONS_MAX);
+        if (attempt.otherReservations().size() < max) {
             return Optional.empty();
         }
-        List<Slot> open = openSlots(attempt.now(), attempt.countedTowards(BookingRule.OPEN_RESERVATIONS_MAX))
+        List<Slot> openSlots = openSlots(
+                        attempt.now(), attempt.reservationsCountedFor(BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
         // The user can reserve again as soon as enough open reservations have ended.
-        return open.size() >= max
+        return openSlots.size() >= max
                 ? Optional.of(Refusal.TOO_MANY_OPEN
                         .rejected(max)
-                        .retryableFrom(open.get(open.size() - max).end()))
+                        .retryableFrom(openSlots.get(openSlots.size() - max).end()))
                 : Optional.empty();
     }
 
@@ -200,22 +202,22 @@ public final class BookingRuleChecks {
      * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
      */
     static Optional<Outcome.Rejected> checkGap(BookingAttempt attempt) {
-        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || attempt.isUncounted()) {
+        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || attempt.isExemptFromQuotas()) {
             return Optional.empty();
         }
         int minutes = attempt.rules().get(BookingRule.GAP_MINUTES);
         Duration gap = Duration.ofMinutes(minutes);
-        var near =
+        var paddedSlot =
                 new Slot(attempt.slot().start().minus(gap), attempt.slot().end().plus(gap));
         Instant start = attempt.request()
                 .startedStay(attempt.context())
                 .map(Reservation::staySlot)
                 .orElse(attempt.slot())
                 .start();
-        return attempt.countedTowards(BookingRule.GAP_MINUTES).stream()
-                .filter(each -> LocalDayRules.isCounted(each, attempt.now()) && !each.isInterrupted())
+        return attempt.reservationsCountedFor(BookingRule.GAP_MINUTES).stream()
+                .filter(each -> LocalDayRules.countsTowardsDailyQuota(each, attempt.now()) && !each.isInterrupted())
                 .map(LiveReservation::toReservation)
-                .filter(each -> each.slot().overlaps(near)
+                .filter(each -> each.slot().overlaps(paddedSlot)
                         && !attempt.request().isSameStay(each)
                         && !each.staySlot().start().equals(start))
                 .findFirst()
@@ -243,9 +245,9 @@ public final class BookingRuleChecks {
 
     /** Returns the earliest time for a check-in. */
     static Instant earliestCheckIn(RuleContext context, Reservation reservation) {
-        int early = context.rules(reservation)
+        int earlyMinutes = context.rules(reservation)
                 .value(BookingRule.CHECK_IN_EARLY_MINUTES)
                 .orElse(0);
-        return reservation.slot().start().minus(Duration.ofMinutes(early));
+        return reservation.slot().start().minus(Duration.ofMinutes(earlyMinutes));
     }
 }

@@ -57,7 +57,7 @@ final class CatalogueRules {
         if (context.state().isStudentIdTaken(command.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (Capacity.users(context.state()) >= policy.usersMax()) {
+        if (Capacity.countUsers(context.state()) >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
         return Optional.empty();
@@ -69,8 +69,8 @@ final class CatalogueRules {
         }
         var seat = new Seat(
                 new SeatId(context.state().lastIds().seat() + 1),
-                context.branch(command.branch()),
-                context.area(command.area()),
+                context.resolveBranchName(command.branch()),
+                context.resolveAreaName(command.area()),
                 command.power(),
                 command.monitor(),
                 command.maintenance(),

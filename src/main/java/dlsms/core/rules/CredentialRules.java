@@ -37,7 +37,7 @@ final class CredentialRules {
                         .isPresent();
     }
 
-    private static boolean isByKeyOf(RuleContext context, User person) {
+    private static boolean usesKeyIssuedBy(RuleContext context, User person) {
         return context.state().user(context.actor().user()).stream()
                 .flatMap(program -> program.security().keys().stream())
                 .anyMatch(key -> key.issuer().equals(person.id()));
@@ -49,7 +49,7 @@ final class CredentialRules {
      */
     private static boolean isOwnUniversityAccount(RuleContext context, User user) {
         return user.passwordHash().isEmpty()
-                && (user.isPrivileged() && context.actor().user().equals(user.id()) || isByKeyOf(context, user));
+                && (user.isPrivileged() && context.actor().user().equals(user.id()) || usesKeyIssuedBy(context, user));
     }
 
     /**
@@ -71,7 +71,7 @@ final class CredentialRules {
         if (unlinksIdentity && !before.details().identities().isEmpty() && isOwnUniversityAccount(context, before)) {
             return Optional.of(Refusal.OWN_ACCOUNT.rejected());
         }
-        if (!isByKeyOf(context, before)) {
+        if (!usesKeyIssuedBy(context, before)) {
             return Optional.empty();
         }
         User after = change.applyTo(before);
@@ -81,7 +81,7 @@ final class CredentialRules {
     }
 
     /** Returns the updated account, after revoking the credentials and sessions that the change invalidates. */
-    static User afterAccountChange(RuleContext context, User before, User after) {
+    static User revokeStaleCredentials(RuleContext context, User before, User after) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
             return after;
         }
@@ -95,32 +95,34 @@ final class CredentialRules {
         return withSessionsEnded(context, before, user);
     }
 
-    private static User withoutAdministratorAccess(RuleContext context, User promoted) {
-        AccountSecurity security = promoted.security();
-        User user = promoted;
+    private static User withoutAdministratorAccess(RuleContext context, User promotedUser) {
+        AccountSecurity security = promotedUser.security();
+        User user = promotedUser;
         if (security.knownToAdministrator()) {
             user = withoutPassword(context, user);
         }
         if (security.renamedByAdministrator()) {
-            user = context.signedOut(UserChange.NONE.withUnlink().applyTo(user));
+            user = context.signOutEverywhere(UserChange.NONE.withUnlink().applyTo(user));
         }
-        return user.with(user.details().with(promoted.details().signInCode().filter(OneTimeCode::byFullStaff)))
+        return user.with(user.details().with(promotedUser.details().signInCode().filter(OneTimeCode::byFullStaff)))
                 .with(user.security().withKnownToAdministrator(false).withRenamedByAdministrator(false));
     }
 
     /** Removes the password with its second factor, and ends all sessions and keys. */
     static User withoutPassword(RuleContext context, User user) {
-        return context.signedOut(user.withPassword("").with(user.security().withSecondFactor(Optional.empty())));
+        return context.signOutEverywhere(
+                user.withPassword("").with(user.security().withSecondFactor(Optional.empty())));
     }
 
     static User withSessionsEnded(RuleContext context, User before, User after) {
         if (!context.has(Behaviour.SESSION_REVOCATION)) {
             return after;
         }
-        RevokedSessions revoked = after.security().revokedSessions().afterChange(before, after, context.now());
-        return revoked.equals(after.security().revokedSessions())
+        RevokedSessions revokedSessions =
+                after.security().revokedSessions().revokeForAccountChange(before, after, context.now());
+        return revokedSessions.equals(after.security().revokedSessions())
                 ? after
-                : after.with(after.security().with(revoked));
+                : after.with(after.security().with(revokedSessions));
     }
 
     /**
@@ -174,8 +176,8 @@ final class CredentialRules {
                         context,
                         command.user(),
                         Cause.PASSWORD_SET,
-                        user -> context.signedOut(user.withPassword(command.passwordHash())
-                                .with(withNewPassword(context, user, command.proof())))));
+                        user -> context.signOutEverywhere(user.withPassword(command.passwordHash())
+                                .with(securityAfterPasswordSet(context, user, command.proof())))));
     }
 
     /** Refuses the request if the password or code has become invalid since the receiving node verified it. */
@@ -183,7 +185,7 @@ final class CredentialRules {
         if (proof.isEmpty()) {
             return checkPasswordAllowed(context, user);
         }
-        boolean isValid = proof.equals(LibraryCommand.SetPassword.BY_EMAIL)
+        boolean isValid = proof.equals(LibraryCommand.SetPassword.PROOF_BY_EMAIL)
                 ? !user.isPrivileged()
                 : proof.equals(user.passwordHash()) || matchingCode(user, proof).isPresent();
         return isValid ? Optional.empty() : Optional.of(Refusal.NOT_ALLOWED.rejected());
@@ -193,7 +195,7 @@ final class CredentialRules {
         return user.details().signInCode().filter(code -> code.hash().equals(proof));
     }
 
-    private static AccountSecurity withNewPassword(RuleContext context, User user, String proof) {
+    private static AccountSecurity securityAfterPasswordSet(RuleContext context, User user, String proof) {
         AccountSecurity security = user.security();
         boolean isByOwner = context.actor().user().equals(user.id());
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)
@@ -201,10 +203,10 @@ final class CredentialRules {
             return security;
         }
         // An administrator may know an emailed code, because administrators can change the email address.
-        boolean isKnown = isByOwner
+        boolean isKnownToAdministrator = isByOwner
                 ? matchingCode(user, proof).filter(OneTimeCode::byFullStaff).isEmpty()
                 : isByAdministrator(context);
-        return security.withKnownToAdministrator(isKnown);
+        return security.withKnownToAdministrator(isKnownToAdministrator);
     }
 
     static Decision issueKey(RuleContext context, CredentialCommand.IssueKey command) {

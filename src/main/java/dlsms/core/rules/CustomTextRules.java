@@ -16,8 +16,8 @@ final class CustomTextRules {
     private CustomTextRules() {}
 
     static Decision set(RuleContext context, LibraryCommand.SetTexts command) {
-        List<CustomTexts> all = context.state().customTexts();
-        Optional<CustomTexts> before = all.stream()
+        List<CustomTexts> allTexts = context.state().customTexts();
+        Optional<CustomTexts> before = allTexts.stream()
                 .filter(each -> each.language().equals(command.language()))
                 .findFirst();
         var texts = new TreeMap<String, String>();
@@ -34,7 +34,9 @@ final class CustomTextRules {
             return Decision.of(done, LibraryEvent.Changed.removed(Cause.TEXTS_SET, before.orElseThrow()));
         }
         var after = new CustomTexts(
-                before.map(CustomTexts::number).orElseGet(() -> freeNumber(all)), command.language(), texts);
+                before.map(CustomTexts::number).orElseGet(() -> firstUnusedNumber(allTexts)),
+                command.language(),
+                texts);
         if (after.number() > CustomTexts.LANGUAGES_MAX) {
             return Decision.of(Refusal.limitReached("ownLanguagesMax", CustomTexts.LANGUAGES_MAX));
         }
@@ -45,9 +47,9 @@ final class CustomTextRules {
                 done, new LibraryEvent.Changed(Cause.TEXTS_SET, before.map(same -> same), Optional.of(after)));
     }
 
-    private static int freeNumber(List<CustomTexts> ordered) {
+    private static int firstUnusedNumber(List<CustomTexts> sortedTexts) {
         int number = 1;
-        while (number <= ordered.size() && ordered.get(number - 1).number() == number) {
+        while (number <= sortedTexts.size() && sortedTexts.get(number - 1).number() == number) {
             number += 1;
         }
         return number;

@@ -54,20 +54,20 @@ final class DailyDraw {
 
     private final RuleContext context;
     private final LibraryState state;
-    private final AnySeatRules anySeat;
+    private final AnySeatRules anySeatRules;
     private final Consumer<LibraryEvent> eventSink;
-    private final List<LibraryEvent> applied = new ArrayList<>();
+    private final List<LibraryEvent> appliedEvents = new ArrayList<>();
     private final OpenTimes openTimes;
     private DrawResult totals;
     private Optional<DrawParties> parties = Optional.empty();
 
     /** @param eventSink applies an event to the state */
-    DailyDraw(RuleContext context, AnySeatRules anySeat, Consumer<LibraryEvent> eventSink) {
+    DailyDraw(RuleContext context, AnySeatRules anySeatRules, Consumer<LibraryEvent> eventSink) {
         this.context = context;
         this.state = context.state();
-        this.anySeat = anySeat;
+        this.anySeatRules = anySeatRules;
         this.openTimes = new OpenTimes(context);
-        this.eventSink = eventSink.andThen(applied::add);
+        this.eventSink = eventSink.andThen(appliedEvents::add);
     }
 
     /** Refuses a request for a day whose draw is due or in progress, even if its first batch is not in the log yet. */
@@ -83,7 +83,7 @@ final class DailyDraw {
     private static boolean isInProgress(BookingAttempt attempt) {
         DrawBook book = attempt.context().state().draws();
         String branch = attempt.seat().branch();
-        return book.isInProgress(branch, dayOf(attempt.calendar(), attempt.slot()), attempt.now())
+        return book.isInProgress(branch, lastOpeningDay(attempt.calendar(), attempt.slot()), attempt.now())
                 || attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
                         && book.isInProgress(
                                 branch,
@@ -99,13 +99,13 @@ final class DailyDraw {
         return attempt.context()
                 .state()
                 .draws()
-                .drawTime(Scope.of(attempt.seat()), dayOf(attempt.calendar(), attempt.slot()))
+                .drawTime(Scope.of(attempt.seat()), lastOpeningDay(attempt.calendar(), attempt.slot()))
                 .map(attempt.context()::notAfterNow)
                 .orElse(attempt.now());
     }
 
     /** Returns the slot's last opening day, which must be open for reservations before the slot can be reserved. */
-    static LocalDate dayOf(Calendar calendar, Slot slot) {
+    static LocalDate lastOpeningDay(Calendar calendar, Slot slot) {
         return calendar.openingDay(slot.end().minusNanos(1_000));
     }
 
@@ -115,7 +115,7 @@ final class DailyDraw {
     }
 
     /** Processes the batch, and returns the applied events. After a draw's last batch, the outcome holds its totals. */
-    Decision serve(long seed) {
+    Decision processBatch(long seed) {
         List<DrawEntry> due = state.draws().dueEntries(context.now());
         if (due.isEmpty()) {
             return Decision.of(new Outcome.Done());
@@ -123,11 +123,11 @@ final class DailyDraw {
         DrawResult before = state.draws()
                 .result(due.getFirst().area().branch(), due.getFirst().day());
         totals = before;
-        List<DrawEntry> remaining = new ArrayList<>(due);
+        List<DrawEntry> remainingEntries = new ArrayList<>(due);
         if (context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
             parties = Optional.of(new DrawParties(due));
         }
-        ToIntFunction<DrawEntry> lot = parties.isPresent()
+        ToIntFunction<DrawEntry> lotteryKey = parties.isPresent()
                 ? parties.get()::groupOf
                 : each -> each.user().value();
         if (context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)) {
@@ -140,11 +140,11 @@ final class DailyDraw {
                     BATCH_ENTRIES_MAX,
                     seed,
                     accessibleEntries,
-                    lot,
+                    lotteryKey,
                     DrawEntry::number,
-                    each -> priority(each).total())) {
+                    each -> priority(each).totalLosses())) {
                 if (tryAccessibleDesk(entry)) {
-                    remaining.remove(entry);
+                    remainingEntries.remove(entry);
                 }
             }
         }
@@ -152,58 +152,59 @@ final class DailyDraw {
         SeededOrder.first(
                         BATCH_ENTRIES_MAX,
                         seed,
-                        remaining,
-                        lot,
+                        remainingEntries,
+                        lotteryKey,
                         DrawEntry::number,
                         each -> priority(each).losses())
-                .forEach(entry -> serve(entry, isLastOfDay));
+                .forEach(entry -> processEntry(entry, isLastOfDay));
         storeTotals(before);
         return new Decision(
-                remaining.size() > BATCH_ENTRIES_MAX ? new Outcome.Done() : new Outcome.Changed(totals),
-                List.copyOf(applied));
+                remainingEntries.size() > BATCH_ENTRIES_MAX ? new Outcome.Done() : new Outcome.Changed(totals),
+                List.copyOf(appliedEvents));
     }
 
     /**
      * Processes an entry ahead of the others if its top preferences are for accessible desks and one can be satisfied.
      */
     private boolean tryAccessibleDesk(DrawEntry entry) {
-        DrawEntry served = effectiveEntry(entry);
-        List<SeatPreference> accessible = served.criteria().preferences().stream()
+        DrawEntry effectiveEntry = effectiveEntry(entry);
+        List<SeatPreference> accessiblePreferences = effectiveEntry.criteria().preferences().stream()
                 .takeWhile(SeatChooser::requestsAccessible)
                 .toList();
-        if (partyRoom(served).isPresent()) {
+        if (findPartyRoom(effectiveEntry).isPresent()) {
             return false;
         }
-        AnySeatRules.Choice choice = choose(served, served.criteria().with(accessible));
+        AnySeatRules.Choice choice =
+                chooseSeat(effectiveEntry, effectiveEntry.criteria().with(accessiblePreferences));
         if (choice.preference().isPresent()) {
-            apply(entry, served, choice);
+            applyChoice(entry, effectiveEntry, choice);
         }
         return choice.preference().isPresent();
     }
 
-    private void serve(DrawEntry entry, boolean isLastOfDay) {
+    private void processEntry(DrawEntry entry, boolean isLastOfDay) {
         if (!entry.isActive()) {
             eventSink.accept(LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry));
             return;
         }
-        DrawEntry served = effectiveEntry(entry);
-        Optional<Reservation> room = partyRoom(served);
+        DrawEntry effectiveEntry = effectiveEntry(entry);
+        Optional<Reservation> room = findPartyRoom(effectiveEntry);
         if (room.isPresent()) {
             recordResult(Cause.DRAW_PARTY_WON, entry);
-            if (room.get().party().guest(entry.user()).isPresent()) {
-                setPriority(entry, priority(entry).spentOn(room.get().stayId()));
+            if (room.get().party().findGuest(entry.user()).isPresent()) {
+                setPriority(entry, priority(entry).spendOn(room.get().stayId()));
             }
-            repeat(entry, served);
+            scheduleNextOccurrence(entry, effectiveEntry);
             return;
         }
-        AnySeatRules.Choice choice = choose(served, served.criteria());
+        AnySeatRules.Choice choice = chooseSeat(effectiveEntry, effectiveEntry.criteria());
         if (choice.preference().isEmpty()
                 && !isLastOfDay
-                && DrawEntryRules.assignToDraw(context, served, served.criteria())
-                        instanceof Outcome.Changed(DrawEntry later)) {
-            eventSink.accept(LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, entry, later));
+                && DrawEntryRules.assignToDraw(context, effectiveEntry, effectiveEntry.criteria())
+                        instanceof Outcome.Changed(DrawEntry deferredEntry)) {
+            eventSink.accept(LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, entry, deferredEntry));
         } else {
-            apply(entry, served, choice);
+            applyChoice(entry, effectiveEntry, choice);
         }
     }
 
@@ -211,38 +212,39 @@ final class DailyDraw {
      * Returns the entry with erased guests removed, and with its period reduced to the part that can still be reserved.
      */
     private DrawEntry effectiveEntry(DrawEntry entry) {
-        DrawEntry served = entry.forDraw(withoutErasedGuests(entry.criteria()), entry.area(), entry.day());
+        DrawEntry effectiveEntry = entry.forDraw(withoutErasedGuests(entry.criteria()), entry.area(), entry.day());
         if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
-            return served;
+            return effectiveEntry;
         }
         ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
-        Slot slot = served.criteria().slot();
+        Slot slot = effectiveEntry.criteria().slot();
         // If the entry was shortened earlier, the remaining time may be below the minimum usable length. In that case,
         // fall back to the remainder of a period that has already started.
         return openTimes
-                .longestPart(served.criteria(), entry.requestedSlot(zone))
-                .or(() -> slot.contains(context.now()) ? Optional.of(context.remainder(slot)) : Optional.empty())
-                .map(part -> served.withPeriod(part, entry.requestedTimes(zone), zone))
-                .orElse(served);
+                .longestOpenPart(effectiveEntry.criteria(), entry.requestedSlot(zone))
+                .or(() -> slot.contains(context.now()) ? Optional.of(context.remainingSlot(slot)) : Optional.empty())
+                .map(part -> effectiveEntry.withPeriod(part, entry.requestedTimes(zone), zone))
+                .orElse(effectiveEntry);
     }
 
-    private Optional<Reservation> partyRoom(DrawEntry served) {
-        return parties.flatMap(each -> each.findSharedRoom(state, served.criteria()));
+    private Optional<Reservation> findPartyRoom(DrawEntry effectiveEntry) {
+        return parties.flatMap(each -> each.findSharedRoom(state, effectiveEntry.criteria()));
     }
 
-    private AnySeatRules.Choice choose(DrawEntry served, SeatCriteria criteria) {
-        Function<SeatRequest, AnySeatRules.Choice> choose = request -> anySeat.choose(
-                contextOf(state, served.user(), context.now()),
+    private AnySeatRules.Choice chooseSeat(DrawEntry effectiveEntry, SeatCriteria criteria) {
+        Function<SeatRequest, AnySeatRules.Choice> choose = request -> anySeatRules.choose(
+                contextOf(state, effectiveEntry.user(), context.now()),
                 request,
                 new LibraryCommand.ReserveAny(criteria, 1, true));
-        SeatRequest request = DrawEntryRules.request(context, BookingPath.DRAW, served);
+        SeatRequest request = DrawEntryRules.toSeatRequest(context, BookingPath.DRAW, effectiveEntry);
         AnySeatRules.Choice choice = choose.apply(request);
-        if (choice.preference().isPresent() || request.requested().isEmpty()) {
+        if (choice.preference().isPresent() || request.requestedSlot().isEmpty()) {
             return choice;
         }
         // The shortened period may be allowed at seats where the requested one is not.
-        AnySeatRules.Choice shortened = choose.apply(new SeatRequest(BookingPath.DRAW, served.user(), request.slot()));
-        return shortened.preference().isPresent() ? shortened : choice;
+        AnySeatRules.Choice shortenedChoice =
+                choose.apply(new SeatRequest(BookingPath.DRAW, effectiveEntry.user(), request.slot()));
+        return shortenedChoice.preference().isPresent() ? shortenedChoice : choice;
     }
 
     /**
@@ -251,13 +253,13 @@ final class DailyDraw {
      */
     private boolean isLastDraw(String branch, LocalDate day) {
         return state.seatIndex()
-                .firstOfEachArea(state.seatIndex().in(new Scope(branch, "")))
+                .firstOfEachArea(state.seatIndex().seatsIn(new Scope(branch, "")))
                 .flatMap(seat -> state.draws().drawTime(Scope.of(seat), day).stream())
                 .noneMatch(context.now()::isBefore);
     }
 
-    private void apply(DrawEntry entry, DrawEntry served, AnySeatRules.Choice choice) {
-        Decision decision = isShortNotice(served) ? markInterrupted(choice.decision()) : choice.decision();
+    private void applyChoice(DrawEntry entry, DrawEntry effectiveEntry, AnySeatRules.Choice choice) {
+        Decision decision = isShortNotice(effectiveEntry) ? markInterrupted(choice.decision()) : choice.decision();
         recordResult(
                 switch (decision.outcome()) {
                     case Outcome.ReservedSeveral _ -> Cause.DRAW_WON;
@@ -270,8 +272,8 @@ final class DailyDraw {
         } else {
             SpanOffers.apply(state, context.now(), decision, eventSink);
         }
-        setPriority(entry, priorityAfter(served, decision.outcome()));
-        repeat(entry, served);
+        setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
+        scheduleNextOccurrence(entry, effectiveEntry);
         OptionalInt won = choice.preference();
         totals = won.isPresent() ? totals.withWinner(won.getAsInt()) : totals.withLoser();
     }
@@ -287,17 +289,17 @@ final class DailyDraw {
      * foresee. Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before
      * the draw or to an earlier day.
      */
-    private boolean isShortNotice(DrawEntry served) {
-        Slot slot = served.criteria().slot();
+    private boolean isShortNotice(DrawEntry effectiveEntry) {
+        Slot slot = effectiveEntry.criteria().slot();
         if (!context.has(Behaviour.DISPLACED_REQUESTS)
                 || !slot.start().isBefore(context.now().plus(NOTICE_PERIOD_MIN))) {
             return false;
         }
-        Calendar calendar = openTimes.calendar(served.area());
-        Instant due = state.draws().servedAt(served.area(), served.day());
+        Calendar calendar = openTimes.calendar(effectiveEntry.area());
+        Instant due = state.draws().dueTime(effectiveEntry.area(), effectiveEntry.day());
         return context.now().isAfter(due.plus(DELAY_MAX))
-                || served.requestedSlot(calendar.zone()).start().isBefore(due)
-                || calendar.openingDay(slot.start()).isBefore(served.day());
+                || effectiveEntry.requestedSlot(calendar.zone()).start().isBefore(due)
+                || calendar.openingDay(slot.start()).isBefore(effectiveEntry.day());
     }
 
     /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */
@@ -320,28 +322,29 @@ final class DailyDraw {
                         : LibraryEvent.Changed.updated(result, entry, entry));
     }
 
-    private void repeat(DrawEntry entry, DrawEntry served) {
+    private void scheduleNextOccurrence(DrawEntry entry, DrawEntry effectiveEntry) {
         if (!entry.weekdays().isEmpty()) {
-            RepeatingDrawEntries.repeat(context, entry, served, openTimes).forEach(eventSink);
+            RepeatingDrawEntries.advanceAfterDraw(context, entry, effectiveEntry, openTimes)
+                    .forEach(eventSink);
         }
     }
 
-    private DrawPriority priorityAfter(DrawEntry served, Outcome outcome) {
-        DrawPriority before = priority(served);
+    private DrawPriority priorityAfter(DrawEntry effectiveEntry, Outcome outcome) {
+        DrawPriority before = priority(effectiveEntry);
         if (outcome instanceof Outcome.ReservedSeveral(List<Reservation> won)) {
             return context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED)
-                    ? before.spentOn(won.getFirst().id())
+                    ? before.spendOn(won.getFirst().id())
                     : before.reset();
         }
         if (!(outcome instanceof Outcome.WaitlistJoined)) {
             return before;
         }
-        Instant release = state.draws().servedAt(served.area(), served.day());
-        if (SeatPreferences.wasUnavoidableLoss(state, served.criteria(), release)) {
+        Instant drawTime = state.draws().dueTime(effectiveEntry.area(), effectiveEntry.day());
+        if (SeatPreferences.wasUnavoidableLoss(state, effectiveEntry.criteria(), drawTime)) {
             return before.withLoss();
         }
         return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)
-                        && SeatPreferences.wasUnavoidableAccessibleLoss(state, served.criteria(), release)
+                        && SeatPreferences.wasUnavoidableAccessibleLoss(state, effectiveEntry.criteria(), drawTime)
                 ? before.withAccessibleLoss()
                 : before;
     }
@@ -374,13 +377,14 @@ final class DailyDraw {
 
     /** Stores the totals. The first batch of a draw also deletes old results. */
     private void storeTotals(DrawResult before) {
-        if (before.entries() > 0) {
+        if (before.entryCount() > 0) {
             eventSink.accept(LibraryEvent.Changed.updated(Cause.DRAW_COUNTED, before, totals));
-        } else if (totals.entries() > 0) {
-            LocalDate oldest = state.rules().day(Scope.ALL, context.now()).minusDays(DrawResult.RETENTION_DAYS);
+        } else if (totals.entryCount() > 0) {
+            LocalDate oldestRetainedDay =
+                    state.rules().effectiveDay(Scope.ALL, context.now()).minusDays(DrawResult.RETENTION_DAYS);
             state.draws()
                     .results()
-                    .filter(each -> each.day().isBefore(oldest))
+                    .filter(each -> each.day().isBefore(oldestRetainedDay))
                     .toList()
                     .forEach(old -> eventSink.accept(LibraryEvent.Changed.removed(Cause.DRAW_COUNTED, old)));
             eventSink.accept(LibraryEvent.Changed.added(Cause.DRAW_COUNTED, totals));

@@ -28,27 +28,27 @@ final class DeadlineExtensions {
     }
 
     /** Returns the reservation with its deadlines postponed where necessary. */
-    Reservation extended(RuleContext context, Reservation reservation) {
+    Reservation extendDeadlines(RuleContext context, Reservation reservation) {
         if (!context.has(Behaviour.FAIR_DEADLINES)) {
             return reservation;
         }
         if (reservation.isAway()) {
-            return postponeTo(reservation, breakEnd(context, reservation));
+            return postponeTo(reservation, extendedBreakEnd(context, reservation));
         }
         if (reservation.status() != Reservation.Status.CONFIRMED) {
             return reservation;
         }
-        Reservation extended = withPartyDeadlines(context, reservation);
+        Reservation extendedReservation = withPartyDeadlines(context, reservation);
         if (context.now().isBefore(reservation.slot().start())) {
-            return extended;
+            return extendedReservation;
         }
         return postponeTo(
-                postponeTo(extended, windowEnd(context, reservation)),
-                extended.heldForApprovalUntil().orElse(Instant.EPOCH));
+                postponeTo(extendedReservation, extendedWindowEnd(context, reservation)),
+                extendedReservation.heldForApprovalUntil().orElse(Instant.EPOCH));
     }
 
     /** Returns the entry with its offer extended, or empty if an outage didn't shorten the time to answer. */
-    Optional<WaitlistEntry> extended(RuleContext context, WaitlistEntry entry) {
+    Optional<WaitlistEntry> extendDeadlines(RuleContext context, WaitlistEntry entry) {
         Offer offer = entry.offer().orElseThrow();
         Instant until = earlier(
                 outageGraceEnd(context, entry.notified().orElseThrow()),
@@ -59,18 +59,18 @@ final class DeadlineExtensions {
     }
 
     /** Returns whether the reservation ended before its user had a full check-in window. */
-    boolean wasCutShort(RuleContext context, Reservation reservation) {
+    boolean lackedFullCheckInWindow(RuleContext context, Reservation reservation) {
         if (!context.has(Behaviour.FAIR_DEADLINES)) {
             return false;
         }
-        Instant deadline = policy.releasedAt(reservation).orElseThrow();
+        Instant deadline = policy.seatReleaseTime(reservation).orElseThrow();
         boolean isExtended = deadline.isAfter(reservation.usableFrom().plus(checkInWindow(context, reservation)));
-        return later(windowEnd(context, reservation), isExtended ? deadline : Instant.EPOCH)
+        return later(extendedWindowEnd(context, reservation), isExtended ? deadline : Instant.EPOCH)
                 .isAfter(reservation.slot().end());
     }
 
     /** Starts a new check-in window for a reservation that staff approve after it has started. */
-    Reservation afterApproval(RuleContext context, Reservation reservation) {
+    Reservation extendAfterApproval(RuleContext context, Reservation reservation) {
         return hasStarted(context, reservation)
                 ? reservation.withCheckInDeadline(Optional.of(context.now().plus(checkInWindow(context, reservation))))
                 : reservation;
@@ -81,21 +81,26 @@ final class DeadlineExtensions {
      * at two windows, so that guests cannot hold the room forever by alternately declining and confirming. If the cap
      * shortens the new window, the host gets no penalty for a no-show.
      */
-    Reservation afterConfirmation(RuleContext context, Reservation reservation) {
+    Reservation extendAfterConfirmation(RuleContext context, Reservation reservation) {
         if (!hasStarted(context, reservation)) {
             return reservation;
         }
         Duration window = checkInWindow(context, reservation);
-        Instant begin = later(
+        Instant windowStart = later(
                 reservation.staySlot().start(),
                 ReservationDetails.Origin.of(reservation).created());
-        Instant deadline = earlier(context.now(), begin.plus(window)).plus(window);
-        Instant current = policy.releasedAt(reservation).orElseThrow();
-        Reservation extended =
-                deadline.isAfter(current) ? reservation.withCheckInDeadline(Optional.of(deadline)) : reservation;
+        Instant deadline = earlier(context.now(), windowStart.plus(window)).plus(window);
+        Instant currentDeadline = policy.seatReleaseTime(reservation).orElseThrow();
+        Reservation extendedReservation = deadline.isAfter(currentDeadline)
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
+                : reservation;
         boolean isLate = context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)
-                && later(deadline, current).isBefore(context.now().plus(window));
-        return isLate ? extended.with(extended.details().with(extended.party().withConfirmedLate(true))) : extended;
+                && later(deadline, currentDeadline).isBefore(context.now().plus(window));
+        return isLate
+                ? extendedReservation.with(extendedReservation
+                        .details()
+                        .with(extendedReservation.party().withConfirmedLate(true)))
+                : extendedReservation;
     }
 
     private static boolean hasStarted(RuleContext context, Reservation reservation) {
@@ -104,24 +109,27 @@ final class DeadlineExtensions {
     }
 
     /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
-    private Instant windowEnd(RuleContext context, Reservation reservation) {
+    private Instant extendedWindowEnd(RuleContext context, Reservation reservation) {
         Instant from = reservation.usableFrom();
         Instant until = earlier(
-                policy.releasedAt(reservation).orElseThrow(), reservation.slot().end());
+                policy.seatReleaseTime(reservation).orElseThrow(),
+                reservation.slot().end());
         Calendar calendar = context.calendar(context.seatOf(reservation));
-        Instant closes = calendar.openUntil(from, until);
-        Instant opens = closes.isBefore(until)
-                ? calendar.nextOpening(closes).orElse(reservation.slot().end())
+        Instant closesAt = calendar.openUntil(from, until);
+        Instant reopensAt = closesAt.isBefore(until)
+                ? calendar.nextOpening(closesAt).orElse(reservation.slot().end())
                 : Instant.EPOCH;
-        Instant possible = later(opens, context.state().outageEnd());
-        return possible.isAfter(from) ? possible.plus(checkInWindow(context, reservation)) : Instant.EPOCH;
+        Instant checkInPossibleAt = later(reopensAt, context.state().outageEnd());
+        return checkInPossibleAt.isAfter(from)
+                ? checkInPossibleAt.plus(checkInWindow(context, reservation))
+                : Instant.EPOCH;
     }
 
     /**
      * Returns the deadline for returning from a break after an outage. It never allows more time than a new break
      * would.
      */
-    private Instant breakEnd(RuleContext context, Reservation away) {
+    private Instant extendedBreakEnd(RuleContext context, Reservation away) {
         Instant outageEnd = context.state().outageEnd();
         return LocalDayRules.breakLength(context, away, outageEnd).map(outageEnd::plus).stream()
                 .reduce(outageGraceEnd(context, Instant.EPOCH), DeadlineExtensions::earlier);
@@ -129,7 +137,7 @@ final class DeadlineExtensions {
 
     private Reservation withPartyDeadlines(RuleContext context, Reservation reservation) {
         Instant earliest = outageGraceEnd(context, reservation.created());
-        return reservation.with(reservation.details().with(reservation.party().withDeadlinesFrom(earliest)));
+        return reservation.with(reservation.details().with(reservation.party().withDeadlinesNotBefore(earliest)));
     }
 
     /**
@@ -152,7 +160,7 @@ final class DeadlineExtensions {
      */
     private Reservation postponeTo(Reservation reservation, Instant moment) {
         Instant deadline = earlier(moment, reservation.slot().end());
-        return deadline.isAfter(policy.releasedAt(reservation).orElseThrow())
+        return deadline.isAfter(policy.seatReleaseTime(reservation).orElseThrow())
                 ? reservation.withCheckInDeadline(Optional.of(deadline))
                 : reservation;
     }

@@ -31,9 +31,9 @@ final class DeadlineRules {
             return Optional.empty();
         }
         int hours = rules.get(BookingRule.AHEAD_HOURS_MAX);
-        Instant opens = start.minus(Duration.ofHours(hours));
-        return now.isBefore(opens)
-                ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).retryableFrom(opens))
+        Instant opensAt = start.minus(Duration.ofHours(hours));
+        return now.isBefore(opensAt)
+                ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).retryableFrom(opensAt))
                 : Optional.empty();
     }
 
@@ -62,16 +62,16 @@ final class DeadlineRules {
         Instant requestedAt = attempt.path() == BookingPath.DRAW ? DailyDraw.requestTime(attempt) : attempt.now();
         if (rules.isEnabled(BookingRule.RESERVE_BEFORE_DAYS)) {
             int days = rules.get(BookingRule.RESERVE_BEFORE_DAYS);
-            Instant earliest = attempt.calendar()
+            Instant earliestStart = attempt.calendar()
                     .startOfDay(attempt.calendar().day(requestedAt).plusDays(days));
-            if (attempt.slot().start().isBefore(earliest)) {
-                return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).retryableFrom(earliest));
+            if (attempt.slot().start().isBefore(earliestStart)) {
+                return Optional.of(Refusal.TOO_LATE_FOR_DAY.rejected(days).retryableFrom(earliestStart));
             }
         }
         return rules.positiveValue(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
-            Instant earliest = requestedAt.plus(Duration.ofMinutes(minutes));
-            return attempt.slot().start().isBefore(earliest)
-                    ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).retryableFrom(earliest))
+            Instant earliestStart = requestedAt.plus(Duration.ofMinutes(minutes));
+            return attempt.slot().start().isBefore(earliestStart)
+                    ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).retryableFrom(earliestStart))
                     : Optional.empty();
         });
     }
@@ -81,24 +81,28 @@ final class DeadlineRules {
      * sitting down if the user is checked in.
      */
     private static Optional<Outcome.Rejected> checkMoveDeadline(BookingAttempt attempt) {
-        Reservation from = attempt.replaced();
-        RuleContext context = attempt.context().forSlot(from.slot());
+        Reservation oldReservation = attempt.replacedReservation();
+        RuleContext context = attempt.context().forSlot(oldReservation.slot());
         if (Stream.of(BookingRule.RESERVE_BEFORE_MINUTES, BookingRule.RESERVE_BEFORE_DAYS)
-                .allMatch(rule -> context.isSameLimit(
-                        rule, from.user(), from.seat(), attempt.seat().id()))) {
+                .allMatch(rule -> context.seatsShareLimit(
+                        rule,
+                        oldReservation.user(),
+                        oldReservation.seat(),
+                        attempt.seat().id()))) {
             return Optional.empty();
         }
-        BookingRules rules = context.bindingRules(attempt.seat(), from.user());
-        return from.status() == Reservation.Status.CHECKED_IN && !rules.isEnabled(BookingRule.RESERVATION_NEEDED)
+        BookingRules rules = context.enforcedRules(attempt.seat(), oldReservation.user());
+        return oldReservation.status() == Reservation.Status.CHECKED_IN
+                        && !rules.isEnabled(BookingRule.RESERVATION_NEEDED)
                 ? Optional.empty()
                 : checkReserveDeadline(rules, attempt);
     }
 
     private static Optional<Outcome.Rejected> checkUndoDeadline(BookingAttempt attempt) {
-        Reservation old = attempt.replaced();
+        Reservation old = attempt.replacedReservation();
         Instant relinquishedAt = old.details().stay().relinquishedAt().orElseThrow();
         return old.checkedIn().isEmpty() && attempt.now().isAfter(relinquishedAt.plus(UNDO_GRACE_PERIOD))
-                ? checkReserveDeadline(attempt.context().bindingRules(old), attempt)
+                ? checkReserveDeadline(attempt.context().enforcedRules(old), attempt)
                 : Optional.empty();
     }
 
@@ -107,17 +111,17 @@ final class DeadlineRules {
      * made after the deadline.
      */
     static Optional<Outcome.Rejected> checkCancelDeadline(RuleContext context, Reservation reservation) {
-        return context.bindingRules(reservation)
+        return context.enforcedRules(reservation)
                 .positiveValue(BookingRule.CANCEL_BEFORE_MINUTES)
                 .filter(minutes -> {
-                    Instant last = reservation.slot().start().minus(Duration.ofMinutes(minutes));
+                    Instant cancelDeadline = reservation.slot().start().minus(Duration.ofMinutes(minutes));
                     return reservation.status() == Reservation.Status.CONFIRMED
                             && !reservation.isPending()
                             && !Stays.isExcused(context, reservation)
-                            && context.now().isAfter(last)
+                            && context.now().isAfter(cancelDeadline)
                             && !ReservationDetails.Origin.of(reservation)
                                     .created()
-                                    .isAfter(last);
+                                    .isAfter(cancelDeadline);
                 })
                 .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
     }

@@ -16,22 +16,22 @@ public record Decision(Outcome outcome, List<LibraryEvent> events) {
     }
 
     /** Returns this decision with the given events inserted before its own events. */
-    Decision precededBy(List<LibraryEvent> earlier) {
-        return earlier.isEmpty()
+    Decision precededBy(List<LibraryEvent> earlierEvents) {
+        return earlierEvents.isEmpty()
                 ? this
                 : new Decision(
                         outcome,
-                        Stream.concat(earlier.stream(), events.stream()).toList());
+                        Stream.concat(earlierEvents.stream(), events.stream()).toList());
     }
 
     /** Returns this decision with the given events after its own events. */
-    Decision followedBy(List<LibraryEvent> later) {
-        return later.isEmpty() ? this : new Decision(outcome, later).precededBy(events);
+    Decision followedBy(List<LibraryEvent> laterEvents) {
+        return laterEvents.isEmpty() ? this : new Decision(outcome, laterEvents).precededBy(events);
     }
 
-    Decision with(LibraryEvent last) {
+    Decision with(LibraryEvent event) {
         return new Decision(
-                outcome, Stream.concat(events.stream(), Stream.of(last)).toList());
+                outcome, Stream.concat(events.stream(), Stream.of(event)).toList());
     }
 
     /**

@@ -56,7 +56,7 @@ final class DepartureRules {
         return returnBy.map(deadline -> startBreak(
                         context,
                         reservation,
-                        PartyPresence.afterLastExit(context, reservation, member, time),
+                        PartyPresence.recordLastExit(context, reservation, member, time),
                         time,
                         deadline))
                 .or(() -> PartyPresence.updatePresence(context, reservation, member, false));
@@ -73,13 +73,14 @@ final class DepartureRules {
     /**
      * Restarts a break because the user returned and then left again. Does nothing unless the break would end later.
      */
-    static Optional<LibraryEvent> restartBreak(RuleContext context, Reservation away, UserId member, Instant time) {
-        return returnDeadline(context, away, time)
-                .filter(away.checkInDeadline().orElseThrow()::isBefore)
+    static Optional<LibraryEvent> restartBreak(
+            RuleContext context, Reservation awayReservation, UserId member, Instant time) {
+        return returnDeadline(context, awayReservation, time)
+                .filter(awayReservation.checkInDeadline().orElseThrow()::isBefore)
                 .map(deadline -> startBreak(
                         context,
-                        away,
-                        PartyPresence.afterLastExit(context, away.afterReturn(), member, time),
+                        awayReservation,
+                        PartyPresence.recordLastExit(context, awayReservation.withBreakEnded(), member, time),
                         time,
                         deadline));
     }
@@ -94,18 +95,19 @@ final class DepartureRules {
         if (!PartyPresence.isTracked(context, reservation) || !exitTime.isBefore(slot.start())) {
             return end;
         }
-        Reservation awaited = reservation
+        Reservation beforeCheckIn = reservation
                 .asConfirmed()
                 .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
                         context.forSlot(slot), context.seatOf(reservation), reservation.user(), slot));
-        Instant deadline = context.state().policy().releasedAt(awaited).orElseThrow();
+        Instant deadline =
+                context.state().policy().seatReleaseTime(beforeCheckIn).orElseThrow();
         return end.map(time -> time.isAfter(deadline) ? time : deadline);
     }
 
     private static Optional<Instant> breakEnd(RuleContext context, Reservation reservation, Instant exitTime) {
-        Optional<Duration> allowed = LocalDayRules.breakLength(context, reservation, exitTime);
-        if (allowed.isPresent()) {
-            return allowed.map(exitTime::plus);
+        Optional<Duration> breakLength = LocalDayRules.breakLength(context, reservation, exitTime);
+        if (breakLength.isPresent()) {
+            return breakLength.map(exitTime::plus);
         }
         if (leftBeforeStart(context, reservation, exitTime)) {
             return Optional.of(exitTime);
@@ -123,22 +125,24 @@ final class DepartureRules {
                 && !context.now().isBefore(reservation.slot().start());
     }
 
-    private static boolean isReportedLate(RuleContext context, Instant passage) {
-        return passage.plus(REPORT_DELAY_MAX).isBefore(context.now());
+    private static boolean isReportedLate(RuleContext context, Instant passageTime) {
+        return passageTime.plus(REPORT_DELAY_MAX).isBefore(context.now());
     }
 
     private static LibraryEvent startBreak(
             RuleContext context, Reservation before, Reservation after, Instant exitTime, Instant returnBy) {
-        Instant earliest = isReportedLate(context, exitTime) ? context.now().plus(LATE_REPORT_GRACE) : exitTime;
+        Instant earliestDeadline =
+                isReportedLate(context, exitTime) ? context.now().plus(LATE_REPORT_GRACE) : exitTime;
         // A gate entry that is reported late can check in a user who has already left. Any entry after that exit then
         // counts as a return.
-        Reservation away =
-                exitTime.isBefore(ArrivalRules.checkInOfStay(context, before).orElseThrow())
+        Reservation awayReservation =
+                exitTime.isBefore(ArrivalRules.stayCheckInTime(context, before).orElseThrow())
                         ? Stays.withArrival(context, after, exitTime)
                         : after;
         return LibraryEvent.Changed.updated(
                 Cause.WENT_AWAY,
                 before,
-                away.withCheckInDeadline(Optional.of(returnBy.isBefore(earliest) ? earliest : returnBy)));
+                awayReservation.withCheckInDeadline(
+                        Optional.of(returnBy.isBefore(earliestDeadline) ? earliestDeadline : returnBy)));
     }
 }

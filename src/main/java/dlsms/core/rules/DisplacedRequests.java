@@ -37,8 +37,8 @@ public final class DisplacedRequests {
 
     private final RuleContext context;
     // The part of each entry that can still be reserved, by entry number.
-    private final SortedMap<Integer, Optional<Slot>> drawEntries = new TreeMap<>();
-    private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntries = new TreeMap<>();
+    private final SortedMap<Integer, Optional<Slot>> drawEntrySlots = new TreeMap<>();
+    private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntrySlots = new TreeMap<>();
     // Stopped entries that would resume at a different local time.
     private final List<DrawEntry> entriesToRemove = new ArrayList<>();
     private final Calendars oldCalendars;
@@ -52,28 +52,28 @@ public final class DisplacedRequests {
     public static DisplacedRequests of(LibraryState state, Instant now, List<LibraryEvent> events) {
         var requests = new DisplacedRequests(new RuleContext(state, Actor.SYSTEM, now));
         if (state.has(Behaviour.DISPLACED_REQUESTS) && (state.draws().size() > 0 || state.waitlistSize() > 0)) {
-            requests.find(events);
+            requests.findAffectedEntries(events);
         }
         return requests;
     }
 
     public int drawEntryCount() {
-        return drawEntries.size();
+        return drawEntrySlots.size();
     }
 
     public int waitlistEntryCount() {
-        return waitlistEntries.size();
+        return waitlistEntrySlots.size();
     }
 
     public List<Integer> drawEntryNumbers() {
-        return List.copyOf(drawEntries.keySet());
+        return List.copyOf(drawEntrySlots.keySet());
     }
 
     public List<WaitlistId> waitlistEntryIds() {
-        return List.copyOf(waitlistEntries.keySet());
+        return List.copyOf(waitlistEntrySlots.keySet());
     }
 
-    private void find(List<LibraryEvent> events) {
+    private void findAffectedEntries(List<LibraryEvent> events) {
         Calendars calendars = oldCalendars;
         Map<SeatId, Seat> seats = new TreeMap<>();
         for (LibraryEvent event : events) {
@@ -84,73 +84,78 @@ public final class DisplacedRequests {
                         && changed.before().orElse(seat) instanceof Seat before
                         && UnsatisfiableWaitlistEntries.mayAffectAvailability(before, seat)) {
                     seats.put(seat.id(), seat);
-                } else if (changed.before().orElse(null) instanceof DrawEntry stopped
-                        && !stopped.isActive()
-                        && changed.after().orElse(null) instanceof DrawEntry resumed
-                        && resumed.isActive()) {
-                    applyMissedClosures(resumed);
+                } else if (changed.before().orElse(null) instanceof DrawEntry stoppedEntry
+                        && !stoppedEntry.isActive()
+                        && changed.after().orElse(null) instanceof DrawEntry resumedEntry
+                        && resumedEntry.isActive()) {
+                    applyMissedClosures(resumedEntry);
                 }
             }
         }
         if (calendars != oldCalendars || !seats.isEmpty()) {
             var before = new OpenTimes(context);
             var after = new OpenTimes(context, calendars, seats);
-            context.state().draws().entries().forEach(entry -> compare(entry, before, after));
-            context.state().waitlist().all().forEach(entry -> compare(entry, before, after));
+            context.state().draws().entries().forEach(entry -> addIfAffected(entry, before, after));
+            context.state().waitlist().all().forEach(entry -> addIfAffected(entry, before, after));
         }
     }
 
     /** Applies the closures that were made while an entry was stopped. */
-    private void applyMissedClosures(DrawEntry resumed) {
-        Slot slot = resumed.criteria().slot();
-        Optional<Slot> possible = new OpenTimes(context).longestPart(resumed.criteria(), slot);
-        if (!possible.equals(Optional.of(context.remainder(slot)))) {
-            drawEntries.put(resumed.number(), possible);
+    private void applyMissedClosures(DrawEntry resumedEntry) {
+        Slot slot = resumedEntry.criteria().slot();
+        Optional<Slot> reservablePart = new OpenTimes(context).longestOpenPart(resumedEntry.criteria(), slot);
+        if (!reservablePart.equals(Optional.of(context.remainingSlot(slot)))) {
+            drawEntrySlots.put(resumedEntry.number(), reservablePart);
         }
     }
 
-    private void compare(DrawEntry entry, OpenTimes before, OpenTimes after) {
-        Slot requested = entry.requestedSlot(before.calendar(entry.area()).zone());
-        Optional<Slot> possible = after.longestPart(entry.criteria(), requested);
-        Calendar old = before.calendar(entry.area());
-        Calendar next = after.calendar(entry.area());
-        Slot shown = context.remainder(entry.criteria().slot());
+    private void addIfAffected(DrawEntry entry, OpenTimes before, OpenTimes after) {
+        Slot requestedSlot = entry.requestedSlot(before.calendar(entry.area()).zone());
+        Optional<Slot> reservablePart = after.longestOpenPart(entry.criteria(), requestedSlot);
+        Calendar oldCalendar = before.calendar(entry.area());
+        Calendar newCalendar = after.calendar(entry.area());
+        Slot remainingSlot = context.remainingSlot(entry.criteria().slot());
         // An entry can be created while its seats are closed, so new opening hours may affect it even if its reservable
         // part stays the same.
-        boolean hasZoneChanged = Displacement.changesLocalTimes(old, next, requested);
-        boolean isChanged = !possible.equals(before.longestPart(entry.criteria(), requested))
-                || !possible.equals(Optional.of(shown))
-                        && !OpeningHoursRules.openParts(old, shown).equals(OpeningHoursRules.openParts(next, shown))
+        boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendar, newCalendar, requestedSlot);
+        boolean isChanged = !reservablePart.equals(before.longestOpenPart(entry.criteria(), requestedSlot))
+                || !reservablePart.equals(Optional.of(remainingSlot))
+                        && !OpeningHoursRules.openParts(oldCalendar, remainingSlot)
+                                .equals(OpeningHoursRules.openParts(newCalendar, remainingSlot))
                 || hasZoneChanged;
         if (isChanged && entry.isActive()) {
-            drawEntries.put(entry.number(), possible);
+            drawEntrySlots.put(entry.number(), reservablePart);
         } else if (hasZoneChanged) {
             entriesToRemove.add(entry);
         }
     }
 
-    private void compare(WaitlistEntry entry, OpenTimes before, OpenTimes after) {
-        Optional<Slot> wanted = entry.span().filter(span -> span.end().isAfter(context.now()));
-        if (wanted.isEmpty() || entry.notified().isPresent() && entry.offer().isEmpty()) {
+    private void addIfAffected(WaitlistEntry entry, OpenTimes before, OpenTimes after) {
+        Optional<Slot> wantedSlot =
+                entry.requestedPeriod().filter(span -> span.end().isAfter(context.now()));
+        if (wantedSlot.isEmpty()
+                || entry.notified().isPresent() && entry.offer().isEmpty()) {
             return;
         }
         BitSet seats = SpanOffers.seatNumbers(context.state(), entry);
         if (entry.seat().isEmpty()) {
             entry.requirements()
-                    .ifPresent(needs ->
-                            seats.and(context.state().seatIndex().in(new Scope(entry.branch(), entry.area()), needs)));
+                    .ifPresent(requirements -> seats.and(context.state()
+                            .seatIndex()
+                            .seatsIn(new Scope(entry.branch(), entry.area()), requirements)));
         }
-        Optional<Slot> possible = after.longestPart(seats, entry.user(), wanted.get());
-        long lost = before.longestPart(seats, entry.user(), wanted.get())
+        Optional<Slot> reservablePart = after.longestOpenPart(seats, entry.user(), wantedSlot.get());
+        long lostMicros = before.longestOpenPart(seats, entry.user(), wantedSlot.get())
                         .map(Slot::lengthMicros)
                         .orElse(0L)
-                - possible.map(Slot::lengthMicros).orElse(0L);
+                - reservablePart.map(Slot::lengthMicros).orElse(0L);
         Scope place = entry.seat()
                 .flatMap(context.state()::seat)
                 .map(Scope::of)
                 .orElse(new Scope(entry.branch(), entry.area()));
-        if (lost > 0 || Displacement.changesLocalTimes(before.calendar(place), after.calendar(place), wanted.get())) {
-            waitlistEntries.put(entry.id(), possible);
+        if (lostMicros > 0
+                || Displacement.changesLocalTimes(before.calendar(place), after.calendar(place), wantedSlot.get())) {
+            waitlistEntrySlots.put(entry.id(), reservablePart);
         }
     }
 
@@ -161,25 +166,25 @@ public final class DisplacedRequests {
      * @return the events that were applied
      */
     List<LibraryEvent> apply(Consumer<LibraryEvent> eventSink) {
-        if (drawEntries.isEmpty() && waitlistEntries.isEmpty() && entriesToRemove.isEmpty()) {
+        if (drawEntrySlots.isEmpty() && waitlistEntrySlots.isEmpty() && entriesToRemove.isEmpty()) {
             return List.of();
         }
-        List<LibraryEvent> applied = new ArrayList<>();
-        Consumer<LibraryEvent> apply = eventSink.andThen(applied::add);
-        entriesToRemove.forEach(entry -> apply.accept(LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
-        var open = new OpenTimes(context);
-        drawEntries.forEach((number, possible) -> context.state()
+        List<LibraryEvent> appliedEvents = new ArrayList<>();
+        Consumer<LibraryEvent> recordingSink = eventSink.andThen(appliedEvents::add);
+        entriesToRemove.forEach(entry -> recordingSink.accept(LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
+        var openTimes = new OpenTimes(context);
+        drawEntrySlots.forEach((number, reservablePart) -> context.state()
                 .draws()
                 .entry(number)
-                .ifPresent(entry -> displace(entry, possible, open).forEach(apply)));
-        waitlistEntries.forEach((id, possible) -> {
+                .ifPresent(entry -> displace(entry, reservablePart, openTimes).forEach(recordingSink)));
+        waitlistEntrySlots.forEach((id, reservablePart) -> {
             context.state()
                     .waitlistEntry(id)
-                    .flatMap(entry -> possible.flatMap(part -> shorten(entry, part)))
-                    .ifPresent(apply);
-            context.state().waitlistEntry(id).flatMap(this::removeDuplicate).ifPresent(apply);
+                    .flatMap(entry -> reservablePart.flatMap(part -> shorten(entry, part)))
+                    .ifPresent(recordingSink);
+            context.state().waitlistEntry(id).flatMap(this::removeDuplicate).ifPresent(recordingSink);
         });
-        return applied;
+        return appliedEvents;
     }
 
     /** Removes the newer of two entries that have become identical, because the older one has the better position. */
@@ -192,14 +197,15 @@ public final class DisplacedRequests {
                 .map(newer -> LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, newer));
     }
 
-    private List<LibraryEvent> displace(DrawEntry entry, Optional<Slot> possible, OpenTimes open) {
-        Calendar calendar = open.calendar(entry.area());
-        Slot requested = entry.requestedSlot(oldCalendars.at(entry.area()).zone());
-        boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendars.at(entry.area()), calendar, requested);
+    private List<LibraryEvent> displace(DrawEntry entry, Optional<Slot> reservablePart, OpenTimes openTimes) {
+        Calendar calendar = openTimes.calendar(entry.area());
+        Slot requestedSlot = entry.requestedSlot(oldCalendars.at(entry.area()).zone());
+        boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendars.at(entry.area()), calendar, requestedSlot);
         LocalPeriod times =
-                hasZoneChanged ? LocalPeriod.of(requested, calendar.zone()) : entry.requestedTimes(calendar.zone());
-        DrawEntry changed = entry.withPeriod(possible.orElse(entry.criteria().slot()), times, calendar.zone());
-        LocalDate day = DailyDraw.dayOf(calendar, possible.orElse(requested));
+                hasZoneChanged ? LocalPeriod.of(requestedSlot, calendar.zone()) : entry.requestedTimes(calendar.zone());
+        DrawEntry changed =
+                entry.withPeriod(reservablePart.orElse(entry.criteria().slot()), times, calendar.zone());
+        LocalDate day = DailyDraw.lastOpeningDay(calendar, reservablePart.orElse(requestedSlot));
         if (context.state()
                 .draws()
                 .drawTime(entry.area(), day)
@@ -207,15 +213,16 @@ public final class DisplacedRequests {
                 .isPresent()) {
             changed = changed.forDraw(changed.criteria(), changed.area(), day);
         } else if (hasZoneChanged) {
-            changed = changed.forDraw(changed.criteria(), changed.area(), DailyDraw.dayOf(calendar, requested));
+            changed = changed.forDraw(
+                    changed.criteria(), changed.area(), DailyDraw.lastOpeningDay(calendar, requestedSlot));
         }
-        if (possible.isPresent()) {
+        if (reservablePart.isPresent()) {
             return List.of(LibraryEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));
         }
         if (entry.weekdays().isEmpty()) {
             return List.of(LibraryEvent.Changed.removed(Cause.DRAW_SKIPPED, entry));
         }
-        return RepeatingDrawEntries.skip(context, entry, changed, open);
+        return RepeatingDrawEntries.skipDay(context, entry, changed, openTimes);
     }
 
     /**
@@ -223,14 +230,15 @@ public final class DisplacedRequests {
      * left unchanged, and {@link UnsatisfiableWaitlistEntries} notifies the user.
      */
     private Optional<LibraryEvent> shorten(WaitlistEntry entry, Slot part) {
-        Slot span = entry.span().orElseThrow();
-        if (part.equals(context.remainder(span))) {
+        Slot span = entry.requestedPeriod().orElseThrow();
+        if (part.equals(context.remainingSlot(span))) {
             return Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, entry));
         }
-        WaitlistEntry shorter = entry.withPeriod(part);
+        WaitlistEntry shortenedEntry = entry.withPeriod(part);
         return entry.notified().isEmpty()
-                        && WaitlistRules.checkSpan(context, shorter, part).isEmpty()
-                ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shorter))
+                        && WaitlistRules.checkSpan(context, shortenedEntry, part)
+                                .isEmpty()
+                ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shortenedEntry))
                 : Optional.empty();
     }
 }

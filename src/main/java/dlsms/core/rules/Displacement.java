@@ -24,8 +24,8 @@ final class Displacement {
     static final Duration USABLE_DURATION_MIN = Duration.ofMinutes(15);
 
     private final RuleContext context;
-    private final List<Reservation> zoneChanged = new ArrayList<>();
-    private final List<Affected> affected = new ArrayList<>();
+    private final List<Reservation> zoneChangedReservations = new ArrayList<>();
+    private final List<AffectedReservation> affectedReservations = new ArrayList<>();
 
     /**
      * A reservation that loses time.
@@ -33,16 +33,16 @@ final class Displacement {
      * @param seat the seat after the change
      * @param openParts the parts of the reservation's remaining time that stay available, in order
      */
-    private record Affected(Reservation reservation, Seat seat, List<Slot> openParts) {}
+    private record AffectedReservation(Reservation reservation, Seat seat, List<Slot> openParts) {}
 
     /** Finds an equivalent seat for a reservation. */
     interface Relocation {
         /**
          * Returns the reservation that continues {@code from} at another seat, or empty if none is free.
          *
-         * @param made the reservations that the same change has already made
+         * @param newReservations the reservations that the same change has already made
          */
-        Optional<Reservation> relocate(Reservation from, List<Reservation> made);
+        Optional<Reservation> relocate(Reservation from, List<Reservation> newReservations);
     }
 
     Displacement(RuleContext context) {
@@ -62,29 +62,29 @@ final class Displacement {
 
     /** Returns the number of reservations whose local times change only because the time zone changes. */
     int zoneChangedCount() {
-        return zoneChanged.size();
+        return zoneChangedReservations.size();
     }
 
-    int count() {
-        return affected.size();
+    int affectedCount() {
+        return affectedReservations.size();
     }
 
     private Displacement add(Seat before, Seat after, Calendar hours) {
         Calendar oldHours = context.calendar(before);
         context.state().schedule(before.id()).stream()
-                .flatMap(schedule -> schedule.endingAfter(context.now(), Integer.MAX_VALUE).stream())
+                .flatMap(schedule -> schedule.reservationsEndingAfter(context.now(), Integer.MAX_VALUE).stream())
                 .filter(each -> each.status().isOpen())
                 .forEach(each -> {
-                    Slot remainder = context.remainder(each.slot());
+                    Slot remainder = context.remainingSlot(each.slot());
                     boolean placeCloses = becomesClosed(oldHours, hours, remainder);
                     if (placeCloses || !before.isClosed(remainder) && after.isClosed(remainder)) {
                         // Staff may reserve outside opening hours, so the hours apply only if they have changed.
-                        List<Slot> open =
+                        List<Slot> openSlots =
                                 placeCloses ? OpeningHoursRules.openParts(hours, remainder) : List.of(remainder);
-                        affected.add(new Affected(each, after, openParts(after, open)));
+                        affectedReservations.add(new AffectedReservation(each, after, openParts(after, openSlots)));
                     } else if (context.has(Behaviour.DISPLACED_REQUESTS)
                             && changesLocalTimes(oldHours, hours, each.slot())) {
-                        zoneChanged.add(each);
+                        zoneChangedReservations.add(each);
                     }
                 });
         return this;
@@ -107,52 +107,56 @@ final class Displacement {
     }
 
     private static List<Slot> openParts(Seat seat, List<Slot> slots) {
-        return seat.maintenance() ? List.of() : unblockedParts(seat, slots);
+        return seat.maintenance() ? List.of() : availableParts(seat, slots);
     }
 
     /** Returns the parts of the slots in which the seat has neither a closure nor a loan. */
-    static List<Slot> unblockedParts(Seat seat, List<Slot> slots) {
+    static List<Slot> availableParts(Seat seat, List<Slot> slots) {
         List<Slot> parts = slots;
-        for (Slot blocked : seat.details().unavailablePeriods().toList()) {
-            parts = parts.stream().flatMap(part -> part.without(blocked)).toList();
+        for (Slot unavailablePeriod : seat.details().unavailablePeriods().toList()) {
+            parts = parts.stream()
+                    .flatMap(part -> part.without(unavailablePeriod))
+                    .toList();
         }
         return parts;
     }
 
     /** Returns the events that shorten or cancel the affected reservations. */
-    List<LibraryEvent> events() {
-        return events((from, made) -> Optional.empty());
+    List<LibraryEvent> createEvents() {
+        return createEvents((from, newReservations) -> Optional.empty());
     }
 
     /**
      * Returns the events that shorten, move or cancel the affected reservations. A checked-in user stays until the
      * closure if enough time remains. Other users are moved if possible, because a move preserves all their time.
      */
-    List<LibraryEvent> events(Relocation relocation) {
+    List<LibraryEvent> createEvents(Relocation relocation) {
         List<LibraryEvent> events = new ArrayList<>();
-        List<Reservation> made = new ArrayList<>();
-        for (Affected each : affected) {
+        List<Reservation> newReservations = new ArrayList<>();
+        for (AffectedReservation each : affectedReservations) {
             Reservation from = each.reservation();
-            Optional<Reservation> shorter = remainder(each).map(part -> shortened(each, part));
-            Optional<Reservation> moved = isCheckedIn(from) && shorter.isPresent()
+            Optional<Reservation> shortenedReservation =
+                    findLongestUsablePart(each).map(part -> shorten(each, part));
+            Optional<Reservation> movedReservation = isCheckedIn(from) && shortenedReservation.isPresent()
                     ? Optional.empty()
-                    : relocation.relocate(from, List.copyOf(made));
-            Reservation vacated = ReservationChangeRules.vacated(context, from);
-            if (moved.isPresent()) {
-                made.add(moved.get());
+                    : relocation.relocate(from, List.copyOf(newReservations));
+            Reservation vacated = ReservationChangeRules.vacate(context, from);
+            if (movedReservation.isPresent()) {
+                newReservations.add(movedReservation.get());
                 events.add(LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacated)));
-                events.add(LibraryEvent.Changed.added(Cause.MOVED, moved.get()));
+                events.add(LibraryEvent.Changed.added(Cause.MOVED, movedReservation.get()));
             } else {
-                Cause cause = shorter.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
-                events.add(LibraryEvent.Changed.updated(cause, from, markInterrupted(shorter.orElse(vacated))));
+                Cause cause = shortenedReservation.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
+                events.add(LibraryEvent.Changed.updated(
+                        cause, from, markInterrupted(shortenedReservation.orElse(vacated))));
             }
         }
-        for (Reservation each : zoneChanged) {
+        for (Reservation each : zoneChangedReservations) {
             // Don't mark imported reservations: a later import can replace them only if they are unchanged.
-            boolean interrupts = each.status() == Reservation.Status.CONFIRMED
+            boolean isInterrupted = each.status() == Reservation.Status.CONFIRMED
                     && each.details().source().isEmpty();
             events.add(LibraryEvent.Changed.updated(
-                    Cause.TIME_ZONE_CHANGED, each, interrupts ? markInterrupted(each) : each));
+                    Cause.TIME_ZONE_CHANGED, each, isInterrupted ? markInterrupted(each) : each));
         }
         return events;
     }
@@ -161,7 +165,7 @@ final class Displacement {
      * Returns the longest usable part of the reservation, preferring the earliest on a tie. A checked-in user can keep
      * only the first part.
      */
-    private Optional<Slot> remainder(Affected each) {
+    private Optional<Slot> findLongestUsablePart(AffectedReservation each) {
         Instant from = context.notBeforeNow(each.reservation().slot().start());
         return each.openParts().stream()
                 .filter(part -> context.has(Behaviour.PARTIAL_DISPLACEMENT)
@@ -175,7 +179,7 @@ final class Displacement {
     }
 
     /** Shortens the reservation to the given part. If it then starts later, it gets a new check-in deadline. */
-    private Reservation shortened(Affected each, Slot part) {
+    private Reservation shorten(AffectedReservation each, Slot part) {
         Reservation reservation = each.reservation();
         if (part.start().equals(context.notBeforeNow(reservation.slot().start()))) {
             return reservation.withEnd(part.end());

@@ -37,13 +37,14 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
         this(reason, Optional.empty());
     }
 
-    /** @param holder empty for an unknown card, which gets the same answers as a user without a reservation */
-    public static DoorAccess of(LibraryState state, SeatSchedule room, Optional<User> holder, Instant now) {
+    /** @param cardHolder empty for an unknown card, which gets the same answers as a user without a reservation */
+    public static DoorAccess of(LibraryState state, SeatSchedule room, Optional<User> cardHolder, Instant now) {
         if (isClosed(room.seat(), now)) {
             return new DoorAccess(Reason.CLOSED);
         }
-        return holder.flatMap(user -> byReservation(new RuleContext(state, Actor.of(user), now), room)
-                        .or(() -> byLoan(state, room.seat(), user, now))
+        return cardHolder
+                .flatMap(user -> accessByReservation(new RuleContext(state, Actor.of(user), now), room)
+                        .or(() -> accessByLoan(state, room.seat(), user, now))
                         .map(access -> user.details().isBlocked() ? new DoorAccess(Reason.BLOCKED) : access))
                 .orElse(new DoorAccess(Reason.NOT_RESERVED));
     }
@@ -55,44 +56,46 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
                         .anyMatch(closure -> closure.slot().contains(now));
     }
 
-    private static Optional<DoorAccess> byReservation(RuleContext context, SeatSchedule room) {
+    private static Optional<DoorAccess> accessByReservation(RuleContext context, SeatSchedule room) {
         UserId user = context.actor().user();
-        return room.endingAfter(context.now(), 1).stream()
-                .filter(next -> next.status().isOpen() && isDue(context, room, next))
-                .filter(due -> due.user().equals(user) || due.party().isConfirmedBy(user))
+        return room.reservationsEndingAfter(context.now(), 1).stream()
+                .filter(reservation -> reservation.status().isOpen() && isDue(context, room, reservation))
+                .filter(dueReservation -> dueReservation.user().equals(user)
+                        || dueReservation.party().isConfirmedBy(user))
                 .findFirst()
-                .map(due -> forDueReservation(context, due));
+                .map(dueReservation -> forDueReservation(context, dueReservation));
     }
 
-    private static DoorAccess forDueReservation(RuleContext context, Reservation due) {
-        if (due.isPending()) {
+    private static DoorAccess forDueReservation(RuleContext context, Reservation dueReservation) {
+        if (dueReservation.isPending()) {
             return new DoorAccess(Reason.PENDING);
         }
-        boolean isPresent = due.status() == Reservation.Status.CHECKED_IN
-                && !due.isAway()
-                && PartyPresence.onMemberJoined(context, due, context.actor().user())
+        boolean isPresent = dueReservation.status() == Reservation.Status.CHECKED_IN
+                && !dueReservation.isAway()
+                && PartyPresence.onMemberJoined(
+                                context, dueReservation, context.actor().user())
                         .isEmpty();
-        return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(due.id()));
+        return new DoorAccess(Reason.RESERVED, isPresent ? Optional.empty() : Optional.of(dueReservation.id()));
     }
 
     /** Returns whether the reservation has started, or may be checked in early while the room is open and free. */
-    private static boolean isDue(RuleContext context, SeatSchedule room, Reservation next) {
+    private static boolean isDue(RuleContext context, SeatSchedule room, Reservation reservation) {
         Instant now = context.now();
-        Instant start = next.slot().start();
+        Instant start = reservation.slot().start();
         return !now.isBefore(start)
-                || !now.isBefore(BookingRuleChecks.earliestCheckIn(context, next))
-                        && !isTakenByOthers(context, room, next)
+                || !now.isBefore(BookingRuleChecks.earliestCheckIn(context, reservation))
+                        && !isTakenByOthers(context, room, reservation)
                         && context.state().calendars().at(room.seat()).isOpen(now, start);
     }
 
-    private static boolean isTakenByOthers(RuleContext context, SeatSchedule room, Reservation next) {
-        var untilStart = new Slot(context.now(), next.slot().start());
-        return context.state().checkedInEarly(next.seat()).contains(next)
+    private static boolean isTakenByOthers(RuleContext context, SeatSchedule room, Reservation reservation) {
+        var untilStart = new Slot(context.now(), reservation.slot().start());
+        return context.state().earlyCheckInsOf(reservation.seat()).contains(reservation)
                 ? room.seat().isClosed(untilStart)
                 : room.isTaken(untilStart);
     }
 
-    private static Optional<DoorAccess> byLoan(LibraryState state, Seat room, User user, Instant now) {
+    private static Optional<DoorAccess> accessByLoan(LibraryState state, Seat room, User user, Instant now) {
         return state.loans()
                 .loansOf(user.id())
                 .filter(loan -> !loan.isOver(now) && loan.term().slot().contains(now))

@@ -48,7 +48,8 @@ final class DrawEntryRules {
     static Decision enter(RuleContext context, DrawCommand.EnterDraw command) {
         return SeatPreferences.resolve(context, command.criteria(), criteria -> {
             Scope place = criteria.preferences().getFirst().place();
-            LocalDate day = context.state().rules().day(place, criteria.slot().start());
+            LocalDate day =
+                    context.state().rules().effectiveDay(place, criteria.slot().start());
             var draft = new DrawEntry(
                     0,
                     criteria,
@@ -58,30 +59,30 @@ final class DrawEntryRules {
                     day.plusDays(REPEAT_DAYS_MAX),
                     Optional.empty(),
                     Optional.empty());
-            Outcome checked = assignToDraw(context, draft, criteria);
-            return checked instanceof Outcome.Changed(DrawEntry entry) ? add(context, entry) : Decision.of(checked);
+            Outcome outcome = assignToDraw(context, draft, criteria);
+            return outcome instanceof Outcome.Changed(DrawEntry entry) ? add(context, entry) : Decision.of(outcome);
         });
     }
 
     private static Decision add(RuleContext context, DrawEntry draft) {
         DrawBook book = context.state().draws();
-        Optional<DrawEntry> replaced = entryOn(context, draft.user(), dayOf(context, draft));
-        if (replaced.isPresent()) {
-            DrawEntry entry = draft.withNumber(replaced.get().number());
+        Optional<DrawEntry> existingEntry = findEntryForDay(context, draft.user(), requestedDay(context, draft));
+        if (existingEntry.isPresent()) {
+            DrawEntry entry = draft.withNumber(existingEntry.get().number());
             return Decision.of(
                     new Outcome.Changed(entry),
-                    LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, replaced.get(), entry));
+                    LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, existingEntry.get(), entry));
         }
-        Instant opens = book.servedAt(draft.area(), draft.day()).minus(ENTRY_WINDOW);
-        if (context.now().isBefore(opens)) {
-            return Decision.of(Refusal.DRAW_NOT_OPEN_YET.rejected().retryableFrom(opens));
+        Instant opensAt = book.dueTime(draft.area(), draft.day()).minus(ENTRY_WINDOW);
+        if (context.now().isBefore(opensAt)) {
+            return Decision.of(Refusal.DRAW_NOT_OPEN_YET.rejected().retryableFrom(opensAt));
         }
         if (book.size() >= ENTRIES_MAX) {
             return Decision.of(Refusal.limitReached("drawEntriesMax", ENTRIES_MAX));
         }
         // Each user has a range of numbers, so an outdated number never refers to another user's entry.
-        int last = draft.user().value() * ENTRIES_PER_USER_MAX;
-        return IntStream.rangeClosed(last - ENTRIES_PER_USER_MAX + 1, last)
+        int lastNumber = draft.user().value() * ENTRIES_PER_USER_MAX;
+        return IntStream.rangeClosed(lastNumber - ENTRIES_PER_USER_MAX + 1, lastNumber)
                 .filter(number -> book.entry(number).isEmpty())
                 .mapToObj(draft::withNumber)
                 .findFirst()
@@ -94,23 +95,24 @@ final class DrawEntryRules {
      * Returns the day for which the user has entered: the first day of the requested period. Below level 4 it is the
      * day being drawn, which is the period's last day.
      */
-    static LocalDate dayOf(RuleContext context, DrawEntry entry) {
+    static LocalDate requestedDay(RuleContext context, DrawEntry entry) {
         Calendar calendar = context.state().calendars().at(entry.area());
         return context.has(Behaviour.PER_DAY_RULE_CHECKS)
                 ? calendar.openingDay(entry.requestedSlot(calendar.zone()).start())
                 : entry.day();
     }
 
-    static Optional<DrawEntry> entryOn(RuleContext context, UserId user, LocalDate day) {
+    static Optional<DrawEntry> findEntryForDay(RuleContext context, UserId user, LocalDate day) {
         return context.state().draws().entriesOf(user).stream()
-                .filter(each -> dayOf(context, each).equals(day))
+                .filter(each -> requestedDay(context, each).equals(day))
                 .findFirst();
     }
 
     /** Returns the seat request for an entry. Its slot may be only a part of the period that the user requested. */
-    static SeatRequest request(RuleContext context, BookingPath path, DrawEntry entry) {
+    static SeatRequest toSeatRequest(RuleContext context, BookingPath path, DrawEntry entry) {
         ZoneOffsets zone = context.state().calendars().at(entry.area()).zone();
-        return new SeatRequest(path, entry.user(), entry.criteria().slot()).partOf(entry.requestedSlot(zone));
+        return new SeatRequest(path, entry.user(), entry.criteria().slot())
+                .withRequestedSlot(entry.requestedSlot(zone));
     }
 
     /** A draw that accepts entries. The seat is a representative of the area being drawn. */
@@ -121,11 +123,11 @@ final class DrawEntryRules {
      * open draw that the rules allow. Returns a refusal if there is no such draw.
      */
     static Outcome assignToDraw(RuleContext context, DrawEntry entry, SeatCriteria criteria) {
-        var request = request(context, BookingPath.ENTER, entry.forDraw(criteria, entry.area(), entry.day()))
+        var request = toSeatRequest(context, BookingPath.ENTER, entry.forDraw(criteria, entry.area(), entry.day()))
                 .with(criteria.party());
         List<Outcome.Rejected> refusals = new ArrayList<>();
         for (SeatPreference preference : criteria.preferences()) {
-            for (OpenDraw draw : openDraws(context, criteria, preference)) {
+            for (OpenDraw draw : findOpenDraws(context, criteria, preference)) {
                 RuleContext drawContext = DailyDraw.contextOf(context.state(), criteria.user(), draw.time());
                 Optional<Outcome.Rejected> refusal = Eligibility.checkAll(drawContext, draw.seat(), request);
                 if (refusal.isEmpty()) {
@@ -137,19 +139,19 @@ final class DrawEntryRules {
         return refusals.isEmpty() ? Refusal.NO_DRAW.rejected() : refusals.getFirst();
     }
 
-    private static List<OpenDraw> openDraws(RuleContext context, SeatCriteria criteria, SeatPreference preference) {
-        List<OpenDraw> open = new ArrayList<>();
+    private static List<OpenDraw> findOpenDraws(RuleContext context, SeatCriteria criteria, SeatPreference preference) {
+        List<OpenDraw> openDraws = new ArrayList<>();
         SeatPreferences.oneSeatPerArea(context.state(), criteria, preference).forEach(seat -> {
-            LocalDate day = DailyDraw.dayOf(context.calendar(seat), criteria.slot());
+            LocalDate day = DailyDraw.lastOpeningDay(context.calendar(seat), criteria.slot());
             context.state()
                     .draws()
                     .drawTime(Scope.of(seat), day)
                     .filter(time -> time.isAfter(context.now())
                             && !time.isAfter(criteria.slot().start()))
-                    .ifPresent(time -> open.add(new OpenDraw(seat, day, time)));
+                    .ifPresent(time -> openDraws.add(new OpenDraw(seat, day, time)));
         });
-        open.sort(Comparator.comparing(OpenDraw::time));
-        return open;
+        openDraws.sort(Comparator.comparing(OpenDraw::time));
+        return openDraws;
     }
 
     static Decision leave(RuleContext context, DrawCommand.LeaveDraw command) {
@@ -166,40 +168,42 @@ final class DrawEntryRules {
      * Adds a decision's effects on draw entries. Erasing a user removes their entries, a no-show stops their repeating
      * entries, and withdrawing the no-show resumes them.
      */
-    static Decision withConsequences(RuleContext context, Decision decision) {
+    static Decision withDrawEntryUpdates(RuleContext context, Decision decision) {
         DrawBook book = context.state().draws();
         if (book.size() == 0) {
             return decision;
         }
         SortedMap<Integer, LibraryEvent> changes = new TreeMap<>();
-        decision.events().stream().flatMap(event -> event.changed().stream()).forEach(changed -> {
-            if (changed.cause() == Cause.USER_ERASED) {
-                book.entriesOf(((User) changed.record()).id())
-                        .forEach(entry ->
-                                changes.put(entry.number(), LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
-            } else if (changed.cause() == Cause.NO_SHOW || changed.cause() == Cause.NO_SHOW_WITHDRAWN) {
-                book.entriesOf(((Reservation) changed.record()).user())
-                        .forEach(entry -> afterNoShow(context, changed, entry)
-                                .ifPresent(event -> changes.put(entry.number(), event)));
-            }
-        });
+        decision.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .forEach(changed -> {
+                    if (changed.cause() == Cause.USER_ERASED) {
+                        book.entriesOf(((User) changed.record()).id())
+                                .forEach(entry -> changes.put(
+                                        entry.number(), LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)));
+                    } else if (changed.cause() == Cause.NO_SHOW || changed.cause() == Cause.NO_SHOW_WITHDRAWN) {
+                        book.entriesOf(((Reservation) changed.record()).user())
+                                .forEach(entry -> stopOrResumeEntry(context, changed, entry)
+                                        .ifPresent(event -> changes.put(entry.number(), event)));
+                    }
+                });
         return decision.precededBy(List.copyOf(changes.values()));
     }
 
-    private static Optional<LibraryEvent> afterNoShow(
+    private static Optional<LibraryEvent> stopOrResumeEntry(
             RuleContext context, LibraryEvent.Changed changed, DrawEntry entry) {
-        var missed = (Reservation) changed.before().orElseThrow();
+        var noShow = (Reservation) changed.before().orElseThrow();
         if (changed.cause() == Cause.NO_SHOW_WITHDRAWN) {
             return entry.stoppedBy()
-                    .filter(missed.id()::equals)
+                    .filter(noShow.id()::equals)
                     .map(any -> LibraryEvent.Changed.updated(
                             Cause.DRAW_ENTERED, entry, entry.withStoppedBy(Optional.empty())));
         }
         return entry.isActive()
                         && !entry.weekdays().isEmpty()
-                        && NoShowRules.countsAsNoShow(context, missed, Cause.NO_SHOW)
+                        && NoShowRules.countsAsNoShow(context, noShow, Cause.NO_SHOW)
                 ? Optional.of(LibraryEvent.Changed.updated(
-                        Cause.DRAW_STOPPED, entry, entry.withStoppedBy(Optional.of(missed.id()))))
+                        Cause.DRAW_STOPPED, entry, entry.withStoppedBy(Optional.of(noShow.id()))))
                 : Optional.empty();
     }
 }

@@ -40,10 +40,10 @@ final class DrawParties {
                         .add(entry.criteria());
             }
             for (Guest guest : entry.criteria().party().guests()) {
-                int one = findRoot(entry.user().value());
-                int other = findRoot(guest.user().value());
-                if (one != other) {
-                    parents.put(Math.max(one, other), Math.min(one, other));
+                int hostRoot = findRoot(entry.user().value());
+                int guestRoot = findRoot(guest.user().value());
+                if (hostRoot != guestRoot) {
+                    parents.put(Math.max(hostRoot, guestRoot), Math.min(hostRoot, guestRoot));
                 }
             }
         }
@@ -78,7 +78,7 @@ final class DrawParties {
                 .flatMap(host -> state.reservationsOf(host).stream())
                 .filter(room -> room.status().isOpen() && room.slot().overlaps(criteria.slot()))
                 .filter(room -> room.party()
-                        .guest(criteria.user())
+                        .findGuest(criteria.user())
                         .filter(Guest::hasDeclined)
                         .isEmpty())
                 .filter(room -> transitiveGuests(guestIds(room.party().guests()), criteria.slot())
@@ -88,16 +88,16 @@ final class DrawParties {
 
     /** Returns the given guests and, transitively, the guests listed in their own entries for that time. */
     private SortedSet<UserId> transitiveGuests(List<UserId> guests, Slot slot) {
-        var found = new TreeSet<>(guests);
+        var reachableGuests = new TreeSet<>(guests);
         var unvisited = new ArrayDeque<>(guests);
-        while (!unvisited.isEmpty() && found.size() < CYCLE_SIZE_MAX) {
+        while (!unvisited.isEmpty() && reachableGuests.size() < CYCLE_SIZE_MAX) {
             criteriaByUser.getOrDefault(unvisited.remove(), List.of()).stream()
                     .filter(criteria -> criteria.slot().overlaps(slot))
                     .flatMap(criteria -> guestIds(criteria.party().guests()).stream())
-                    .filter(found::add)
+                    .filter(reachableGuests::add)
                     .forEach(unvisited::add);
         }
-        return found;
+        return reachableGuests;
     }
 
     private static List<UserId> guestIds(List<Guest> guests) {

@@ -54,13 +54,13 @@ final class Eligibility {
     /** Returns the refusal for the first requirement that the request doesn't meet. */
     static Optional<Outcome.Rejected> checkAll(RuleContext context, Seat seat, SeatRequest request) {
         boolean isStaff = context.actor().isStaff();
-        return firstRefusal(BookingAttempt.of(context, seat, request), each -> !isStaff || !each.exemptsStaff());
+        return findFirstRefusal(BookingAttempt.of(context, seat, request), each -> !isStaff || !each.exemptsStaff());
     }
 
     /** Like {@link #checkAll}, but assumes that the seat is free. */
     static Optional<Outcome.Rejected> checkAssumingFree(RuleContext context, Seat seat, SeatRequest request) {
         boolean isStaff = context.actor().isStaff();
-        return firstRefusal(
+        return findFirstRefusal(
                 BookingAttempt.of(context, seat, request),
                 each -> each != Requirement.FREE_SEAT && (!isStaff || !each.exemptsStaff()));
     }
@@ -73,12 +73,12 @@ final class Eligibility {
     static Optional<Outcome.Rejected> checkRules(BookingAttempt attempt) {
         return attempt.context().actor().isStaff()
                 ? Optional.empty()
-                : firstRefusal(attempt, each -> each.exemptsStaff() && each != Requirement.DRAW_OVER);
+                : findFirstRefusal(attempt, each -> each.exemptsStaff() && each != Requirement.DRAW_OVER);
     }
 
-    private static Optional<Outcome.Rejected> firstRefusal(BookingAttempt attempt, Predicate<Requirement> applies) {
+    private static Optional<Outcome.Rejected> findFirstRefusal(BookingAttempt attempt, Predicate<Requirement> filter) {
         for (Requirement requirement : REQUIREMENTS_BY_PATH.get(attempt.path())) {
-            Optional<Outcome.Rejected> refusal = applies.test(requirement) && requirement.appliesTo(attempt)
+            Optional<Outcome.Rejected> refusal = filter.test(requirement) && requirement.appliesTo(attempt)
                     ? check(requirement, attempt)
                     : Optional.empty();
             if (refusal.isPresent()) {

@@ -29,42 +29,42 @@ final class ErasureRules {
             return Decision.of(Refusal.OWN_ACCOUNT.rejected());
         }
         Optional<User> user = context.state().user(command.user());
-        List<Reservation> open = context.state().reservationsOf(command.user()).stream()
+        List<Reservation> openReservations = context.state().reservationsOf(command.user()).stream()
                 .filter(each -> each.status().isOpen())
                 .toList();
         if (user.isEmpty()) {
             return Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected());
         }
-        if (open.size() > policy.duePerTickMax()) {
+        if (openReservations.size() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
-        List<LibraryEvent> events =
-                endReservationsAndWaits(context, open, context.state().waitlistOf(command.user()));
+        List<LibraryEvent> events = endReservationsAndWaits(
+                context, openReservations, context.state().waitlistOf(command.user()));
         // Only clusters from level 2 on have guests, loans and messages.
         events.addAll(LoanRules.eraseUser(context, command.user()));
         events.addAll(removeInvitations(context, command.user()));
         events.addAll(eraseRoomAnswers(context, command.user()));
         MessageRules.removeMessagesOf(context, command.user()::equals).ifPresent(events::add);
-        LibraryEvent.Changed erased = erasureEvent(user.get(), context.now());
-        events.add(erased);
-        return new Decision(new Outcome.Changed(erased.record()), List.copyOf(events));
+        LibraryEvent.Changed erasureEvent = erasureEvent(user.get(), context.now());
+        events.add(erasureEvent);
+        return new Decision(new Outcome.Changed(erasureEvent.record()), List.copyOf(events));
     }
 
     private static List<LibraryEvent> endReservationsAndWaits(
-            RuleContext context, List<Reservation> open, List<WaitlistEntry> waiting) {
+            RuleContext context, List<Reservation> openReservations, List<WaitlistEntry> waitlistEntries) {
         var partial = new PartialDecision();
         List<LibraryEvent> events = new ArrayList<>();
-        waiting.forEach(entry -> {
+        waitlistEntries.forEach(entry -> {
             partial.markHandled(entry); // prevents offers to the erased user
             events.add(LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
         });
-        waiting.forEach(entry -> events.addAll(OfferRules.passOnOffer(context, entry, partial)));
-        for (Reservation reservation : open) {
+        waitlistEntries.forEach(entry -> events.addAll(OfferRules.passOnOffer(context, entry, partial)));
+        for (Reservation reservation : openReservations) {
             Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
             events.add(LibraryEvent.Changed.updated(
                     cause,
                     reservation,
-                    ReservationChangeRules.vacated(context, reservation).withoutRoomAnswer()));
+                    ReservationChangeRules.vacate(context, reservation).withoutRoomAnswer()));
             events.addAll(OfferRules.offerFreedSeat(context, reservation, partial));
         }
         return events;

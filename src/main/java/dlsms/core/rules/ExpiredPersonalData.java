@@ -31,8 +31,8 @@ public final class ExpiredPersonalData {
         int noShowDays = state.rules().all().stream()
                 .flatMap(rules -> rules.value(BookingRule.NO_SHOW_DAYS).stream())
                 .reduce(NoShowRules.DEFAULT_NO_SHOW_DAYS, Math::max);
-        Instant counted = now.minus(Duration.ofDays(noShowDays));
-        this.noShowCutoff = counted.isBefore(cutoff) ? counted : cutoff;
+        Instant noShowWindowStart = now.minus(Duration.ofDays(noShowDays));
+        this.noShowCutoff = noShowWindowStart.isBefore(cutoff) ? noShowWindowStart : cutoff;
     }
 
     /** Returns the filter for the current time, or empty if names are kept forever. */
@@ -73,8 +73,8 @@ public final class ExpiredPersonalData {
         if (details.noShows().isEmpty() && history.equals(AccountHistory.NONE)) {
             return Optional.empty();
         }
-        AccountDetails remaining = details.with(new AccountHistory(
-                history.uses().stream().filter(use -> !isExpired(user, use)).toList(),
+        AccountDetails retainedDetails = details.with(new AccountHistory(
+                history.uses().stream().filter(usage -> !isExpired(user, usage)).toList(),
                 history.pauses(),
                 history.suspensionCauses(),
                 history.passage().filter(passage -> !passage.time().isBefore(cutoff)),
@@ -91,7 +91,7 @@ public final class ExpiredPersonalData {
                         .filter(meeting -> !meeting.end().isBefore(cutoff))
                         .toList()));
         for (Penalties each : details.penalties()) {
-            remaining = remaining.with(new Penalties(
+            retainedDetails = retainedDetails.with(new Penalties(
                     each.place(),
                     each.noShows().stream()
                             .filter(start -> !start.isBefore(noShowCutoff))
@@ -102,16 +102,17 @@ public final class ExpiredPersonalData {
                             ? List.of()
                             : each.suspensionCauses()));
         }
-        return Optional.of(user.with(remaining)).filter(after -> !after.equals(user));
+        return Optional.of(user.with(retainedDetails)).filter(after -> !after.equals(user));
     }
 
-    private boolean isExpired(User user, PeriodUsage use) {
+    private boolean isExpired(User user, PeriodUsage usage) {
         Collection<Scope> areas =
-                use.areas().isEmpty() ? List.of(Scope.ALL) : use.areas().keySet();
+                usage.areas().isEmpty() ? List.of(Scope.ALL) : usage.areas().keySet();
         return areas.stream().allMatch(area -> {
             BookingRules rules = state.rules().at(area.of(user.details().group()), cutoff);
-            LocalDate last = use.period().containing(use.firstDay(), rules).last();
-            return last.isBefore(state.calendars().at(area).day(cutoff));
+            LocalDate lastDay =
+                    usage.period().daysContaining(usage.firstDay(), rules).last();
+            return lastDay.isBefore(state.calendars().at(area).day(cutoff));
         });
     }
 }

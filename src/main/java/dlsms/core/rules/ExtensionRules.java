@@ -21,18 +21,18 @@ final class ExtensionRules {
     /** Checks the length of the whole stay. A checked-in user may have extra time while nobody waits for the seat. */
     static Optional<Outcome.Rejected> checkMaxLength(BookingAttempt attempt) {
         BookingRules rules = attempt.rules();
-        Reservation old = attempt.replaced();
-        int extra = old.status() == Status.CHECKED_IN
+        Reservation reservation = attempt.replacedReservation();
+        int extraMinutes = reservation.status() == Status.CHECKED_IN
                 ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
                 : 0;
         Duration length = extendedStay(attempt).length();
         return rules.value(BookingRule.MINUTES_MAX)
                 .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
                 .flatMap(max -> {
-                    if (length.compareTo(Duration.ofMinutes(max + extra)) > 0) {
-                        return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra));
+                    if (length.compareTo(Duration.ofMinutes(max + extraMinutes)) > 0) {
+                        return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extraMinutes));
                     }
-                    return hasOthersWaiting(attempt)
+                    return areOthersWaiting(attempt)
                             ? Optional.of(Refusal.OTHERS_WAIT.rejected(max))
                             : Optional.empty();
                 });
@@ -42,51 +42,54 @@ final class ExtensionRules {
      * Returns whether another user waits for the seat, its area or its branch in the added time. From level 3 on,
      * users who are blocked or suspended are ignored.
      */
-    private static boolean hasOthersWaiting(BookingAttempt attempt) {
+    private static boolean areOthersWaiting(BookingAttempt attempt) {
         RuleContext context = attempt.context();
         Seat seat = attempt.seat();
-        Slot added = attempt.addedSlot();
+        Slot addedSlot = attempt.addedSlot();
         return context.state().waitlist().all().stream()
                 .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(attempt.user()))
                 .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
                 .filter(entry -> !context.has(Behaviour.EXTENSIONS_IGNORE_BARRED_WAITERS)
                         || UserRules.checkMayReserve(context, entry.user(), seat)
                                 .isEmpty())
-                .anyMatch(entry -> entry.span()
-                        .map(added::overlaps)
-                        .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));
+                .anyMatch(entry -> entry.requestedPeriod()
+                        .map(addedSlot::overlaps)
+                        .orElseGet(
+                                () -> entry.desired().map(addedSlot::contains).orElse(true)));
     }
 
     static Optional<Outcome.Rejected> checkExtensionCount(BookingAttempt attempt) {
         return attempt.rules()
                 .value(BookingRule.EXTENSIONS_MAX)
-                .filter(max -> isCounted(attempt.context(), attempt.replaced())
-                        && attempt.replaced().details().extensions() >= max)
+                .filter(max -> countsTowardsLimit(attempt.context(), attempt.replacedReservation())
+                        && attempt.replacedReservation().details().extensions() >= max)
                 .map(Refusal.EXTENDED_ENOUGH::rejected);
     }
 
     /** Returns the reservation with a later end, and with the extension counted. */
-    static Reservation extended(RuleContext context, Reservation old, Instant end) {
-        Reservation longer = old.withEnd(end);
-        return longer.with(QuotaExemptions.afterExtension(context, old, longer.slot())
-                .withExtensions(old.details().extensions() + (isCounted(context, old) ? 1 : 0)));
+    static Reservation extend(RuleContext context, Reservation reservation, Instant end) {
+        Reservation extendedReservation = reservation.withEnd(end);
+        return extendedReservation.with(
+                QuotaExemptions.detailsAfterExtension(context, reservation, extendedReservation.slot())
+                        .withExtensions(reservation.details().extensions()
+                                + (countsTowardsLimit(context, reservation) ? 1 : 0)));
     }
 
     /**
      * Returns whether an extension counts towards the limit on extensions. An extension before the start doesn't,
      * because the user could reserve the longer time instead.
      */
-    private static boolean isCounted(RuleContext context, Reservation old) {
+    private static boolean countsTowardsLimit(RuleContext context, Reservation reservation) {
         return context.has(Behaviour.COUNTED_EXTENSIONS)
                 && !context.actor().isStaff()
-                && !context.now().isBefore(old.slot().start());
+                && !context.now().isBefore(reservation.slot().start());
     }
 
     static Optional<Outcome.Rejected> checkExtensionWindow(BookingAttempt attempt) {
         return attempt.rules().positiveValue(BookingRule.EXTEND_WITHIN_MINUTES).flatMap(minutes -> {
-            Instant first = extensionWindowEnd(attempt).minus(Duration.ofMinutes(minutes));
-            return attempt.now().isBefore(first)
-                    ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND.rejected(minutes).retryableFrom(first))
+            Instant windowStart = extensionWindowEnd(attempt).minus(Duration.ofMinutes(minutes));
+            return attempt.now().isBefore(windowStart)
+                    ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND.rejected(minutes).retryableFrom(windowStart))
                     : Optional.empty();
         });
     }
@@ -97,21 +100,22 @@ final class ExtensionRules {
      * users could shorten a reservation to get the extra time immediately.
      */
     private static Instant extensionWindowEnd(BookingAttempt attempt) {
-        Slot wanted = extendedStay(attempt);
-        Instant end = attempt.replaced().slot().end();
+        Slot requestedStay = extendedStay(attempt);
+        Instant end = attempt.replacedReservation().slot().end();
         if (!attempt.rules().isEnabled(BookingRule.EXTRA_MINUTES)) {
             return end;
         }
         return attempt.rules()
                 .value(BookingRule.MINUTES_MAX)
-                .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
-                .filter(regularEnd -> regularEnd.isAfter(end) && regularEnd.isBefore(wanted.end()))
+                .map(max -> requestedStay.start().plus(Duration.ofMinutes(max)))
+                .filter(regularEnd -> regularEnd.isAfter(end) && regularEnd.isBefore(requestedStay.end()))
                 .orElse(end);
     }
 
     private static Slot extendedStay(BookingAttempt attempt) {
         return attempt.context()
-                .truncatedIfStarted(
-                        attempt.replaced().withEnd(attempt.slot().end()).staySlot());
+                .truncatedIfStarted(attempt.replacedReservation()
+                        .withEnd(attempt.slot().end())
+                        .staySlot());
     }
 }

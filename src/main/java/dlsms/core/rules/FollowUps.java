@@ -28,7 +28,7 @@ final class FollowUps {
 
     private final RuleContext context;
     private final Consumer<LibraryEvent> eventSink;
-    private final List<LibraryEvent> applied = new ArrayList<>();
+    private final List<LibraryEvent> appliedEvents = new ArrayList<>();
 
     private FollowUps(RuleContext context, Consumer<LibraryEvent> eventSink) {
         this.context = context;
@@ -49,7 +49,7 @@ final class FollowUps {
                 followUps.handle(changed);
             }
         }
-        return followUps.applied;
+        return followUps.appliedEvents;
     }
 
     private void handle(LibraryEvent.Changed changed) {
@@ -57,8 +57,8 @@ final class FollowUps {
             if (changed.before().isEmpty()) {
                 after.party().confirmedGuests().forEach(this::withdrawIfBlocked);
                 if (changed.cause() == Cause.UNDONE) {
-                    spendAgain(after, after.user());
-                    after.party().guests().forEach(guest -> spendAgain(after, guest.user()));
+                    reversePriorityRefund(after, after.user());
+                    after.party().guests().forEach(guest -> reversePriorityRefund(after, guest.user()));
                 }
             } else {
                 handle(changed.cause(), (Reservation) changed.before().get(), after);
@@ -68,14 +68,14 @@ final class FollowUps {
                 withdrawIfBlocked(user.id());
             }
         } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
-            offerReportedTime((Seat) changed.before().orElseThrow());
+            offerSeatAfterReport((Seat) changed.before().orElseThrow());
         }
     }
 
     private void handle(Cause cause, Reservation before, Reservation after) {
         if (before.status().isOpen() != after.status().isOpen() || cause == Cause.NO_SHOW_WITHDRAWN) {
-            settleDrawPriority(cause, after, after.user());
-            after.party().guests().forEach(guest -> settleDrawPriority(cause, after, guest.user()));
+            refundOrConsumePriority(cause, after, after.user());
+            after.party().guests().forEach(guest -> refundOrConsumePriority(cause, after, guest.user()));
         }
         if (!before.status().isOpen() || !context.has(Behaviour.PARTY_PRESENCE)) {
             return;
@@ -108,33 +108,33 @@ final class FollowUps {
      * Offers the seat to the waitlist when its problem report ends. One offered period starts now, and another starts
      * after each reservation that ends within the report's period.
      */
-    private void offerReportedTime(Seat reported) {
-        Seat seat = context.state().seat(reported.id()).orElseThrow();
-        Instant end = reported.details().report().orElseThrow().period().end();
-        Stream<Instant> later =
-                context
-                        .state()
-                        .schedule(seat.id())
-                        .orElseThrow()
-                        .endingAfter(context.now(), RESERVATIONS_SCANNED_MAX)
-                        .stream()
-                        .map(each -> each.slot().end())
-                        .filter(end::isAfter);
-        Stream.concat(Stream.of(context.now()), later)
+    private void offerSeatAfterReport(Seat reportedSeat) {
+        Seat seat = context.state().seat(reportedSeat.id()).orElseThrow();
+        Instant end = reportedSeat.details().report().orElseThrow().period().end();
+        Stream<Instant> reservationEnds = context
+                .state()
+                .schedule(seat.id())
+                .orElseThrow()
+                .reservationsEndingAfter(context.now(), RESERVATIONS_SCANNED_MAX)
+                .stream()
+                .map(each -> each.slot().end())
+                .filter(end::isAfter);
+        Stream.concat(Stream.of(context.now()), reservationEnds)
                 .toList()
                 .forEach(from ->
                         SeatChangeRules.offerFreeTime(context, seat, from).forEach(this::apply));
     }
 
     private void recordMissedMeeting(Reservation room, UserId guest) {
-        var missed = new AccountHistory.MissedMeeting(room.id(), room.slot().end());
+        var missedMeeting =
+                new AccountHistory.MissedMeeting(room.id(), room.slot().end());
         context.state()
                 .user(guest)
                 .filter(user -> !user.isErased())
                 .ifPresent(user -> apply(LibraryEvent.Changed.updated(
                         Cause.USE_COUNTED,
                         user,
-                        user.with(user.details().history().with(missed)))));
+                        user.with(user.details().history().with(missedMeeting)))));
     }
 
     /** Withdraws a blocked guest's confirmations. Checked-in reservations are not affected. */
@@ -149,24 +149,24 @@ final class FollowUps {
         }
     }
 
-    private void settleDrawPriority(Cause cause, Reservation ended, UserId member) {
+    private void refundOrConsumePriority(Cause cause, Reservation reservation, UserId member) {
         Optional<User> user = context.state().user(member);
         if (user.isEmpty()
-                || ended.isContinued()
+                || reservation.isContinued()
                 || user.get().details().history().drawPriority().spent().isEmpty()) {
             return;
         }
         DrawPriority priority = user.get().details().history().drawPriority();
-        boolean mayResume = ended.details().stay().resumableUntil().isPresent();
-        if (wasEndedByLibrary(cause, ended)) {
-            setPriority(user.get(), priority.refunded(ended.stayId(), mayResume));
+        boolean mayResume = reservation.details().stay().resumableUntil().isPresent();
+        if (wasEndedByLibrary(cause, reservation)) {
+            setPriority(user.get(), priority.refund(reservation.stayId(), mayResume));
         } else if (cause != Cause.NO_SHOW
-                && (!mayResume || ended.checkedIn().isPresent())) { // otherwise the stay may still resume
-            setPriority(user.get(), priority.withoutSpent(ended.stayId()));
+                && (!mayResume || reservation.checkedIn().isPresent())) { // otherwise the stay may still resume
+            setPriority(user.get(), priority.withoutSpent(reservation.stayId()));
         }
     }
 
-    private void spendAgain(Reservation resumed, UserId member) {
+    private void reversePriorityRefund(Reservation resumed, UserId member) {
         context.state()
                 .user(member)
                 .ifPresent(user -> setPriority(
@@ -181,20 +181,21 @@ final class FollowUps {
     }
 
     /** Returns whether the library or a fault ended the stay before the user could benefit from it. */
-    private boolean wasEndedByLibrary(Cause cause, Reservation ended) {
+    private boolean wasEndedByLibrary(Cause cause, Reservation reservation) {
         boolean isByLibrary = switch (cause) {
-            case CANCELLED -> ended.details().stay().resumableUntil().isEmpty();
+            case CANCELLED -> reservation.details().stay().resumableUntil().isEmpty();
             case APPROVAL_REFUSED, NOT_APPROVED, CHECK_IN_IMPOSSIBLE -> true;
-            case NO_SHOW_WITHDRAWN -> context.now().isBefore(ended.slot().end());
+            case NO_SHOW_WITHDRAWN -> context.now().isBefore(reservation.slot().end());
             default -> false;
         };
-        Reservation used = ended.asUsed();
-        return (isByLibrary || ended.details().interrupted())
-                && (!used.status().occupiesSeat() || used.staySlot().length().compareTo(PRIORITY_REFUND_PERIOD) < 0);
+        Reservation usedPart = reservation.asCountedInReports();
+        return (isByLibrary || reservation.details().interrupted())
+                && (!usedPart.status().occupiesSeat()
+                        || usedPart.staySlot().length().compareTo(PRIORITY_REFUND_PERIOD) < 0);
     }
 
     private void apply(LibraryEvent event) {
         eventSink.accept(event);
-        applied.add(event);
+        appliedEvents.add(event);
     }
 }

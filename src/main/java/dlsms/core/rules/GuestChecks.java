@@ -24,13 +24,13 @@ final class GuestChecks {
     /**
      * Returns why the guest can't confirm the invitation.
      *
-     * @param confirmed the rooms that the same command has confirmed
+     * @param confirmedMeetings the rooms that the same command has confirmed
      */
     static Optional<Outcome.Rejected> check(
-            RuleContext context, UserId guest, Reservation room, List<Reservation> confirmed) {
+            RuleContext context, UserId guest, Reservation room, List<Reservation> confirmedMeetings) {
         return isBlocked(context, guest)
                 ? Optional.of(Refusal.BLOCKED.rejected())
-                : check(context, context.seatOf(room), request(guest, room).withUncommitted(confirmed));
+                : check(context, context.seatOf(room), guestRequest(guest, room).withUncommitted(confirmedMeetings));
     }
 
     /** Returns whether the account is blocked, and therefore doesn't count as a member of any party. */
@@ -42,7 +42,7 @@ final class GuestChecks {
                         .isPresent();
     }
 
-    private static SeatRequest request(UserId guest, Reservation room) {
+    private static SeatRequest guestRequest(UserId guest, Reservation room) {
         return new SeatRequest(BookingPath.GUEST, guest, room.slot(), Optional.of(room), List.of(), PartyRequest.ALONE);
     }
 
@@ -58,8 +58,12 @@ final class GuestChecks {
     static Optional<Outcome.Rejected> checkGuestsAvailable(BookingAttempt attempt) {
         return attempt.request().party().guests().stream()
                 .filter(Guest::hasConfirmed)
-                .flatMap(guest ->
-                        check(attempt.context(), attempt.seat(), request(guest.user(), room(attempt))).stream())
+                .flatMap(
+                        guest -> check(
+                                attempt.context(),
+                                attempt.seat(),
+                                guestRequest(guest.user(), reservationToCheck(attempt)))
+                                .stream())
                 .findFirst()
                 .map(rejected -> rejected.refusal() == Refusal.GUEST_BUSY || rejected.refusal() == Refusal.HAS_SEAT_THEN
                         ? Refusal.GUEST_ELSEWHERE.rejected()
@@ -70,7 +74,7 @@ final class GuestChecks {
      * Returns the room reservation with the slot to check. If quotas apply to guests, that is the whole slot. Otherwise
      * it is only the added time, because the existing time cannot conflict.
      */
-    private static Reservation room(BookingAttempt attempt) {
+    private static Reservation reservationToCheck(BookingAttempt attempt) {
         return attempt.request()
                 .replaced()
                 .orElseGet(() -> ReservationRules.newReservation(
@@ -84,12 +88,12 @@ final class GuestChecks {
     /** Refuses a guest who has another meeting at the same time. Below level 3 meetings of the same host are exempt. */
     static Optional<Outcome.Rejected> checkNoOtherMeeting(BookingAttempt attempt) {
         LibraryState state = attempt.context().state();
-        Stream<Reservation> hosted = state.reservationsOf(attempt.user()).stream()
+        Stream<Reservation> hostedMeetings = state.reservationsOf(attempt.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
-        return Stream.concat(meetings(attempt), hosted)
+        return Stream.concat(confirmedMeetings(attempt), hostedMeetings)
                 .filter(each -> attempt.context().has(Behaviour.RULES_BIND_GUESTS)
                         ? !attempt.request().isSameStay(each)
-                        : !each.user().equals(attempt.replaced().user()))
+                        : !each.user().equals(attempt.replacedReservation().user()))
                 .map(Reservation::slot)
                 .filter(attempt.slot()::overlaps)
                 .findFirst()
@@ -97,11 +101,12 @@ final class GuestChecks {
     }
 
     /** Returns the open reservations whose invitation the user has confirmed. */
-    static Stream<Reservation> meetings(BookingAttempt attempt) {
-        Stream<Reservation> confirmed = attempt.context().state().parties().confirmedBy(attempt.user());
+    static Stream<Reservation> confirmedMeetings(BookingAttempt attempt) {
+        Stream<Reservation> confirmedMeetings =
+                attempt.context().state().parties().confirmedBy(attempt.user());
         return attempt.path() == BookingPath.GUEST
-                ? Stream.concat(confirmed, attempt.request().uncommitted().stream())
-                : confirmed;
+                ? Stream.concat(confirmedMeetings, attempt.request().uncommittedReservations().stream())
+                : confirmedMeetings;
     }
 
     /**
@@ -115,11 +120,11 @@ final class GuestChecks {
                 || countConfirmations(after) >= countConfirmations(room.party())) {
             return false;
         }
-        boolean leavesTooFew = countConfirmations(after) < after.confirmationsNeeded();
+        boolean hasTooFewConfirmations = countConfirmations(after) < after.confirmationsNeeded();
         if (room.status() == Reservation.Status.CHECKED_IN) {
-            return leavesTooFew || context.rules(room).isEnabled(BookingRule.LIMITS_FOR_GUESTS);
+            return hasTooFewConfirmations || context.rules(room).isEnabled(BookingRule.LIMITS_FOR_GUESTS);
         }
-        return leavesTooFew
+        return hasTooFewConfirmations
                 && !room.isPending()
                 && context.actor().user().equals(room.user())
                 && (!context.now().isBefore(room.slot().start())

@@ -32,10 +32,10 @@ final class HistoryRules {
             return Decision.of(Refusal.limitReached("retentionDaysMax", policy.retentionDaysMax()));
         }
         var outcome = new Outcome.RetentionSet(days);
-        int before = context.state().retention().days();
-        return days == before
+        int previousDays = context.state().retention().days();
+        return days == previousDays
                 ? Decision.of(outcome)
-                : Decision.of(outcome, new LibraryEvent.RetentionSet(before, days));
+                : Decision.of(outcome, new LibraryEvent.RetentionSet(previousDays, days));
     }
 
     /**
@@ -44,24 +44,24 @@ final class HistoryRules {
      */
     Decision dropExpired(RuleContext context) {
         Retention retention = context.state().retention();
-        List<Reservation> dropped = new ArrayList<>();
-        int next = retention.oldestKept();
+        List<Reservation> expiredReservations = new ArrayList<>();
+        int nextId = retention.oldestKept();
         while (!retention.isForever()
-                && next <= context.state().lastIds().reservation()
-                && next - retention.oldestKept() < policy.droppedPerEntryMax()) {
-            Optional<Reservation> found = find(context.state(), new ReservationId(next));
-            if (found.filter(each -> isKept(context, retention, each)).isPresent()) {
+                && nextId <= context.state().lastIds().reservation()
+                && nextId - retention.oldestKept() < policy.droppedPerEntryMax()) {
+            Optional<Reservation> found = find(context.state(), new ReservationId(nextId));
+            if (found.filter(each -> mustBeRetained(context, retention, each)).isPresent()) {
                 break;
             }
-            found.ifPresent(dropped::add);
-            next += 1;
+            found.ifPresent(expiredReservations::add);
+            nextId += 1;
         }
         List<LibraryEvent> events = new ArrayList<>();
         if (context.has(Behaviour.ANONYMOUS_TOTALS)) {
-            RetentionRules.totalsEvent(context, dropped, List.of()).ifPresent(events::add);
+            RetentionRules.totalsEvent(context, expiredReservations, List.of()).ifPresent(events::add);
         }
-        if (next != retention.oldestKept()) {
-            events.add(new LibraryEvent.HistoryDropped(List.copyOf(dropped), next));
+        if (nextId != retention.oldestKept()) {
+            events.add(new LibraryEvent.HistoryDropped(List.copyOf(expiredReservations), nextId));
         }
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
@@ -70,7 +70,7 @@ final class HistoryRules {
         return state.reservation(id).or(() -> pastReservations.apply(id));
     }
 
-    private static boolean isKept(RuleContext context, Retention retention, Reservation reservation) {
+    private static boolean mustBeRetained(RuleContext context, Retention retention, Reservation reservation) {
         return reservation.status().isOpen() || context.now().isBefore(retention.expiryOf(reservation));
     }
 }

@@ -26,7 +26,7 @@ public final class ImportConflicts {
         }
         // A row that ends during a long import is accepted, and the next tick completes it.
         return state.policy()
-                .check(row.slot(), now)
+                .checkSlot(row.slot(), now)
                 .filter(rejected -> rejected.refusal() != Refusal.ALREADY_OVER)
                 .or(() ->
                         AvailabilityChecks.checkSeatOpen(state.seat(row.seat()).orElseThrow(), row.slot()));
@@ -35,31 +35,31 @@ public final class ImportConflicts {
     /**
      * Returns the first rule that would prevent the user from making the reservation now.
      *
-     * @param replaced the reservation that the row replaces
-     * @param withdrawn all reservations that the file replaces or deletes
-     * @param earlier the user's earlier rows in the same file
+     * @param replacedId the reservation that the row replaces
+     * @param withdrawnIds all reservations that the file replaces or deletes
+     * @param earlierRows the user's earlier rows in the same file
      */
     public static Optional<Outcome.Rejected> checkRules(
             LibraryState state,
             Instant now,
             Row row,
-            Optional<ReservationId> replaced,
-            Set<ReservationId> withdrawn,
-            List<Row> earlier) {
+            Optional<ReservationId> replacedId,
+            Set<ReservationId> withdrawnIds,
+            List<Row> earlierRows) {
         RuleContext context =
                 new RuleContext(state, Actor.SYSTEM, now).asUser(row.user()).forSlot(row.slot());
-        List<Reservation> made = earlier.stream()
+        List<Reservation> earlierReservations = earlierRows.stream()
                 .map(each -> each.toReservation(0).with(ReservationDetails.DEFAULT))
                 .toList();
         var request = new SeatRequest(
                 BookingPath.RESERVE,
                 row.user(),
                 row.slot(),
-                replaced.flatMap(state::reservation),
-                made,
+                replacedId.flatMap(state::reservation),
+                earlierReservations,
                 new PartyRequest(row.extras().people(), List.of()));
         return Eligibility.checkRules(
                 BookingAttempt.of(context, state.seat(row.seat()).orElseThrow(), request)
-                        .without(withdrawn));
+                        .without(withdrawnIds));
     }
 }

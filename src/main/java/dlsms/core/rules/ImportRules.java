@@ -19,7 +19,7 @@ final class ImportRules {
     Decision importUsers(RuleContext context, LibraryCommand.ImportUsers command) {
         var importer = new UserImport(context, policy, command.codeDays());
         return applyRows(context, command.users(), importer::applyRow)
-                .orElseGet(() -> importer.changes().decision(List.of()));
+                .orElseGet(() -> importer.changes().toDecision(List.of()));
     }
 
     Decision importSeats(RuleContext context, LibraryCommand.ImportSeats command) {
@@ -30,12 +30,12 @@ final class ImportRules {
     /** Applies the rows in order. Returns the first refusal, or empty if all rows were accepted. */
     private static <R> Optional<Decision> applyRows(
             RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> applyRow) {
-        int number = 0;
+        int rowNumber = 0;
         for (R row : rows) {
-            number += 1;
+            rowNumber += 1;
             Optional<Outcome.Rejected> refusal = applyRow.apply(row);
             if (refusal.isPresent()) {
-                return Optional.of(Decision.of(refusal.get().withItem(number)));
+                return Optional.of(Decision.of(refusal.get().withItem(rowNumber)));
             }
         }
         return Optional.empty();

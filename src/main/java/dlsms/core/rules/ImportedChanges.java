@@ -21,7 +21,7 @@ final class ImportedChanges {
     }
 
     /** Records an update, unless the row changes nothing. */
-    void change(Cause cause, StateRecord before, StateRecord after) {
+    void update(Cause cause, StateRecord before, StateRecord after) {
         if (!after.equals(before)) {
             events.add(LibraryEvent.Changed.updated(cause, before, after));
             changedCount += 1;
@@ -29,8 +29,8 @@ final class ImportedChanges {
     }
 
     /** Adds events that follow from the latest change. */
-    void addEvents(List<LibraryEvent> following) {
-        events.addAll(following);
+    void addEvents(List<LibraryEvent> followUpEvents) {
+        events.addAll(followUpEvents);
     }
 
     /** Returns the number of records added so far. */
@@ -41,11 +41,11 @@ final class ImportedChanges {
     /**
      * Returns the import's decision.
      *
-     * @param others further events that follow from the import
+     * @param extraEvents further events that follow from the import
      */
-    Decision decision(List<LibraryEvent> others) {
+    Decision toDecision(List<LibraryEvent> extraEvents) {
         return new Decision(
                 new Outcome.Imported(addedCount, changedCount),
-                Stream.concat(events.stream(), others.stream()).toList());
+                Stream.concat(events.stream(), extraEvents.stream()).toList());
     }
 }

@@ -15,11 +15,11 @@ final class LevelRules {
      * check.
      */
     static Decision raise(RuleContext context, LibraryCommand.RaiseLevel command) {
-        Level before = context.state().level();
-        boolean isValid = command.level().compareTo(before) > 0
+        Level currentLevel = context.state().level();
+        boolean shouldRaise = command.level().compareTo(currentLevel) > 0
                 && context.state().upgradeHold().index() <= command.asOf();
-        return isValid
-                ? Decision.of(new Outcome.Done(), new LibraryEvent.LevelRaised(before, command.level()))
+        return shouldRaise
+                ? Decision.of(new Outcome.Done(), new LibraryEvent.LevelRaised(currentLevel, command.level()))
                 : Decision.of(new Outcome.Done());
     }
 }

@@ -29,27 +29,27 @@ import java.util.function.Function;
 /** The seat rules: a pure function from a state and a command to a {@link Decision}. */
 public final class LibraryRules {
 
-    private final CatalogueRules catalogue;
-    private final ReservationRules reservations;
-    private final AnySeatRules anySeat;
-    private final AttendanceRules stays;
-    private final ReservationChangeRules changes;
+    private final CatalogueRules catalogueRules;
+    private final ReservationRules reservationRules;
+    private final AnySeatRules anySeatRules;
+    private final AttendanceRules attendanceRules;
+    private final ReservationChangeRules changeRules;
     private final UndoRules undoRules;
-    private final SeatProblemRules problems;
-    private final WaitlistRules waitlist;
-    private final TickRules ticks;
-    private final SeatChangeRules seatChanges;
-    private final RetentionRules nameRetention;
-    private final HistoryRules history;
-    private final ImportRules imports;
+    private final SeatProblemRules seatProblemRules;
+    private final WaitlistRules waitlistRules;
+    private final TickRules tickRules;
+    private final SeatChangeRules seatChangeRules;
+    private final RetentionRules retentionRules;
+    private final HistoryRules historyRules;
+    private final ImportRules importRules;
     private final ReservationImport reservationImport;
-    private final ErasureRules erasure;
-    private final AccountLinkRules accountLinks;
+    private final ErasureRules erasureRules;
+    private final AccountLinkRules accountLinkRules;
     private final StaffRights staffRights;
-    private final PresenceRules presence;
-    private final PartyRules parties;
-    private final LoanRules loans;
-    private final AllocationRules allocations;
+    private final PresenceRules presenceRules;
+    private final PartyRules partyRules;
+    private final LoanRules loanRules;
+    private final AllocationRules allocationRules;
 
     /** Creates rules that know only the reservations in the state. */
     public LibraryRules(Policy policy) {
@@ -64,28 +64,28 @@ public final class LibraryRules {
      *     same decision
      */
     public LibraryRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
-        this.catalogue = new CatalogueRules(policy);
-        this.waitlist = new WaitlistRules(policy);
+        this.catalogueRules = new CatalogueRules(policy);
+        this.waitlistRules = new WaitlistRules(policy);
         var deadlines = new DeadlineExtensions(policy);
-        this.ticks = new TickRules(policy, deadlines);
-        this.reservations = new ReservationRules(policy, pastReservations, ticks);
-        this.anySeat = new AnySeatRules(reservations, waitlist);
-        this.stays = new AttendanceRules(reservations);
-        this.changes = new ReservationChangeRules(policy, reservations);
-        this.undoRules = new UndoRules(policy, reservations);
-        this.seatChanges = new SeatChangeRules(policy, changes);
-        this.problems = new SeatProblemRules(reservations, changes, seatChanges);
-        this.nameRetention = new RetentionRules(policy, pastReservations);
-        this.history = new HistoryRules(policy, pastReservations);
-        this.imports = new ImportRules(policy);
+        this.tickRules = new TickRules(policy, deadlines);
+        this.reservationRules = new ReservationRules(policy, pastReservations, tickRules);
+        this.anySeatRules = new AnySeatRules(reservationRules, waitlistRules);
+        this.attendanceRules = new AttendanceRules(reservationRules);
+        this.changeRules = new ReservationChangeRules(policy, reservationRules);
+        this.undoRules = new UndoRules(policy, reservationRules);
+        this.seatChangeRules = new SeatChangeRules(policy, changeRules);
+        this.seatProblemRules = new SeatProblemRules(reservationRules, changeRules, seatChangeRules);
+        this.retentionRules = new RetentionRules(policy, pastReservations);
+        this.historyRules = new HistoryRules(policy, pastReservations);
+        this.importRules = new ImportRules(policy);
         this.reservationImport = new ReservationImport(policy, pastReservations);
-        this.erasure = new ErasureRules(policy);
-        this.accountLinks = new AccountLinkRules(policy);
+        this.erasureRules = new ErasureRules(policy);
+        this.accountLinkRules = new AccountLinkRules(policy);
         this.staffRights = new StaffRights(pastReservations);
-        this.presence = new PresenceRules(new ArrivalRules(policy, reservations, deadlines));
-        this.parties = new PartyRules(reservations, ticks, deadlines);
-        this.loans = new LoanRules(policy);
-        this.allocations = new AllocationRules(policy);
+        this.presenceRules = new PresenceRules(new ArrivalRules(policy, reservationRules, deadlines));
+        this.partyRules = new PartyRules(reservationRules, tickRules, deadlines);
+        this.loanRules = new LoanRules(policy);
+        this.allocationRules = new AllocationRules(policy);
     }
 
     /**
@@ -106,7 +106,7 @@ public final class LibraryRules {
                 .map(Decision::of)
                 .orElseGet(() -> decide(contextForReservation(context, command), command));
         decision = SeatProblemRules.withReportsEnded(context, command, decision);
-        return DrawEntryRules.withConsequences(
+        return DrawEntryRules.withDrawEntryUpdates(
                 context, QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision)));
     }
 
@@ -124,15 +124,15 @@ public final class LibraryRules {
             Decision decision,
             Consumer<LibraryEvent> eventSink) {
         return command instanceof DrawCommand.ServeDraw(long seed) && decision.outcome() instanceof Outcome.Done
-                ? new DailyDraw(new RuleContext(state, Actor.SYSTEM, now), anySeat, eventSink).serve(seed)
+                ? new DailyDraw(new RuleContext(state, Actor.SYSTEM, now), anySeatRules, eventSink).processBatch(seed)
                 : SpanOffers.apply(state, now, decision, eventSink);
     }
 
     private static RuleContext contextForReservation(RuleContext context, LibraryCommand command) {
-        return command instanceof LibraryCommand.ReservationScoped one
+        return command instanceof LibraryCommand.ReservationScoped scopedCommand
                         && context.state().rules().dependsOnDay()
                 ? context.state()
-                        .reservation(one.reservation())
+                        .reservation(scopedCommand.reservation())
                         .map(found -> context.forSlot(found.slot()))
                         .orElse(context)
                 : context;
@@ -147,70 +147,70 @@ public final class LibraryRules {
 
     private Decision decide(RuleContext context, LibraryCommand command) {
         return switch (command) {
-            case LibraryCommand.InitializeCluster found -> catalogue.initializeCluster(context, found);
-            case LibraryCommand.Register register -> catalogue.register(context, register);
-            case LibraryCommand.AddSeat addSeat -> catalogue.addSeat(context, addSeat);
+            case LibraryCommand.InitializeCluster found -> catalogueRules.initializeCluster(context, found);
+            case LibraryCommand.Register register -> catalogueRules.register(context, register);
+            case LibraryCommand.AddSeat addSeat -> catalogueRules.addSeat(context, addSeat);
             case LibraryCommand.Reserve reserve ->
-                OfferChecks.asMove(context, reserve)
-                        .map(move -> changes.takeOffer(context, move, reserve.party()))
-                        .orElseGet(() -> reservations.reserve(context, reserve));
-            case LibraryCommand.CheckIn checkIn -> reservations.checkIn(context, checkIn);
-            case LibraryCommand.Cancel cancel -> reservations.cancel(context, cancel);
-            case LibraryCommand.ChangeEnd change -> changes.changeEnd(context, change);
-            case LibraryCommand.Move move -> changes.move(context, move);
-            case LibraryCommand.ReportProblem report -> problems.report(context, report);
-            case LibraryCommand.EndSeatReport end -> problems.endReport(context, end);
+                OfferChecks.tryConvertToMove(context, reserve)
+                        .map(move -> changeRules.acceptOffer(context, move, reserve.party()))
+                        .orElseGet(() -> reservationRules.reserve(context, reserve));
+            case LibraryCommand.CheckIn checkIn -> reservationRules.checkIn(context, checkIn);
+            case LibraryCommand.Cancel cancel -> reservationRules.cancel(context, cancel);
+            case LibraryCommand.ChangeEnd change -> changeRules.changeEnd(context, change);
+            case LibraryCommand.Move move -> changeRules.move(context, move);
+            case LibraryCommand.ReportProblem report -> seatProblemRules.report(context, report);
+            case LibraryCommand.EndSeatReport end -> seatProblemRules.endReport(context, end);
             case LibraryCommand.Undo undo -> undoRules.undo(context, undo);
-            case LibraryCommand.ReserveSeveral several -> reservations.reserveSeveral(context, several);
-            case LibraryCommand.ReserveAny any -> anySeat.reserve(context, any);
-            case LibraryCommand.JoinWaitlist join -> waitlist.join(context, join);
-            case LibraryCommand.LeaveWaitlist leave -> waitlist.leave(context, leave);
-            case LibraryCommand.Notify notify -> waitlist.notify(context, notify);
-            case LibraryCommand.Operation operation -> catalogue.recordOperation(context, operation);
-            case LibraryCommand.Tick tick -> ticks.tick(context);
-            case LibraryCommand.SetRetention retention -> history.setRetention(context, retention);
-            case LibraryCommand.DropHistory drop -> history.dropExpired(context);
-            case LibraryCommand.SitDown sitDown -> stays.sitDown(context, sitDown);
-            case LibraryCommand.StepAway away -> stays.startBreak(context, away);
-            case LibraryCommand.End end -> stays.checkOut(context, end);
-            case LibraryCommand.ChangeSeat change -> seatChanges.changeSeat(context, change);
+            case LibraryCommand.ReserveSeveral several -> reservationRules.reserveSeveral(context, several);
+            case LibraryCommand.ReserveAny any -> anySeatRules.reserve(context, any);
+            case LibraryCommand.JoinWaitlist join -> waitlistRules.join(context, join);
+            case LibraryCommand.LeaveWaitlist leave -> waitlistRules.leave(context, leave);
+            case LibraryCommand.Notify notify -> waitlistRules.notify(context, notify);
+            case LibraryCommand.Operation operation -> catalogueRules.recordOperation(context, operation);
+            case LibraryCommand.Tick tick -> tickRules.tick(context);
+            case LibraryCommand.SetRetention retention -> historyRules.setRetention(context, retention);
+            case LibraryCommand.DropHistory drop -> historyRules.dropExpired(context);
+            case LibraryCommand.SitDown sitDown -> attendanceRules.sitDown(context, sitDown);
+            case LibraryCommand.StepAway stepAway -> attendanceRules.startBreak(context, stepAway);
+            case LibraryCommand.End end -> attendanceRules.checkOut(context, end);
+            case LibraryCommand.ChangeSeat change -> seatChangeRules.changeSeat(context, change);
             case LibraryCommand.SetPassword password -> CredentialRules.setPassword(context, password);
             case LibraryCommand.SetBookingRules rules -> BookingRuleChecks.setRules(context, rules);
-            case LibraryCommand.EraseUser erase -> erasure.erase(context, erase);
-            case LibraryCommand.LinkPerson link -> accountLinks.link(context, link);
+            case LibraryCommand.EraseUser erase -> erasureRules.erase(context, erase);
+            case LibraryCommand.LinkPerson link -> accountLinkRules.link(context, link);
 
-            case LibraryCommand.SignOut out -> UserRules.signOut(context, out);
+            case LibraryCommand.SignOut signOut -> UserRules.signOut(context, signOut);
             case LibraryCommand.SetCode code -> CredentialRules.setCode(context, code);
-            case LibraryCommand.ImportUsers users -> imports.importUsers(context, users);
-            case LibraryCommand.ImportSeats seats -> imports.importSeats(context, seats);
+            case LibraryCommand.ImportUsers users -> importRules.importUsers(context, users);
+            case LibraryCommand.ImportSeats seats -> importRules.importSeats(context, seats);
             case LibraryCommand.ChangeUser change -> UserRules.change(context, change);
-            case LibraryCommand.SetOpeningHours hours -> OpeningHoursRules.set(context, hours);
+            case LibraryCommand.SetOpeningHours hours -> OpeningHoursRules.setHours(context, hours);
             case LibraryCommand.SetTexts set -> CustomTextRules.set(context, set);
             case LibraryCommand.SetPicture set -> PictureRules.set(context, set);
             case LibraryCommand.ChangePlace change -> PlaceRules.change(context, change);
-            case LibraryCommand.RenewTimeZone renew -> OpeningHoursRules.renewTimeZone(context, renew);
+            case LibraryCommand.RenewTimeZone renew -> OpeningHoursRules.updateZoneOffsets(context, renew);
             case LibraryCommand.FeatureCommand feature -> decide(context, feature);
-            case LibraryCommand.SetTimeBack back -> TimeRules.setBack(context, back);
+            case LibraryCommand.SetTimeBack setTimeBack -> TimeRules.setBack(context, setTimeBack);
             case LibraryCommand.RaiseLevel raise -> LevelRules.raise(context, raise);
         };
     }
 
     private Decision decide(RuleContext context, LibraryCommand.FeatureCommand command) {
         return switch (command) {
-            case LibraryCommand.MessageSettingsCommand own -> UserRules.decide(context, own);
-            case NameRetentionCommand old -> nameRetention.decide(context, old);
+            case LibraryCommand.MessageSettingsCommand settingsCommand -> UserRules.decide(context, settingsCommand);
+            case NameRetentionCommand retentionCommand -> retentionRules.decide(context, retentionCommand);
             case MessagingCommand messages -> MessageRules.decide(context, messages);
-            case PresenceCommand present -> presence.decide(context, present);
-            case PartyCommand party -> parties.decide(context, party);
-            case ImportReservations list -> reservationImport.decide(context, list);
+            case PresenceCommand presenceCommand -> presenceRules.decide(context, presenceCommand);
+            case PartyCommand party -> partyRules.decide(context, party);
+            case ImportReservations importCommand -> reservationImport.decide(context, importCommand);
             case PrivacyCommand privacy -> PrivacyRules.decide(context, privacy);
             case CredentialCommand.IssueKey key -> CredentialRules.issueKey(context, key);
             case CredentialCommand.AddSecondFactor add -> SecondFactorRules.add(context, add);
-            case CredentialCommand.UseSecondFactor use -> SecondFactorRules.use(context, use);
+            case CredentialCommand.UseSecondFactor use -> SecondFactorRules.checkCode(context, use);
             case CredentialCommand.RemoveSecondFactor(UserId user) -> SecondFactorRules.remove(context, user);
             case AccountCommand accounts -> AccountExpiryRules.decide(context, accounts);
-            case LoanCommand loan -> loans.decide(context, loan);
-            case AllocationCommand allocation -> allocations.decide(context, allocation);
+            case LoanCommand loan -> loanRules.decide(context, loan);
+            case AllocationCommand allocation -> allocationRules.decide(context, allocation);
             case DrawCommand.EnterDraw enter -> DrawEntryRules.enter(context, enter);
             case DrawCommand.LeaveDraw leave -> DrawEntryRules.leave(context, leave);
             case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // handled in apply()

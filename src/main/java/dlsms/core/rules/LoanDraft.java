@@ -34,7 +34,7 @@ final class LoanDraft {
     private static final int PAST_PERIODS_MAX = 50;
 
     private final RuleContext context;
-    private final LoanBook book;
+    private final LoanBook loanBook;
     private final List<LibraryEvent> events = new ArrayList<>();
     private final SortedMap<Integer, Loan> loans = new TreeMap<>();
     private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
@@ -42,11 +42,11 @@ final class LoanDraft {
     private final SortedMap<Integer, LoanPlace> newPlaces = new TreeMap<>();
     private final SortedSet<Integer> withdrawnLoans = new TreeSet<>();
     private final SortedSet<Integer> changedPlaces = new TreeSet<>();
-    private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // places that broke or were repaired
+    private final SortedMap<Integer, Boolean> outOfOrderByPlace = new TreeMap<>(); // places that broke or were repaired
 
     LoanDraft(RuleContext context) {
         this.context = context;
-        this.book = context.state().loans();
+        this.loanBook = context.state().loans();
     }
 
     RuleContext context() {
@@ -58,23 +58,23 @@ final class LoanDraft {
     }
 
     /** Returns the loan records as they were before this log entry. */
-    LoanBook book() {
-        return book;
+    LoanBook loanBook() {
+        return loanBook;
     }
 
     Loan loan(int number) {
         return Optional.ofNullable(loans.get(number))
-                .or(() -> book.loan(number))
+                .or(() -> loanBook.loan(number))
                 .orElseThrow();
     }
 
     Allocation allocation(int number) {
         return Optional.ofNullable(allocations.get(number))
-                .or(() -> book.allocation(number))
+                .or(() -> loanBook.allocation(number))
                 .orElseThrow();
     }
 
-    Application current(Application known) {
+    Application currentVersion(Application known) {
         return applications.getOrDefault(known.number(), known);
     }
 
@@ -83,7 +83,7 @@ final class LoanDraft {
         return track(record);
     }
 
-    <R extends LoanRecord> R change(Cause cause, R before, R after) {
+    <R extends LoanRecord> R update(Cause cause, R before, R after) {
         events.add(LibraryEvent.Changed.updated(cause, before, after));
         return track(after);
     }
@@ -108,7 +108,7 @@ final class LoanDraft {
 
     Stream<Loan> loansAt(int place) {
         return Stream.concat(
-                book.loansAt(place)
+                loanBook.loansAt(place)
                         .filter(loan -> !loans.containsKey(loan.number()) && !withdrawnLoans.contains(loan.number())),
                 loans.values().stream().filter(loan -> loan.place() == place));
     }
@@ -122,7 +122,7 @@ final class LoanDraft {
             case Allocation allocation -> allocations.put(allocation.number(), allocation);
             case Application application -> applications.put(application.number(), application);
             case LoanPlace place -> {
-                outOfOrder.put(place.number(), place.outOfOrder());
+                outOfOrderByPlace.put(place.number(), place.outOfOrder());
                 markPlaceChanged(place.number());
             }
         }
@@ -136,12 +136,12 @@ final class LoanDraft {
 
     /** Returns the periods in which loans and allocations hold the place. */
     Stream<Slot> committedPeriods(int place) {
-        Stream<Allocation> drawn = Stream.concat(
-                book.recentAllocations().filter(each -> !allocations.containsKey(each.number())),
+        Stream<Allocation> currentAllocations = Stream.concat(
+                loanBook.unarchivedAllocations().filter(each -> !allocations.containsKey(each.number())),
                 allocations.values().stream());
         return Stream.concat(
                 loansAt(place).flatMap(loan -> loan.heldPeriod().stream()),
-                drawn.filter(each -> each.holdsPlace(place, now())).map(Allocation::period));
+                currentAllocations.filter(each -> each.holdsPlace(place, now())).map(Allocation::period));
     }
 
     /** Returns why the place can't be lent for the rest of the slot. Seat reservations are ignored. */
@@ -149,7 +149,7 @@ final class LoanDraft {
         if (place.outOfOrder() || seat(place).filter(Seat::maintenance).isPresent()) {
             return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
         }
-        return committedPeriods(place.number()).anyMatch(context.remainder(slot)::overlaps)
+        return committedPeriods(place.number()).anyMatch(context.remainingSlot(slot)::overlaps)
                 ? Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.displayName()))
                 : Optional.empty();
     }
@@ -160,7 +160,7 @@ final class LoanDraft {
                 .or(() -> seat(place)
                         .filter(seat -> new Displacement(context)
                                         .addSeatChange(seat, seat.withLentPeriods(List.of(slot)))
-                                        .count()
+                                        .affectedCount()
                                 > 0)
                         .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.displayName())));
     }
@@ -176,36 +176,36 @@ final class LoanDraft {
 
     /** Returns the events of changes that can't affect reservations. */
     List<LibraryEvent> events() {
-        return withSeatEvents(changedSeats());
+        return withSeatEvents(seatChangeEvents());
     }
 
     /** Returns the decision of a command that may shorten or cancel reservations. */
     Decision toDecision(LoanRecord record, boolean cancelReservations, Policy policy) {
-        List<LibraryEvent.Changed> seats = changedSeats();
-        var affected = new Displacement(context);
-        seats.forEach(each -> affected.addSeatChange((Seat) each.before().orElseThrow(), (Seat) each.record()));
-        if (affected.count() > 0 && !cancelReservations) {
-            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
+        List<LibraryEvent.Changed> seats = seatChangeEvents();
+        var displacement = new Displacement(context);
+        seats.forEach(each -> displacement.addSeatChange((Seat) each.before().orElseThrow(), (Seat) each.record()));
+        if (displacement.affectedCount() > 0 && !cancelReservations) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(displacement.affectedCount()));
         }
-        if (affected.count() > policy.duePerTickMax()) {
+        if (displacement.affectedCount() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
-        events.addAll(affected.events());
+        events.addAll(displacement.createEvents());
         return new Decision(new Outcome.Changed(record), withSeatEvents(seats));
     }
 
     private List<LibraryEvent> withSeatEvents(List<LibraryEvent.Changed> seats) {
-        List<LibraryEvent> all = new ArrayList<>(events);
+        List<LibraryEvent> allEvents = new ArrayList<>(events);
         for (LibraryEvent.Changed seat : seats) {
-            all.add(seat);
-            all.addAll(SeatChangeRules.withdrawOffers(context, (Seat) seat.record()));
+            allEvents.add(seat);
+            allEvents.addAll(SeatChangeRules.withdrawOffers(context, (Seat) seat.record()));
         }
-        return List.copyOf(all);
+        return List.copyOf(allEvents);
     }
 
-    private List<LibraryEvent.Changed> changedSeats() {
+    private List<LibraryEvent.Changed> seatChangeEvents() {
         return changedPlaces.stream()
-                .flatMap(place -> book
+                .flatMap(place -> loanBook
                         .place(place)
                         .or(() -> Optional.ofNullable(newPlaces.get(place)))
                         .flatMap(this::seat)
@@ -218,12 +218,12 @@ final class LoanDraft {
     /** A seat is in maintenance while its place is out of order, so that nobody reserves a broken desk. */
     private LibraryEvent.Changed seatChange(Seat seat, int place) {
         Seat after = seat.withLentPeriods(lentPeriods(seat, place));
-        return outOfOrder.containsKey(place)
+        return outOfOrderByPlace.containsKey(place)
                 ? LibraryEvent.Changed.updated(
                         Cause.SEAT_CHANGED,
                         seat,
                         SeatChange.builder()
-                                .maintenance(outOfOrder.get(place))
+                                .maintenance(outOfOrderByPlace.get(place))
                                 .build()
                                 .applyTo(after))
                 : LibraryEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
@@ -234,17 +234,19 @@ final class LoanDraft {
      */
     private List<Slot> lentPeriods(Seat seat, int place) {
         var future = new Slot(now(), Instant.MAX);
-        List<Slot> joined = new ArrayList<>();
+        List<Slot> mergedPeriods = new ArrayList<>();
         Stream.concat(
                         seat.details().lent().stream().flatMap(slot -> slot.without(future)),
                         committedPeriods(place).filter(future::overlaps).map(future::intersection))
                 .sorted(Slot.ORDER)
                 .forEach(slot -> {
-                    boolean continues = !joined.isEmpty()
-                            && !slot.start().isAfter(joined.getLast().end());
-                    joined.add(continues ? joined.removeLast().union(slot) : slot);
+                    boolean touchesPrevious = !mergedPeriods.isEmpty()
+                            && !slot.start().isAfter(mergedPeriods.getLast().end());
+                    mergedPeriods.add(
+                            touchesPrevious ? mergedPeriods.removeLast().union(slot) : slot);
                 });
-        int past = (int) joined.stream().filter(slot -> !future.overlaps(slot)).count();
-        return joined.subList(Math.max(0, past - PAST_PERIODS_MAX), joined.size());
+        int pastCount = (int)
+                mergedPeriods.stream().filter(slot -> !future.overlaps(slot)).count();
+        return mergedPeriods.subList(Math.max(0, pastCount - PAST_PERIODS_MAX), mergedPeriods.size());
     }
 }

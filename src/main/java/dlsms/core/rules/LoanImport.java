@@ -28,8 +28,8 @@ final class LoanImport {
     private final LoanBook book;
     private final SortedSet<String> placeKeys = new TreeSet<>(); // filled when the first place is added
     private final SortedSet<Integer> changedPlaces = new TreeSet<>();
-    private int placesAdded;
-    private int loansAdded;
+    private int addedPlaceCount;
+    private int addedLoanCount;
 
     LoanImport(RuleContext context, Policy policy) {
         this.context = context;
@@ -39,42 +39,42 @@ final class LoanImport {
 
     Decision decide(ImportLoans command) {
         List<LibraryEvent> events = new ArrayList<>();
-        for (int at = 0; at < command.items().size(); at++) {
-            ImportLoans.Item item = command.items().get(at);
+        for (int i = 0; i < command.items().size(); i++) {
+            ImportLoans.Item item = command.items().get(i);
             var draft = new LoanDraft(context);
-            Decision decision = item.place().number() == 0 ? add(draft, item) : change(draft, item);
+            Decision decision = item.place().number() == 0 ? addPlace(draft, item) : updatePlace(draft, item);
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
-                return Decision.of(rejected.withItem(at + 1));
+                return Decision.of(rejected.withItem(i + 1));
             }
             events.addAll(decision.events());
         }
-        return new Decision(new Outcome.Imported(placesAdded, changedPlaces.size()), List.copyOf(events));
+        return new Decision(new Outcome.Imported(addedPlaceCount, changedPlaces.size()), List.copyOf(events));
     }
 
-    private Decision add(LoanDraft draft, ImportLoans.Item item) {
-        LoanPlace wanted = item.place();
-        if (!context.state().places().hasBranch(wanted.branch())) {
+    private Decision addPlace(LoanDraft draft, ImportLoans.Item item) {
+        LoanPlace newPlace = item.place();
+        if (!context.state().places().hasBranch(newPlace.branch())) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
-        if (wanted.seat().isPresent()
-                && wanted.seat().flatMap(context.state()::seat).isEmpty()) {
+        if (newPlace.seat().isPresent()
+                && newPlace.seat().flatMap(context.state()::seat).isEmpty()) {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
         if (placeKeys.isEmpty()) {
-            book.places().forEach(place -> placeKeys.add(LoanPlaceRules.key(place)));
+            book.places().forEach(place -> placeKeys.add(LoanPlaceRules.uniqueKey(place)));
         }
-        if (!placeKeys.add(LoanPlaceRules.key(wanted))) {
+        if (!placeKeys.add(LoanPlaceRules.uniqueKey(newPlace))) {
             return Decision.of(Refusal.PLACE_IN_USE.rejected());
         }
-        if (book.places().size() + placesAdded >= LoanLimits.LOAN_PLACES_MAX) {
+        if (book.places().size() + addedPlaceCount >= LoanLimits.LOAN_PLACES_MAX) {
             return Decision.of(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX));
         }
-        int number = LoanBook.nextNumber(book.places()) + placesAdded;
-        placesAdded += 1;
-        return setLoans(draft, draft.addPlace(wanted.withNumber(number)), item);
+        int number = LoanBook.nextNumber(book.places()) + addedPlaceCount;
+        addedPlaceCount += 1;
+        return setLoans(draft, draft.addPlace(newPlace.withNumber(number)), item);
     }
 
-    private Decision change(LoanDraft draft, ImportLoans.Item item) {
+    private Decision updatePlace(LoanDraft draft, ImportLoans.Item item) {
         LoanPlace after = item.place();
         Optional<LoanPlace> before = book.place(after.number())
                 .filter(place -> place.withKind(after.kind())
@@ -84,7 +84,7 @@ final class LoanImport {
             return Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected());
         }
         if (!before.get().equals(after)) {
-            if (book.recentAllocations().anyMatch(each -> each.terms().hasPlace(after.number()))) {
+            if (book.unarchivedAllocations().anyMatch(each -> each.terms().hasPlace(after.number()))) {
                 return Decision.of(Refusal.PLACE_IN_USE.rejected());
             }
             if (after.seat()
@@ -93,23 +93,25 @@ final class LoanImport {
                     .isPresent()) {
                 return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
             }
-            draft.change(Cause.LOAN_PLACE_CHANGED, before.get(), after);
+            draft.update(Cause.LOAN_PLACE_CHANGED, before.get(), after);
         }
         return setLoans(draft, after, item);
     }
 
     private Decision setLoans(LoanDraft draft, LoanPlace place, ImportLoans.Item item) {
-        SortedMap<Integer, Loan> changeable = new TreeMap<>();
-        book.loansAt(place.number()).filter(Loan::canBeReimported).forEach(loan -> changeable.put(loan.number(), loan));
+        SortedMap<Integer, Loan> reimportableLoans = new TreeMap<>();
+        book.loansAt(place.number())
+                .filter(Loan::canBeReimported)
+                .forEach(loan -> reimportableLoans.put(loan.number(), loan));
         for (int number : item.removed()) {
-            if (!changeable.containsKey(number)) {
+            if (!reimportableLoans.containsKey(number)) {
                 return Decision.of(Refusal.LOAN_UNKNOWN.rejected());
             }
-            draft.withdraw(changeable.remove(number));
+            draft.withdraw(reimportableLoans.remove(number));
         }
-        List<Loan> stored = new ArrayList<>();
+        List<Loan> storedLoans = new ArrayList<>();
         for (ImportLoans.Row row : item.loans()) {
-            Optional<Loan> before = Optional.ofNullable(changeable.remove(row.loan()))
+            Optional<Loan> before = Optional.ofNullable(reimportableLoans.remove(row.loan()))
                     .filter(loan -> loan.user().equals(row.user()));
             if (row.loan() != 0 && before.isEmpty()) {
                 return Decision.of(Refusal.LOAN_UNKNOWN.rejected());
@@ -120,40 +122,41 @@ final class LoanImport {
                     .isEmpty()) {
                 return Decision.of(Refusal.USER_UNKNOWN.rejected());
             }
-            stored.add(store(draft, place, row, before));
+            storedLoans.add(storeLoan(draft, place, row, before));
         }
-        return checkConflicts(draft, place, stored)
+        return checkConflicts(draft, place, storedLoans)
                 .map(Decision::of)
                 .orElseGet(() -> draft.toDecision(place, false, policy));
     }
 
-    private Loan store(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {
-        Slot slot = LoanRules.slot(context, place.branch(), row.days());
+    private Loan storeLoan(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {
+        Slot slot = LoanRules.toSlot(context, place.branch(), row.days());
         var term = new Loan.Term(row.days(), slot, row.extensionDays(), false, Optional.empty());
         LoanKey key = before.map(Loan::key)
                 .filter(old -> ImportLoans.Key.of(old).equals(row.key()))
                 .map(old -> slot.end().isAfter(draft.now()) ? old.withoutReminders() : old)
                 .or(() -> row.key()
-                        .map(given ->
-                                new LoanKey(LoanKey.State.OUT, given.name(), given.isCode(), draft.now(), List.of())))
+                        .map(importedKey -> new LoanKey(
+                                LoanKey.State.OUT, importedKey.name(), importedKey.isCode(), draft.now(), List.of())))
                 .orElse(LoanKey.NONE);
-        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(book.loans()) + loansAdded);
-        var after = new Loan(number, place.number(), row.user(), 0, term, key, LoanRules.isShort(draft, slot));
+        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(book.loans()) + addedLoanCount);
+        var after =
+                new Loan(number, place.number(), row.user(), 0, term, key, LoanRules.needsNoExpiryNotice(draft, slot));
         if (before.isPresent()) {
-            return draft.change(Cause.LOAN_IMPORTED, before.get(), after);
+            return draft.update(Cause.LOAN_IMPORTED, before.get(), after);
         }
-        loansAdded += 1;
+        addedLoanCount += 1;
         return draft.add(Cause.LOAN_IMPORTED, after);
     }
 
     /** Checks the place after all of its changes, so that their order doesn't matter. */
-    private Optional<Outcome.Rejected> checkConflicts(LoanDraft draft, LoanPlace place, List<Loan> stored) {
+    private Optional<Outcome.Rejected> checkConflicts(LoanDraft draft, LoanPlace place, List<Loan> storedLoans) {
         if (place.outOfOrder() && draft.loansAt(place.number()).anyMatch(loan -> !loan.isOver(draft.now()))) {
             return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
         }
-        if (stored.stream()
+        if (storedLoans.stream()
                 .filter(loan -> !loan.isOver(draft.now()))
-                .map(loan -> context.remainder(loan.term().slot()))
+                .map(loan -> context.remainingSlot(loan.term().slot()))
                 .anyMatch(rest -> draft.committedPeriods(place.number())
                                 .filter(rest::overlaps)
                                 .count()
@@ -163,7 +166,7 @@ final class LoanImport {
         if (draft.loansAt(place.number()).filter(loan -> loan.key().isOut()).count() > 1) {
             return Optional.of(Refusal.KEY_STILL_OUT.rejected());
         }
-        return book.loans().size() + loansAdded > LoanLimits.LOANS_MAX
+        return book.loans().size() + addedLoanCount > LoanLimits.LOANS_MAX
                 ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
                 : Optional.empty();
     }

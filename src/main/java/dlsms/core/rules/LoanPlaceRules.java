@@ -53,9 +53,9 @@ final class LoanPlaceRules {
                 .filter(place -> place.branch().equals(branch))
                 .map(LoanPlace::area)
                 .distinct()
-                .filter(known -> TypedText.areEquivalent(known, command.area()))
+                .filter(existing -> TypedText.areEquivalent(existing, command.area()))
                 .findFirst()
-                .orElseGet(() -> context.area(command.area()));
+                .orElseGet(() -> context.resolveAreaName(command.area()));
         return Stream.concat(
                         command.labels().stream()
                                 .map(label ->
@@ -72,13 +72,13 @@ final class LoanPlaceRules {
                 .toList();
     }
 
-    private static Decision add(RuleContext context, List<LoanPlace> wanted) {
+    private static Decision add(RuleContext context, List<LoanPlace> newPlaces) {
         LoanBook book = context.state().loans();
-        SortedSet<String> known =
-                book.places().stream().map(LoanPlaceRules::key).collect(Collectors.toCollection(TreeSet::new));
+        SortedSet<String> existing =
+                book.places().stream().map(LoanPlaceRules::uniqueKey).collect(Collectors.toCollection(TreeSet::new));
         List<LibraryEvent> events = new ArrayList<>();
-        for (LoanPlace place : wanted) {
-            if (known.add(key(place))) {
+        for (LoanPlace place : newPlaces) {
+            if (existing.add(uniqueKey(place))) {
                 int number = LoanBook.nextNumber(book.places()) + events.size();
                 events.add(LibraryEvent.Changed.added(
                         Cause.LOAN_PLACE_ADDED,
@@ -97,10 +97,11 @@ final class LoanPlaceRules {
                 : new Decision(new Outcome.Imported(events.size(), 0), List.copyOf(events));
     }
 
-    static String key(LoanPlace place) {
+    static String uniqueKey(LoanPlace place) {
         return place.seat()
                 .map(SeatId::toString)
-                .orElseGet(() -> String.join("\n", place.branch(), place.area(), TypedText.key(place.label())));
+                .orElseGet(
+                        () -> String.join("\n", place.branch(), place.area(), TypedText.comparisonKey(place.label())));
     }
 
     static Decision setOutOfOrder(LoanDraft draft, LoanPlace before, boolean outOfOrder, Policy policy) {
@@ -117,24 +118,24 @@ final class LoanPlaceRules {
                         .isPresent()) {
             return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
-        LoanPlace place = draft.change(Cause.LOAN_PLACE_CHANGED, before, before.withOutOfOrder(outOfOrder));
-        List<Allocation> affected = draft.book()
-                .recentAllocations()
+        LoanPlace place = draft.update(Cause.LOAN_PLACE_CHANGED, before, before.withOutOfOrder(outOfOrder));
+        List<Allocation> affectedAllocations = draft.loanBook()
+                .unarchivedAllocations()
                 .filter(each -> outOfOrder
                         ? each.holdsPlace(place.number(), draft.now())
                         : rejoinsAllocation(draft, each, place))
                 .toList();
-        if (affected.stream().anyMatch(each -> each.changes().size() >= LoanLimits.PLACE_CHANGES_MAX)) {
+        if (affectedAllocations.stream().anyMatch(each -> each.changes().size() >= LoanLimits.PLACE_CHANGES_MAX)) {
             return Decision.of(Refusal.limitReached("placeChangesMax", LoanLimits.PLACE_CHANGES_MAX));
         }
         Kind kind = outOfOrder ? Kind.OUT_OF_ORDER : Kind.PUT_BACK;
-        affected.forEach(
+        affectedAllocations.forEach(
                 allocation -> new AllocationQueue(draft, allocation.number()).changePlace(kind, place.number()));
         if (outOfOrder) {
             // changePlace has already ended the loans of running allocations. End the remaining ones: loans made
             // directly by staff, and loans from cancelled allocations.
             String reason = draft.context().actor().reason();
-            draft.book()
+            draft.loanBook()
                     .loansAt(place.number())
                     .forEach(loan -> LoanRules.endAndReassign(
                             draft, draft.loan(loan.number()), Application.Why.REMOVED, reason));
@@ -152,9 +153,9 @@ final class LoanPlaceRules {
     }
 
     static Decision remove(LoanDraft draft, LoanPlace place) {
-        if (draft.book().loansAt(place.number()).findAny().isPresent()
-                || draft.book()
-                        .recentAllocations()
+        if (draft.loanBook().loansAt(place.number()).findAny().isPresent()
+                || draft.loanBook()
+                        .unarchivedAllocations()
                         .anyMatch(each -> each.terms().hasPlace(place.number()))) {
             return Decision.of(Refusal.PLACE_IN_USE.rejected());
         }

@@ -42,19 +42,19 @@ final class LoanRules {
         var draft = new LoanDraft(context);
         return switch (command) {
             case LoanCommand.AddLoanPlaces add -> LoanPlaceRules.add(context, add);
-            case ImportLoans list -> new LoanImport(context, policy).decide(list);
+            case ImportLoans importCommand -> new LoanImport(context, policy).decide(importCommand);
             case LoanCommand.SetOutOfOrder set ->
                 withPlace(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder(), policy));
             case LoanCommand.RemoveLoanPlace remove ->
                 withPlace(draft, remove, place -> LoanPlaceRules.remove(draft, place));
             case LoanCommand.Lend lend -> withPlace(draft, lend, place -> lend(draft, place, lend));
-            case LoanCommand.HandOver key -> withLoan(draft, key, loan -> handOver(draft, loan, key));
+            case LoanCommand.HandOver key -> withLoan(draft, key, loan -> handOverKey(draft, loan, key));
             case LoanCommand.TakeBack key ->
                 withLoan(
                         draft,
                         key,
                         loan -> loan.key().isOut()
-                                ? draft.toDecision(takeBack(draft, loan, key.lost()))
+                                ? draft.toDecision(takeBackKey(draft, loan, key.lost()))
                                 : Decision.of(Refusal.NO_KEY_OUT.rejected()));
             case LoanCommand.Remind remind -> withLoan(draft, remind, loan -> remind(draft, loan));
             case LoanCommand.ExtendLoan extend -> withLoan(draft, extend, loan -> extend(draft, loan, extend.last()));
@@ -64,14 +64,14 @@ final class LoanRules {
 
     private static Decision withPlace(
             LoanDraft draft, LoanCommand.PlaceScoped command, Function<LoanPlace, Decision> decide) {
-        return draft.book()
+        return draft.loanBook()
                 .place(command.place())
                 .map(decide)
                 .orElseGet(() -> Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected()));
     }
 
     private static Decision withLoan(LoanDraft draft, LoanCommand.LoanScoped command, Function<Loan, Decision> decide) {
-        return draft.book()
+        return draft.loanBook()
                 .loan(command.loan())
                 .map(loan -> draft.context().actor().mayActFor(loan.user())
                         ? decide.apply(loan)
@@ -87,7 +87,7 @@ final class LoanRules {
                 .isEmpty()) {
             return Decision.of(Refusal.USER_UNKNOWN.rejected());
         }
-        Slot slot = slot(draft.context(), place.branch(), command.days());
+        Slot slot = toSlot(draft.context(), place.branch(), command.days());
         if (!slot.end().isAfter(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
@@ -100,7 +100,7 @@ final class LoanRules {
     }
 
     /** Converts a range of days to a slot in the branch's time zone. */
-    static Slot slot(RuleContext context, String branch, RuleTerms.Days days) {
+    static Slot toSlot(RuleContext context, String branch, RuleTerms.Days days) {
         Calendar calendar = calendar(context, branch);
         return new Slot(
                 calendar.startOfDay(days.first()),
@@ -112,55 +112,61 @@ final class LoanRules {
     }
 
     static Optional<Outcome.Rejected> checkCapacity(LoanDraft draft) {
-        return draft.book().loans().size() >= LoanLimits.LOANS_MAX
+        return draft.loanBook().loans().size() >= LoanLimits.LOANS_MAX
                 ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
                 : Optional.empty();
     }
 
     /** Adds a loan. A log entry may call this only once. */
     static Loan addLoan(LoanDraft draft, int place, UserId user, int allocation, Loan.Term term) {
-        int number = LoanBook.nextNumber(draft.book().loans());
+        int number = LoanBook.nextNumber(draft.loanBook().loans());
         return draft.add(
                 Cause.LOAN_MADE,
-                new Loan(number, place, user, allocation, term, LoanKey.NONE, isShort(draft, term.slot())));
+                new Loan(number, place, user, allocation, term, LoanKey.NONE, needsNoExpiryNotice(draft, term.slot())));
     }
 
     /** Returns whether the loan is so short that its holder needs no reminder of the end. */
-    static boolean isShort(LoanDraft draft, Slot slot) {
-        return draft.context().remainder(slot).length().compareTo(LoanLimits.EXPIRY_NOTICE_PERIOD) <= 0;
+    static boolean needsNoExpiryNotice(LoanDraft draft, Slot slot) {
+        return draft.context().remainingSlot(slot).length().compareTo(LoanLimits.EXPIRY_NOTICE_PERIOD) <= 0;
     }
 
-    private static Decision handOver(LoanDraft draft, Loan loan, LoanCommand.HandOver command) {
+    private static Decision handOverKey(LoanDraft draft, Loan loan, LoanCommand.HandOver command) {
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        Optional<Loan> keyLoan = draft.book()
+        Optional<Loan> loanWithKey = draft.loanBook()
                 .loansAt(loan.place())
                 .filter(each -> each.key().isOut())
                 .findFirst();
         boolean alreadyHasKey = draft.context().has(Behaviour.HANDOVER_OF_KEPT_KEY)
-                && keyLoan.filter(old -> old.user().equals(loan.user()) && old.isOver(draft.now()))
+                && loanWithKey
+                        .filter(previousLoan ->
+                                previousLoan.user().equals(loan.user()) && previousLoan.isOver(draft.now()))
                         .isPresent();
-        if (keyLoan.isPresent() && !alreadyHasKey) {
+        if (loanWithKey.isPresent() && !alreadyHasKey) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
-        keyLoan.ifPresent(old -> releaseKey(draft, old));
+        loanWithKey.ifPresent(previousLoan -> releaseKey(draft, previousLoan));
         pinPlace(draft, loan);
         var key = new LoanKey(LoanKey.State.OUT, command.key(), command.isCode(), draft.now(), List.of());
-        return draft.toDecision(draft.change(Cause.KEY_GIVEN, loan, loan.with(key)));
+        return draft.toDecision(draft.update(Cause.KEY_GIVEN, loan, loan.with(key)));
     }
 
     /** Transfers the key from a loan that has ended to the holder's next loan of the same place. */
-    static void transferKey(LoanDraft draft, Loan old) {
-        Loan next = draft.loan(draft.book().successor(old).orElseThrow().number());
-        releaseKey(draft, old);
-        pinPlace(draft, next);
-        LoanKey key = old.key().withoutReminders().withState(LoanKey.State.OUT, draft.now());
-        draft.change(Cause.KEY_PASSED_ON, next, next.with(key));
+    static void transferKey(LoanDraft draft, Loan previousLoan) {
+        Loan nextLoan = draft.loan(
+                draft.loanBook().findSuccessor(previousLoan).orElseThrow().number());
+        releaseKey(draft, previousLoan);
+        pinPlace(draft, nextLoan);
+        LoanKey key = previousLoan.key().withoutReminders().withState(LoanKey.State.OUT, draft.now());
+        draft.update(Cause.KEY_PASSED_ON, nextLoan, nextLoan.with(key));
     }
 
-    private static void releaseKey(LoanDraft draft, Loan old) {
-        draft.change(Cause.KEY_PASSED_ON, old, old.with(old.key().withState(LoanKey.State.RETURNED, draft.now())));
+    private static void releaseKey(LoanDraft draft, Loan previousLoan) {
+        draft.update(
+                Cause.KEY_PASSED_ON,
+                previousLoan,
+                previousLoan.with(previousLoan.key().withState(LoanKey.State.RETURNED, draft.now())));
     }
 
     /**
@@ -169,33 +175,34 @@ final class LoanRules {
      */
     private static void pinPlace(LoanDraft draft, Loan loan) {
         var queue = new AllocationQueue(draft, loan.allocation());
-        queue.applicationFor(loan).ifPresent(queue::keepPlace);
+        queue.applicationFor(loan).ifPresent(queue::pinPlace);
     }
 
-    private static Loan takeBack(LoanDraft draft, Loan loan, boolean lost) {
-        LoanKey key = loan.key().withState(lost ? LoanKey.State.LOST : LoanKey.State.RETURNED, draft.now());
-        return draft.change(lost ? Cause.KEY_LOST : Cause.KEY_RETURNED, loan, loan.with(key));
+    private static Loan takeBackKey(LoanDraft draft, Loan loan, boolean isLost) {
+        LoanKey key = loan.key().withState(isLost ? LoanKey.State.LOST : LoanKey.State.RETURNED, draft.now());
+        return draft.update(isLost ? Cause.KEY_LOST : Cause.KEY_RETURNED, loan, loan.with(key));
     }
 
     private static Decision remind(LoanDraft draft, Loan loan) {
         if (!loan.key().mustBeReturned()) {
             return Decision.of(Refusal.NO_KEY_OUT.rejected());
         }
-        List<Instant> reminded = loan.key().reminders();
-        Instant earliest = reminded.isEmpty() ? loan.end() : reminded.getLast().plus(REMINDER_INTERVAL_MIN);
-        return draft.now().isBefore(earliest)
-                ? Decision.of(Refusal.NO_REMINDER_DUE.rejected().retryableFrom(earliest))
+        List<Instant> reminderTimes = loan.key().reminders();
+        Instant allowedFrom =
+                reminderTimes.isEmpty() ? loan.end() : reminderTimes.getLast().plus(REMINDER_INTERVAL_MIN);
+        return draft.now().isBefore(allowedFrom)
+                ? Decision.of(Refusal.NO_REMINDER_DUE.rejected().retryableFrom(allowedFrom))
                 : draft.toDecision(recordReminder(draft, loan));
     }
 
     static Loan recordReminder(LoanDraft draft, Loan loan) {
-        return draft.change(Cause.KEY_REMINDED, loan, loan.with(loan.key().remindedAt(draft.now())));
+        return draft.update(Cause.KEY_REMINDED, loan, loan.with(loan.key().withReminderAt(draft.now())));
     }
 
-    private static Decision extend(LoanDraft draft, Loan loan, Optional<LocalDate> wanted) {
+    private static Decision extend(LoanDraft draft, Loan loan, Optional<LocalDate> requestedLastDay) {
         Loan.Term term = loan.term();
-        LocalDate latest = term.lastExtensionDay();
-        LocalDate last = wanted.orElse(latest);
+        LocalDate lastAllowedDay = term.lastExtensionDay();
+        LocalDate newLastDay = requestedLastDay.orElse(lastAllowedDay);
 
         boolean isLate = draft.context().state().canExtendLate(loan, draft.now());
         if (loan.isOver(draft.now()) && !isLate) {
@@ -208,11 +215,11 @@ final class LoanRules {
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        if (!last.isAfter(term.days().last()) || last.isAfter(latest)) {
+        if (!newLastDay.isAfter(term.days().last()) || newLastDay.isAfter(lastAllowedDay)) {
             return Decision.of(Refusal.EXTENSION_TOO_LONG.rejected(term.extensionDays()));
         }
-        LoanPlace place = draft.book().place(loan.place()).orElseThrow();
-        Instant end = calendar(draft.context(), place.branch()).startOfDay(last.plusDays(1));
+        LoanPlace place = draft.loanBook().place(loan.place()).orElseThrow();
+        Instant end = calendar(draft.context(), place.branch()).startOfDay(newLastDay.plusDays(1));
         if (isLate && !end.isAfter(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
@@ -220,13 +227,13 @@ final class LoanRules {
                 .map(Decision::of)
                 .orElseGet(() -> {
                     pinPlace(draft, loan);
-                    Loan longer = loan.with(term.extendedTo(last, end))
+                    Loan extendedLoan = loan.with(term.extendedTo(newLastDay, end))
                             .with(isLate ? loan.key().withoutReminders() : loan.key());
-                    return draft.toDecision(draft.change(
+                    return draft.toDecision(draft.update(
                             Cause.LOAN_EXTENDED,
                             loan,
-                            longer.withExpiryNotified(
-                                    isShort(draft, longer.term().slot()))));
+                            extendedLoan.withExpiryNotified(needsNoExpiryNotice(
+                                    draft, extendedLoan.term().slot()))));
                 });
     }
 
@@ -244,34 +251,34 @@ final class LoanRules {
                         .isPresent()) {
             return Optional.of(Refusal.BLOCKED.rejected());
         }
-        Instant earliest = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTENSION_WINDOW);
-        return draft.now().isBefore(earliest)
+        Instant allowedFrom = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTENSION_WINDOW);
+        return draft.now().isBefore(allowedFrom)
                 ? Optional.of(Refusal.EXTENSION_TOO_EARLY
                         .rejected(LoanLimits.EXTENSION_WINDOW.toDays())
-                        .retryableFrom(earliest))
+                        .retryableFrom(allowedFrom))
                 : Optional.empty();
     }
 
     private static Decision endEarly(LoanDraft draft, Loan loan, boolean atDesk) {
         Actor actor = draft.context().actor();
-        boolean isOwn = actor.user().equals(loan.user()) && !atDesk;
+        boolean isByHolder = actor.user().equals(loan.user()) && !atDesk;
         if (atDesk && !actor.isStaff()) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
-        if (isOwn && loan.key().mustBeReturned()) {
+        if (isByHolder && loan.key().mustBeReturned()) {
             return Decision.of(Refusal.KEY_STILL_OUT.rejected());
         }
-        if (!isOwn && !atDesk && actor.reason().isBlank()) {
+        if (!isByHolder && !atDesk && actor.reason().isBlank()) {
             return Decision.of(Refusal.REASON_NEEDED.rejected());
         }
-        Loan ending = atDesk && loan.key().mustBeReturned() ? takeBack(draft, loan, false) : loan;
-        Application.Why cause = isOwn
+        Loan loanToEnd = atDesk && loan.key().mustBeReturned() ? takeBackKey(draft, loan, false) : loan;
+        Application.Why cause = isByHolder
                 ? Application.Why.GAVE_BACK
                 : atDesk ? Application.Why.GAVE_BACK_AT_DESK : Application.Why.REMOVED;
-        endAndReassign(draft, ending, cause, isOwn ? "" : actor.reason());
+        endAndReassign(draft, loanToEnd, cause, isByHolder ? "" : actor.reason());
         return draft.toDecision(draft.loan(loan.number()));
     }
 
@@ -281,7 +288,7 @@ final class LoanRules {
             end(draft, loan);
             var queue = new AllocationQueue(draft, loan.allocation());
             queue.applicationFor(loan).ifPresent(application -> {
-                queue.leave(application, cause, reason);
+                queue.removeTicket(application, cause, reason);
                 queue.runRound();
             });
         }
@@ -290,7 +297,7 @@ final class LoanRules {
     /** Ends a loan unless it is over. */
     static void end(LoanDraft draft, Loan loan) {
         if (!loan.isOver(draft.now())) {
-            draft.change(Cause.LOAN_ENDED, loan, loan.with(loan.term().endedAt(draft.now())));
+            draft.update(Cause.LOAN_ENDED, loan, loan.with(loan.term().endedAt(draft.now())));
         }
     }
 
@@ -300,17 +307,17 @@ final class LoanRules {
      */
     static List<LibraryEvent> eraseUser(RuleContext context, UserId user) {
         var draft = new LoanDraft(context);
-        draft.book()
+        draft.loanBook()
                 .applicationsOf(user)
                 .filter(each -> !each.hasLeft()
                         && context.now()
                                 .isBefore(draft.allocation(each.allocation()).end()))
                 .forEach(application -> {
                     var queue = new AllocationQueue(draft, application.allocation());
-                    queue.leave(application, Application.Why.ERASED, "");
+                    queue.removeTicket(application, Application.Why.ERASED, "");
                     queue.runRound();
                 });
-        draft.book().loansOf(user).forEach(loan -> end(draft, draft.loan(loan.number())));
+        draft.loanBook().loansOf(user).forEach(loan -> end(draft, draft.loan(loan.number())));
         return draft.events();
     }
 }

@@ -32,18 +32,18 @@ final class LoanTicks {
 
     /** Returns the events of one step of an allocation, or of one step for each of several loans. */
     static List<LibraryEvent> runDueTasks(RuleContext context, int recordsMax) {
-        List<LoanTask> due = context.state().loanTasks().stream()
+        List<LoanTask> dueTasks = context.state().loanTasks().stream()
                 .takeWhile(task -> !task.due().isAfter(context.now()))
                 .limit(recordsMax)
                 .toList();
-        if (due.isEmpty()) {
+        if (dueTasks.isEmpty()) {
             return List.of();
         }
         var ticks = new LoanTicks(context, recordsMax);
-        if (due.getFirst().kind().isForLoan()) {
-            due.stream().takeWhile(task -> task.kind().isForLoan()).forEach(ticks::perform);
+        if (dueTasks.getFirst().kind().isForLoan()) {
+            dueTasks.stream().takeWhile(task -> task.kind().isForLoan()).forEach(ticks::perform);
         } else {
-            ticks.perform(due.getFirst());
+            ticks.perform(dueTasks.getFirst());
         }
         return ticks.draft.events();
     }
@@ -51,10 +51,10 @@ final class LoanTicks {
     // Performs one step. Events that delete old records must not name their owners.
     private void perform(LoanTask task) {
         int number = task.number();
-        Applications all = draft.book().applications(number);
+        Applications applications = draft.loanBook().applications(number);
         switch (task.kind()) {
             case TELL_END ->
-                draft.change(
+                draft.update(
                         Cause.LOAN_ENDS_SOON,
                         draft.loan(number),
                         draft.loan(number).withExpiryNotified(true));
@@ -64,42 +64,49 @@ final class LoanTicks {
                 anonymize(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
             case DELETE_LOAN ->
                 draft.remove(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
-            case FREEZE -> freeze(draft.allocation(number), all);
-            case TELL_LIST -> notifyApplicants(all.withStatus(Status.APPLIED), Cause.APPLICATION_LISTED, Status.LISTED);
+            case FREEZE -> freeze(draft.allocation(number), applications);
+            case TELL_LIST ->
+                notifyApplicants(applications.withStatus(Status.APPLIED), Cause.APPLICATION_LISTED, Status.LISTED);
             case TELL_WAITING ->
                 notifyApplicants(
-                        all.withStatus(Status.APPLIED, Status.LISTED), Cause.APPLICATION_WAITS, Status.WAITING);
-            case TELL_CANCELLED -> cancel(new AllocationQueue(draft, number), all);
-            case END_OFFERS -> expireOffers(new AllocationQueue(draft, number), all);
+                        applications.withStatus(Status.APPLIED, Status.LISTED),
+                        Cause.APPLICATION_WAITS,
+                        Status.WAITING);
+            case TELL_CANCELLED -> cancel(new AllocationQueue(draft, number), applications);
+            case END_OFFERS -> expireOffers(new AllocationQueue(draft, number), applications);
             case FORGET_APPLICANTS ->
-                all.nonAnonymized()
+                applications
+                        .nonAnonymized()
                         .limit(recordsMax)
                         .forEach(each -> anonymize(Cause.APPLICATION_FORGOTTEN, each.withoutUser()));
-            case ARCHIVE -> archive(draft.allocation(number), all);
+            case ARCHIVE -> archive(draft.allocation(number), applications);
         }
     }
 
     private void anonymize(Cause cause, LoanRecord anonymized) {
-        draft.change(cause, anonymized, anonymized);
+        draft.update(cause, anonymized, anonymized);
     }
 
     /**
      * Closes the application period. Weights are based on the applicants' groups at this moment, so the time of
      * applying doesn't matter.
      */
-    private void freeze(Allocation allocation, Applications all) {
+    private void freeze(Allocation allocation, Applications applications) {
         // Don't emit these events in ticket code order: the audit log would then reveal who owns each ticket.
         if (!allocation.terms().applicants().weights().isEmpty()) {
-            var byGroup = new TreeMap<String, Integer>();
-            all.withStatus(Status.APPLIED)
-                    .forEach(each ->
-                            updateWeight(each, byGroup, allocation.terms().applicants()));
+            var weightsByGroup = new TreeMap<String, Integer>();
+            applications
+                    .withStatus(Status.APPLIED)
+                    .forEach(each -> updateWeight(
+                            each, weightsByGroup, allocation.terms().applicants()));
         }
-        List<Ticket> tickets =
-                all.all().map(each -> draft.current(each).ticket()).toList();
-        String list = FrozenTicketList.text(allocation, draft.book().placesOf(allocation), tickets);
-        var freeze = new DrawProgress.Freeze(draft.now(), Sha256.hex(list), tickets.size());
-        draft.change(
+        List<Ticket> tickets = applications
+                .all()
+                .map(each -> draft.currentVersion(each).ticket())
+                .toList();
+        String listText = FrozenTicketList.format(allocation, draft.loanBook().placesOf(allocation), tickets);
+        var freeze = new DrawProgress.Freeze(draft.now(), Sha256.hex(listText), tickets.size());
+        draft.update(
                 Cause.ALLOCATION_FROZEN,
                 allocation,
                 allocation.with(allocation.draw().withFreeze(freeze)));
@@ -108,14 +115,14 @@ final class LoanTicks {
     /**
      * Updates a ticket's weight from its applicant's current group.
      *
-     * @param byGroup a cache of the weights, because comparing group names is slow
+     * @param weightsByGroup a cache of the weights, because comparing group names is slow
      */
     private void updateWeight(
-            Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
+            Application application, Map<String, Integer> weightsByGroup, AllocationTerms.Applicants applicants) {
         String group = User.groupOf(draft.context().state().user(application.user()));
-        int weight = byGroup.computeIfAbsent(group, applicants::weightOf);
+        int weight = weightsByGroup.computeIfAbsent(group, applicants::weightOf);
         if (weight != application.ticket().weight()) {
-            draft.change(
+            draft.update(
                     Cause.APPLICATION_WEIGHED,
                     application,
                     application.with(application.ticket().withWeight(weight)));
@@ -123,27 +130,32 @@ final class LoanTicks {
     }
 
     private void notifyApplicants(Stream<Application> unnotified, Cause cause, Status status) {
-        unnotified.limit(recordsMax).forEach(each -> draft.change(cause, each, each.with(status, each.award())));
+        unnotified.limit(recordsMax).forEach(each -> draft.update(cause, each, each.with(status, each.award())));
     }
 
-    private void cancel(AllocationQueue queue, Applications all) {
-        all.withStatus(Status.OFFERED, Status.APPLIED, Status.LISTED, Status.WAITING)
+    private void cancel(AllocationQueue queue, Applications applications) {
+        applications
+                .withStatus(Status.OFFERED, Status.APPLIED, Status.LISTED, Status.WAITING)
                 .limit(recordsMax)
-                .forEach(each -> queue.leave(each, Application.Why.CANCELLED, ""));
+                .forEach(each -> queue.removeTicket(each, Application.Why.CANCELLED, ""));
     }
 
-    private void expireOffers(AllocationQueue queue, Applications all) {
-        all.withStatus(Status.OFFERED)
+    private void expireOffers(AllocationQueue queue, Applications applications) {
+        applications
+                .withStatus(Status.OFFERED)
                 .filter(each -> !each.award().answerBy().orElseThrow().isAfter(draft.now()))
-                .forEach(each -> queue.leave(each, Application.Why.LAPSED, ""));
+                .forEach(each -> queue.removeTicket(each, Application.Why.LAPSED, ""));
         queue.runRound();
     }
 
     /** Archives the allocation before removing its applications, so that no reader sees a partial list. */
-    private void archive(Allocation allocation, Applications all) {
+    private void archive(Allocation allocation, Applications applications) {
         if (!allocation.archived()) {
-            draft.change(Cause.ALLOCATION_ARCHIVED, allocation, allocation.asArchived());
+            draft.update(Cause.ALLOCATION_ARCHIVED, allocation, allocation.asArchived());
         }
-        all.all().limit(recordsMax).forEach(each -> draft.remove(Cause.APPLICATION_FORGOTTEN, each.withoutUser()));
+        applications
+                .all()
+                .limit(recordsMax)
+                .forEach(each -> draft.remove(Cause.APPLICATION_FORGOTTEN, each.withoutUser()));
     }
 }

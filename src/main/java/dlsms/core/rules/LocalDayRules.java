@@ -30,10 +30,10 @@ final class LocalDayRules {
      * and a usage limit applies.
      */
     static boolean countsElapsedTime(RuleContext context, Reservation reservation) {
-        Reservation rest = reservation.withSlot(context.remainder(reservation.slot()));
+        Reservation remainingPart = reservation.withSlot(context.remainingSlot(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
                 && (hasUsageLimit(context.rules(reservation))
-                        || context.has(Behaviour.PER_DAY_RULE_CHECKS) && hasUsageLimit(context.rules(rest)));
+                        || context.has(Behaviour.PER_DAY_RULE_CHECKS) && hasUsageLimit(context.rules(remainingPart)));
     }
 
     /** Returns whether a rule takes past use into account. */
@@ -47,11 +47,11 @@ final class LocalDayRules {
 
     static Optional<Outcome.Rejected> checkOpeningHours(BookingAttempt attempt) {
         Calendar calendar = attempt.calendar();
-        Slot slot = attempt.context().remainder(attempt.slot());
-        Instant closes = calendar.openUntil(slot.start(), slot.end());
-        return closes.isBefore(slot.end())
+        Slot slot = attempt.context().remainingSlot(attempt.slot());
+        Instant closesAt = calendar.openUntil(slot.start(), slot.end());
+        return closesAt.isBefore(slot.end())
                 ? Optional.of(Refusal.CLOSED.rejected(
-                        new Slot(closes, calendar.nextOpening(closes).orElse(slot.end()))))
+                        new Slot(closesAt, calendar.nextOpening(closesAt).orElse(slot.end()))))
                 : Optional.empty();
     }
 
@@ -60,10 +60,10 @@ final class LocalDayRules {
      * reserve a day early by starting on the day before.
      */
     static Optional<Outcome.Rejected> checkDaysAhead(BookingAttempt attempt) {
-        Instant last = attempt.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
+        Instant referenceTime = attempt.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
                 ? attempt.slot().end().minusNanos(1_000)
                 : attempt.slot().start();
-        return checkDaysAhead(attempt.context(), attempt.rules(), attempt.calendar(), last);
+        return checkDaysAhead(attempt.context(), attempt.rules(), attempt.calendar(), referenceTime);
     }
 
     /**
@@ -80,37 +80,37 @@ final class LocalDayRules {
         LocalDate day = context.has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
                 ? calendar.openingDay(moment)
                 : calendar.day(moment);
-        Instant opens = rules.releaseTime(calendar, day).orElseThrow();
-        return context.now().isBefore(opens)
-                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).retryableFrom(opens))
+        Instant opensAt = rules.releaseTime(calendar, day).orElseThrow();
+        return context.now().isBefore(opensAt)
+                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).retryableFrom(opensAt))
                 : Optional.empty();
     }
 
     static Optional<Outcome.Rejected> checkDailyQuota(BookingAttempt attempt) {
-        if (!hasDailyQuota(attempt.rules()) || attempt.isUncounted()) {
+        if (!hasDailyQuota(attempt.rules()) || attempt.isExemptFromQuotas()) {
             return Optional.empty();
         }
         LocalDate date = attempt.calendar().day(attempt.slot().start());
-        Instant begin = attempt.calendar().startOfDay(date);
-        while (begin.isBefore(attempt.slot().end())) {
+        Instant dayStart = attempt.calendar().startOfDay(date);
+        while (dayStart.isBefore(attempt.slot().end())) {
             date = date.plusDays(1);
-            var day = new Slot(begin, attempt.calendar().startOfDay(date));
-            BookingRules rules =
-                    begin.isAfter(attempt.slot().start()) && attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
-                            ? attempt.context().forSlot(day).bindingRules(attempt.seat(), attempt.user())
-                            : attempt.rules();
-            int minutesMax = rules.limit(BookingRule.DAY_MINUTES_MAX);
-            int countMax = rules.limit(BookingRule.DAY_RESERVATIONS_MAX);
-            if (totalMicros(attempt, day) > Micros.ofMinutes(minutesMax)) {
+            var day = new Slot(dayStart, attempt.calendar().startOfDay(date));
+            BookingRules rules = dayStart.isAfter(attempt.slot().start())
+                            && attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
+                    ? attempt.context().forSlot(day).enforcedRules(attempt.seat(), attempt.user())
+                    : attempt.rules();
+            int minutesMax = rules.upperLimit(BookingRule.DAY_MINUTES_MAX);
+            int countMax = rules.upperLimit(BookingRule.DAY_RESERVATIONS_MAX);
+            if (dailyUsageMicros(attempt, day) > Micros.ofMinutes(minutesMax)) {
                 return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).retryableFrom(day.end()));
             }
-            int remaining = countMax - chargedStays(attempt, day);
-            if (attempt.others().size() >= remaining
-                    && !Stays.isInterrupted(attempt)
-                    && countOtherStays(attempt, day) >= remaining) {
+            int staysAllowed = countMax - countChargedStays(attempt, day);
+            if (attempt.otherReservations().size() >= staysAllowed
+                    && !Stays.continuesInterruptedStay(attempt)
+                    && countOtherStays(attempt, day) >= staysAllowed) {
                 return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(countMax).retryableFrom(day.end()));
             }
-            begin = day.end();
+            dayStart = day.end();
         }
         return Optional.empty();
     }
@@ -120,55 +120,57 @@ final class LocalDayRules {
      * moves.
      */
     private static long countOtherStays(BookingAttempt attempt, Slot day) {
-        Stream<LiveReservation> sameDay = attempt.countedTowards(BookingRule.DAY_RESERVATIONS_MAX).stream()
-                .filter(each ->
-                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && isCounted(each, attempt.now()));
+        Stream<LiveReservation> sameDay = attempt.reservationsCountedFor(BookingRule.DAY_RESERVATIONS_MAX).stream()
+                .filter(each -> each.overlaps(Micros.of(day.start()), Micros.of(day.end()))
+                        && countsTowardsDailyQuota(each, attempt.now()));
         if (!attempt.context().has(Behaviour.LINKED_STAYS)) {
             return sameDay.filter(each -> !attempt.context()
                             .hasMovedWithinLimit(each.toReservation(), BookingRule.DAY_RESERVATIONS_MAX))
                     .count();
         }
-        int own = attempt.request().replaced().map(old -> old.stayId().value()).orElse(0);
+        int ownStayNumber =
+                attempt.request().replaced().map(old -> old.stayId().value()).orElse(0);
         return sameDay.mapToInt(LiveReservation::stayNumber)
-                .filter(stay -> stay != own)
+                .filter(stayNumber -> stayNumber != ownStayNumber)
                 .distinct()
-                .filter(stay -> !isInterrupted(attempt, stay))
+                .filter(stayNumber -> !isInterrupted(attempt, stayNumber))
                 .count();
     }
 
-    private static int chargedStays(BookingAttempt attempt, Slot day) {
-        List<QuotaCharge> charges = QuotaChargeRules.countedTowards(attempt, BookingRule.DAY_RESERVATIONS_MAX);
+    private static int countChargedStays(BookingAttempt attempt, Slot day) {
+        List<QuotaCharge> charges = QuotaChargeRules.chargesCountedFor(attempt, BookingRule.DAY_RESERVATIONS_MAX);
         return charges.isEmpty()
                 ? 0
                 : QuotaChargeRules.countStays(
                         attempt, charges.stream().filter(each -> each.slot().overlaps(day)));
     }
 
-    private static boolean isInterrupted(BookingAttempt attempt, int stay) {
-        return attempt.others().stream().anyMatch(each -> each.isInterrupted() && each.stayNumber() == stay);
+    private static boolean isInterrupted(BookingAttempt attempt, int stayNumber) {
+        return attempt.otherReservations().stream()
+                .anyMatch(each -> each.isInterrupted() && each.stayNumber() == stayNumber);
     }
 
-    private static long totalMicros(BookingAttempt attempt, Slot day) {
+    private static long dailyUsageMicros(BookingAttempt attempt, Slot day) {
         long from = Micros.of(day.start());
         long until = Micros.of(day.end());
-        long wanted = Math.max(
+        long totalMicros = Math.max(
                 0, QuotaExemptions.countedSlot(attempt).intersection(day).lengthMicros());
-        for (LiveReservation each : attempt.countedTowards(BookingRule.DAY_MINUTES_MAX)) {
-            if (each.overlaps(from, until) && isCounted(each, attempt.now())) {
-                wanted += Math.max(0, Math.min(each.end(), until) - Math.max(each.countedStart(), from));
+        for (LiveReservation each : attempt.reservationsCountedFor(BookingRule.DAY_MINUTES_MAX)) {
+            if (each.overlaps(from, until) && countsTowardsDailyQuota(each, attempt.now())) {
+                totalMicros += Math.max(0, Math.min(each.end(), until) - Math.max(each.countedStart(), from));
             }
         }
-        for (QuotaCharge each : QuotaChargeRules.countedTowards(attempt, BookingRule.DAY_MINUTES_MAX)) {
-            wanted += Math.max(0, each.slot().intersection(day).lengthMicros());
+        for (QuotaCharge each : QuotaChargeRules.chargesCountedFor(attempt, BookingRule.DAY_MINUTES_MAX)) {
+            totalMicros += Math.max(0, each.slot().intersection(day).lengthMicros());
         }
-        return wanted;
+        return totalMicros;
     }
 
     /**
      * Returns whether daily quotas count the reservation. A reservation that ended over a day ago never counts, because
      * it may have been evicted from memory.
      */
-    static boolean isCounted(LiveReservation other, Instant now) {
+    static boolean countsTowardsDailyQuota(LiveReservation other, Instant now) {
         return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 
@@ -199,7 +201,7 @@ final class LocalDayRules {
         BookingRules rules = context.rules(reservation);
         Calendar calendar = context.calendar(context.seatOf(reservation));
         LocalDate today = calendar.day(moment);
-        return rules.text(BookingRule.MEALTIMES)
+        return rules.textValue(BookingRule.MEALTIMES)
                 .map(list -> SlotRules.periodsAround(list, calendar, moment).stream())
                 .orElseGet(() -> Stream.of(new Slot(
                         toInstant(

@@ -28,18 +28,19 @@ final class MessageRules {
 
     static Decision decide(RuleContext context, MessagingCommand command) {
         return switch (command) {
-            case MessagingCommand.QueueMessages queue -> queue(context, queue);
-            case MessagingCommand.SettleMessages settle -> settle(context, settle);
+            case MessagingCommand.QueueMessages queue -> enqueue(context, queue);
+            case MessagingCommand.SettleMessages settle -> recordDeliveryResults(context, settle);
             case MessagingCommand.SetWebhook set -> setWebhook(context, set.webhook());
             case MessagingCommand.RemoveWebhook remove -> removeWebhook(context, remove.name());
         };
     }
 
-    private static Decision queue(RuleContext context, MessagingCommand.QueueMessages command) {
+    private static Decision enqueue(RuleContext context, MessagingCommand.QueueMessages command) {
         Optional<MessageProgress> progress = context.state().messages().progress();
         Optional<MessageProgress> next = command.progress()
-                .map(moved -> progress.map(known -> moved.plus(known.sent(), known.dropped()))
-                        .orElse(moved));
+                .map(newProgress -> progress.map(
+                                storedProgress -> newProgress.plus(storedProgress.sent(), storedProgress.dropped()))
+                        .orElse(newProgress));
         return command.progress().isEmpty()
                         || progress.map(MessageProgress::lastProcessed).equals(command.after())
                 ? toDecision(next, command.messages(), List.of(), updateAnnouncements(context, command.affected()))
@@ -47,61 +48,64 @@ final class MessageRules {
     }
 
     private static List<Announcement> updateAnnouncements(RuleContext context, List<Announcement.Part> parts) {
-        SortedMap<Integer, Announcement> changed = new TreeMap<>();
+        SortedMap<Integer, Announcement> changedByKey = new TreeMap<>();
         Optional<Announcement> newest =
                 context.state().messages().announcements().stream().findFirst();
         for (Announcement.Part part : parts) {
             Announcement next =
-                    newest.map(last -> nextAnnouncement(last, part)).orElseGet(() -> Announcement.of(0, part));
-            changed.put(next.key(), next);
+                    newest.map(previous -> nextAnnouncement(previous, part)).orElseGet(() -> Announcement.of(0, part));
+            changedByKey.put(next.storageKey(), next);
             newest = Optional.of(next);
         }
-        return List.copyOf(changed.values());
+        return List.copyOf(changedByKey.values());
     }
 
     /**
      * Returns the next announcement. If the previous one affected only one person, it is replaced, so that routine desk
      * work doesn't evict other announcements.
      */
-    private static Announcement nextAnnouncement(Announcement last, Announcement.Part part) {
-        return last.isContinuedBy(part)
-                ? last.with(part)
-                : Announcement.of(last.number() + (last.affectsSeveralUsers() ? 1 : 0), part);
+    private static Announcement nextAnnouncement(Announcement previous, Announcement.Part part) {
+        return previous.isContinuedBy(part)
+                ? previous.with(part)
+                : Announcement.of(previous.number() + (previous.affectsSeveralUsers() ? 1 : 0), part);
     }
 
-    private static Decision settle(RuleContext context, MessagingCommand.SettleMessages command) {
+    private static Decision recordDeliveryResults(RuleContext context, MessagingCommand.SettleMessages command) {
         MessageQueue queue = context.state().messages();
-        List<String> done = Stream.concat(command.sent().stream(), command.dropped().stream())
+        List<String> finishedIds = Stream.concat(command.sent().stream(), command.dropped().stream())
                 .filter(id -> queue.get(id).isPresent())
                 .toList();
-        List<QueuedMessage> postponed = command.postponed().stream()
-                .flatMap(each ->
-                        queue.get(each.id()).stream().map(message -> message.postponed(each.until(), each.problem())))
+        List<QueuedMessage> postponedMessages = command.postponed().stream()
+                .flatMap(each -> queue.get(each.id()).stream()
+                        .map(message -> message.withFailedAttempt(each.until(), each.problem())))
                 .toList();
-        List<QueuedMessage> sent =
+        List<QueuedMessage> sentMessages =
                 command.sent().stream().flatMap(id -> queue.get(id).stream()).toList();
         List<Announcement> announcements = queue.announcements().stream()
-                .flatMap(each -> each.afterSending(sent).stream())
+                .flatMap(each -> each.withSentMessages(sentMessages).stream())
                 .toList();
-        Optional<MessageProgress> counted = done.isEmpty()
+        Optional<MessageProgress> updatedProgress = finishedIds.isEmpty()
                 ? Optional.empty()
-                : queue.progress().map(known -> known.plus(sent.size(), done.size() - sent.size()));
-        return done.isEmpty() && postponed.isEmpty()
+                : queue.progress()
+                        .map(storedProgress ->
+                                storedProgress.plus(sentMessages.size(), finishedIds.size() - sentMessages.size()));
+        return finishedIds.isEmpty() && postponedMessages.isEmpty()
                 ? Decision.of(new Outcome.Done())
-                : toDecision(counted, postponed, done, announcements);
+                : toDecision(updatedProgress, postponedMessages, finishedIds, announcements);
     }
 
     private static Decision setWebhook(RuleContext context, Webhook webhook) {
-        List<Webhook> others = otherWebhooks(context, webhook.name());
-        if (others.size() >= Webhook.WEBHOOKS_MAX) {
+        List<Webhook> otherWebhooks = otherWebhooks(context, webhook.name());
+        if (otherWebhooks.size() >= Webhook.WEBHOOKS_MAX) {
             return Decision.of(Refusal.limitReached("webhooksMax", Webhook.WEBHOOKS_MAX));
         }
-        List<Webhook> all = Stream.concat(others.stream(), Stream.of(webhook))
+        List<Webhook> webhooks = Stream.concat(otherWebhooks.stream(), Stream.of(webhook))
                 .sorted(Comparator.comparing(Webhook::name))
                 .toList();
         return Decision.of(
                 new Outcome.Done(),
-                new LibraryEvent.MessagesChanged(Optional.empty(), List.of(), List.of(), Optional.of(all), List.of()));
+                new LibraryEvent.MessagesChanged(
+                        Optional.empty(), List.of(), List.of(), Optional.of(webhooks), List.of()));
     }
 
     private static List<Webhook> otherWebhooks(RuleContext context, String name) {
@@ -146,11 +150,11 @@ final class MessageRules {
 
     private static Decision toDecision(
             Optional<MessageProgress> progress,
-            List<QueuedMessage> put,
+            List<QueuedMessage> upsertedMessages,
             List<String> removed,
             List<Announcement> announcements) {
         return Decision.of(
                 new Outcome.Done(),
-                new LibraryEvent.MessagesChanged(progress, put, removed, Optional.empty(), announcements));
+                new LibraryEvent.MessagesChanged(progress, upsertedMessages, removed, Optional.empty(), announcements));
     }
 }

@@ -40,7 +40,7 @@ final class NoShowRules {
                         && !wasMadeTooLate(context, reservation)
                         && !reservation.party().confirmedLate()
                         && !context.seatOf(reservation)
-                                .isReported(new Slot(reservation.slot().start(), context.now()));
+                                .hasOpenReport(new Slot(reservation.slot().start(), context.now()));
         return isMissed
                 && !Stays.isExcused(context, reservation)
                 && !ProofRules.wereScreensOffline(context, reservation);
@@ -52,7 +52,7 @@ final class NoShowRules {
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
         boolean isLeftToGuests = away.party().guestLeftLast()
-                || away.isReportedEmpty() && PartyPresence.isLeftToGuests(context, away)
+                || away.isReportedEmpty() && PartyPresence.hostLeftBeforeGuests(context, away)
                 || RemovedGuests.excusesHost(context, away);
         if (isUnusable || isLeftToGuests) {
             return false;
@@ -80,16 +80,16 @@ final class NoShowRules {
     }
 
     /** Counts a no-show, if the rules limit their number. */
-    static Optional<LibraryEvent> countNoShow(RuleContext context, Reservation reservation, PartialDecision partial) {
+    static Optional<LibraryEvent> recordNoShow(RuleContext context, Reservation reservation, PartialDecision partial) {
         BookingRules rules = context.rules(reservation);
         Optional<User> user = partial.user(context.state(), reservation.user());
         if (user.isEmpty() || !rules.has(BookingRule.NO_SHOWS_MAX)) {
             return Optional.empty();
         }
-        Penalties before = user.get().details().penalties(placeOf(context, reservation));
+        Penalties before = user.get().details().penalties(penaltyScope(context, reservation));
         Instant start = reservation.slot().start();
         // Several seats that were missed together count as one no-show.
-        if (before.noShows().contains(start) || isJustSuspended(context, rules, before)) {
+        if (before.noShows().contains(start) || suspensionStartsNow(context, rules, before)) {
             return Optional.empty();
         }
         Instant cutoff = context.now()
@@ -106,7 +106,7 @@ final class NoShowRules {
      * Returns the scope in which a no-show counts, by default the whole library. If {@code pause_only_here} is enabled,
      * returns the narrower of two scopes: the one that sets that rule and the one that sets {@code no_shows_max}.
      */
-    private static Scope placeOf(RuleContext context, Reservation missed) {
+    private static Scope penaltyScope(RuleContext context, Reservation missed) {
         if (!context.rules(missed).isEnabled(BookingRule.PAUSE_ONLY_HERE)) {
             return Scope.ALL;
         }
@@ -114,7 +114,7 @@ final class NoShowRules {
                 .flatMap(
                         rule -> context
                                 .forSlot(missed.slot())
-                                .sourceScope(rule, Scope.of(context.seatOf(missed)), missed.user())
+                                .definingScope(rule, Scope.of(context.seatOf(missed)), missed.user())
                                 .stream())
                 .map(scope -> scope.of(""))
                 .reduce(Scope.ALL, (one, other) -> one.encloses(other) ? other : one);
@@ -128,15 +128,15 @@ final class NoShowRules {
     }
 
     /** Counts a user's own cancellation after the start as a no-show, if {@code late_cancel_counts} is set. */
-    static Optional<LibraryEvent> countLateCancellation(RuleContext context, Reservation open) {
+    static Optional<LibraryEvent> recordLateCancellation(RuleContext context, Reservation open) {
         return context.rules(open).isEnabled(BookingRule.LATE_CANCEL_COUNTS) && isCancelledLate(context, open)
-                ? countNoShow(context, usablePart(open), new PartialDecision())
+                ? recordNoShow(context, usablePart(open), new PartialDecision())
                 : Optional.empty();
     }
 
     /** Refuses a move that would let the user avoid the old seat's penalty for late cancellation. */
     static Optional<Outcome.Rejected> checkMove(RuleContext context, Reservation from, SeatId to) {
-        BookingRules rules = context.bindingRules(from);
+        BookingRules rules = context.enforcedRules(from);
         Stream<BookingRule> penalties = Stream.concat(
                 rules.isEnabled(BookingRule.LATE_CANCEL_COUNTS)
                         ? Stream.of(
@@ -145,8 +145,8 @@ final class NoShowRules {
                 rules.isEnabled(BookingRule.NO_SHOWS_USE_QUOTA)
                         ? Stream.concat(Stream.of(BookingRule.NO_SHOWS_USE_QUOTA), QuotaPeriod.quotaRules())
                         : Stream.empty());
-        boolean avoidsPenalty =
-                penalties.anyMatch(rule -> rules.has(rule) && !context.isSameLimit(rule, from.user(), from.seat(), to));
+        boolean avoidsPenalty = penalties.anyMatch(
+                rule -> rules.has(rule) && !context.seatsShareLimit(rule, from.user(), from.seat(), to));
         return avoidsPenalty && isCancelledLate(context, from)
                 ? Optional.of(Refusal.CHECK_IN_FIRST.rejected())
                 : Optional.empty();
@@ -179,7 +179,7 @@ final class NoShowRules {
                 new Slot(reservation.usableFrom(), reservation.slot().end()));
     }
 
-    private static boolean isJustSuspended(RuleContext context, BookingRules rules, Penalties penalties) {
+    private static boolean suspensionStartsNow(RuleContext context, BookingRules rules, Penalties penalties) {
         return penalties.pausedUntil().equals(Optional.of(context.now().plus(suspensionLength(rules, 0))))
                 || penalties.pauses().stream()
                         .anyMatch(suspension -> suspension.start().equals(context.now()));
@@ -195,7 +195,7 @@ final class NoShowRules {
                 && before.activeSuspensionEnd(until).isPresent()) {
             return before;
         }
-        if (rules.text(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
+        if (rules.textValue(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
             suspensions.add(new Slot(context.now(), until));
         }
         return new Penalties(
@@ -209,14 +209,15 @@ final class NoShowRules {
     /**
      * Returns the length of a suspension.
      *
-     * @param earlier the number of the user's recent suspensions
+     * @param recentSuspensionCount the number of the user's recent suspensions
      */
-    private static Duration suspensionLength(BookingRules rules, int earlier) {
-        List<String> further = rules.list(BookingRule.FURTHER_PAUSE_DAYS);
+    private static Duration suspensionLength(BookingRules rules, int recentSuspensionCount) {
+        List<String> escalationDays = rules.listValue(BookingRule.FURTHER_PAUSE_DAYS);
         return Duration.ofDays(
-                earlier == 0 || further.isEmpty()
+                recentSuspensionCount == 0 || escalationDays.isEmpty()
                         ? rules.value(BookingRule.PAUSE_DAYS).orElse(DEFAULT_SUSPENSION_DAYS)
-                        : Integer.parseInt(further.get(Math.min(earlier, further.size()) - 1)));
+                        : Integer.parseInt(
+                                escalationDays.get(Math.min(recentSuspensionCount, escalationDays.size()) - 1)));
     }
 
     /** Withdraws a reservation's no-show and the suspension that it caused. Returns empty if it wasn't counted. */

@@ -32,36 +32,40 @@ final class OfferChecks {
      * Returns whether the user could reserve the seat, or else move an existing reservation to it. A user who would
      * have to move gets only one offer for the same time.
      *
-     * @param free the time that would be offered
+     * @param freeSlot the time that would be offered
      */
-    static boolean canTake(
-            RuleContext baseContext, Seat seat, WaitlistEntry entry, Slot free, PartialDecision partial) {
+    static boolean canAcceptOffer(
+            RuleContext baseContext, Seat seat, WaitlistEntry entry, Slot freeSlot, PartialDecision partial) {
         if (!baseContext.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
             return true;
         }
         RuleContext context = baseContext.asUser(entry.user());
-        Slot wanted = requiredSlot(context, seat, entry, free);
-        if (!SeatChooser.mayOffer(context, seat, entry, wanted)
-                || AvailabilityChecks.earlyOccupancy(context.state(), seat, wanted, entry.user())
+        Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
+        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
+                || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
                         .isPresent()) {
             return false;
         }
-        List<Reservation> offered = otherOffers(context, entry, partial);
+        List<Reservation> offeredReservations = otherOffersAsReservations(context, entry, partial);
         if (isWithinLimits(
-                context, seat, new SeatRequest(BookingPath.OFFER, entry.user(), wanted).withUncommitted(offered))) {
+                context,
+                seat,
+                new SeatRequest(BookingPath.OFFER, entry.user(), requiredSlot).withUncommitted(offeredReservations))) {
             return true;
         }
-        if (context.has(Behaviour.UNIFIED_SEAT_RANKING) && !canBeTakenByMove(context.forSlot(free), seat, entry)) {
+        if (context.has(Behaviour.UNIFIED_SEAT_RANKING) && !canBeTakenByMove(context.forSlot(freeSlot), seat, entry)) {
             return false;
         }
-        return offered.stream().noneMatch(each -> each.slot().overlaps(wanted))
-                && ownReservationDuring(context, entry.user(), wanted)
-                        .filter(own -> isFreeForRemainder(context, seat, own, free))
-                        .map(own -> SeatRequest.replacing(
+        return offeredReservations.stream().noneMatch(each -> each.slot().overlaps(requiredSlot))
+                && ownReservationDuring(context, entry.user(), requiredSlot)
+                        .filter(ownReservation -> isFreeForRemainder(context, seat, ownReservation, freeSlot))
+                        .map(ownReservation -> SeatRequest.replacing(
                                 BookingPath.OFFER,
-                                own,
-                                isUpcoming(context, own) ? wanted.union(own.slot()) : context.remainder(own.slot())))
-                        .filter(move -> isWithinLimits(context, seat, move.withUncommitted(offered)))
+                                ownReservation,
+                                isUpcoming(context, ownReservation)
+                                        ? requiredSlot.union(ownReservation.slot())
+                                        : context.remainingSlot(ownReservation.slot())))
+                        .filter(move -> isWithinLimits(context, seat, move.withUncommitted(offeredReservations)))
                         .filter(move -> !context.has(Behaviour.UNIFIED_SEAT_RANKING) || mayMove(context, seat, move))
                         .isPresent();
     }
@@ -71,7 +75,7 @@ final class OfferChecks {
      * additional one. The moved reservation keeps all its time. If it has not started, it is also extended to cover the
      * requested time.
      */
-    static Optional<LibraryCommand.Move> asMove(RuleContext context, LibraryCommand.Reserve command) {
+    static Optional<LibraryCommand.Move> tryConvertToMove(RuleContext context, LibraryCommand.Reserve command) {
         if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
                 || context.state().offersOf(command.seat()).isEmpty()) {
             return Optional.empty();
@@ -85,30 +89,33 @@ final class OfferChecks {
         if (!isOffered || !command.party().isAlone()) {
             return Optional.empty();
         }
-        Optional<Reservation> held = ownReservationDuring(context, command.user(), slot);
-        if (held.isEmpty()
+        Optional<Reservation> existingReservation = ownReservationDuring(context, command.user(), slot);
+        if (existingReservation.isEmpty()
                 || context.checkSlot(context.state().policy(), seat, slot).isPresent()
                 || isWithinLimits(context, seat, request)) {
             return Optional.empty();
         }
-        Reservation own = held.get();
-        Optional<Slot> widened = isUpcoming(context, own) ? Optional.of(slot.union(own.slot())) : Optional.empty();
-        return Optional.of(new LibraryCommand.Move(own.id(), seat.id(), Optional.empty(), widened));
+        Reservation ownReservation = existingReservation.get();
+        Optional<Slot> widenedSlot =
+                isUpcoming(context, ownReservation) ? Optional.of(slot.union(ownReservation.slot())) : Optional.empty();
+        return Optional.of(new LibraryCommand.Move(ownReservation.id(), seat.id(), Optional.empty(), widenedSlot));
     }
 
     /** Returns whether the rules allow the move itself, whose period may differ from the one on the waitlist entry. */
     private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
-        Reservation own = offer.replaced().orElseThrow();
-        boolean changesTime = isUpcoming(context, own) && !offer.slot().equals(own.slot());
+        Reservation ownReservation = offer.replaced().orElseThrow();
+        boolean changesTime =
+                isUpcoming(context, ownReservation) && !offer.slot().equals(ownReservation.slot());
         return isWithinLimits(
                         context,
                         seat,
                         SeatRequest.replacing(
-                                changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, own, offer.slot()))
+                                changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, ownReservation, offer.slot()))
                 && PartyRules.check(context, seat, offer, offer.party()).isEmpty()
                 && (!changesTime
-                        || DeadlineRules.checkCancelDeadline(context, own).isEmpty())
-                && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
+                        || DeadlineRules.checkCancelDeadline(context, ownReservation)
+                                .isEmpty())
+                && (ownReservation.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
     }
 
     /**
@@ -118,7 +125,8 @@ final class OfferChecks {
     private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
         Reservation target = ReservationRules.newReservation(context, seat.id(), offer);
         Party party = offer.replaced().orElseThrow().party();
-        return PartyRules.afterMove(context, target.with(target.details().with(party)), false)
+        return PartyRules.applyRulesOfNewSeat(
+                        context, target.with(target.details().with(party)), false)
                 .party()
                 .deadline()
                 .isPresent();
@@ -129,11 +137,11 @@ final class OfferChecks {
     }
 
     /** Returns the minimum part of the free time that the user needs. */
-    static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot free) {
-        if (entry.span().isPresent()) {
-            return free;
+    static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot) {
+        if (entry.requestedPeriod().isPresent()) {
+            return freeSlot;
         }
-        Instant start = entry.desired().filter(free.start()::isBefore).orElse(free.start());
+        Instant start = entry.desired().filter(freeSlot.start()::isBefore).orElse(freeSlot.start());
         int minutes = context.forSlot(new Slot(start, start))
                 .rules(seat, entry.user())
                 .value(BookingRule.MINUTES_MIN)
@@ -142,18 +150,19 @@ final class OfferChecks {
     }
 
     /** Returns the reservations that the user would have after taking their other offers. */
-    private static List<Reservation> otherOffers(RuleContext context, WaitlistEntry entry, PartialDecision partial) {
-        List<Reservation> taken = new ArrayList<>();
+    private static List<Reservation> otherOffersAsReservations(
+            RuleContext context, WaitlistEntry entry, PartialDecision partial) {
+        List<Reservation> reservations = new ArrayList<>();
         partial.offersTo(context.state(), entry.user())
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())
                 .filter(offer -> offer.slot().end().isAfter(context.now()))
-                .forEach(offer -> taken.add(ReservationRules.newReservation(
+                .forEach(offer -> reservations.add(ReservationRules.newReservation(
                         context,
                         offer.seat(),
-                        new SeatRequest(BookingPath.OFFER, entry.user(), context.remainder(offer.slot()))
-                                .withUncommitted(taken))));
-        return taken;
+                        new SeatRequest(BookingPath.OFFER, entry.user(), context.remainingSlot(offer.slot()))
+                                .withUncommitted(reservations))));
+        return reservations;
     }
 
     private static Optional<Reservation> ownReservationDuring(RuleContext context, UserId user, Slot slot) {
@@ -165,22 +174,23 @@ final class OfferChecks {
     }
 
     /** Returns whether the reservation's time can still be changed. */
-    private static boolean isUpcoming(RuleContext context, Reservation own) {
-        return own.status() == Reservation.Status.CONFIRMED
-                && own.slot().start().isAfter(context.now());
+    private static boolean isUpcoming(RuleContext context, Reservation ownReservation) {
+        return ownReservation.status() == Reservation.Status.CONFIRMED
+                && ownReservation.slot().start().isAfter(context.now());
     }
 
-    private static boolean isFreeForRemainder(RuleContext context, Seat seat, Reservation own, Slot free) {
-        return context.remainder(own.slot())
-                .without(free)
+    private static boolean isFreeForRemainder(
+            RuleContext context, Seat seat, Reservation ownReservation, Slot freeSlot) {
+        return context.remainingSlot(ownReservation.slot())
+                .without(freeSlot)
                 .allMatch(part -> !seat.isClosed(part)
-                        && context.state().overlapping(seat.id(), part).isEmpty()
+                        && context.state().findOverlapping(seat.id(), part).isEmpty()
                         && (!context.has(Behaviour.DISPLACED_REQUESTS)
-                                || OfferRules.checkNotHeld(context, own.user(), seat, part)
+                                || OfferRules.checkNotHeld(context, ownReservation.user(), seat, part)
                                         .isEmpty()));
     }
 
-    /** Returns whether {@link #asMove} can be used, which requires an offer and a party of one. */
+    /** Returns whether {@link #tryConvertToMove} can be used, which requires an offer and a party of one. */
     private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
         BookingRules rules = context.rules(seat, entry.user());
         boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);

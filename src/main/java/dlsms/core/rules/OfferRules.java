@@ -36,11 +36,13 @@ final class OfferRules {
     private OfferRules() {}
 
     /** Offers the remaining time of a released reservation to the oldest matching waitlist entry. */
-    static List<LibraryEvent> offerFreedSeat(RuleContext context, Reservation released, PartialDecision partial) {
+    static List<LibraryEvent> offerFreedSeat(
+            RuleContext context, Reservation releasedReservation, PartialDecision partial) {
         // Skip the user who has just given up the seat, except at level 0.
-        Predicate<WaitlistEntry> others = entry ->
-                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(released.user());
-        return notifyNext(context, new FreePeriod(released.seat(), released.slot()), others, partial);
+        Predicate<WaitlistEntry> isOtherUser = entry ->
+                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(releasedReservation.user());
+        return notifyNext(
+                context, new FreePeriod(releasedReservation.seat(), releasedReservation.slot()), isOtherUser, partial);
     }
 
     /** Offers a reopened seat to the oldest matching waitlist entry. The seat must be free during the slot. */
@@ -80,26 +82,29 @@ final class OfferRules {
      * Ends the offers that users have accepted by making these reservations, and offers the remaining time to the next
      * waiting user.
      */
-    static List<LibraryEvent> endAcceptedOffers(RuleContext context, List<Reservation> made, PartialDecision partial) {
-        partial.addReservations(made);
-        if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
+    static List<LibraryEvent> endAcceptedOffers(
+            RuleContext context, List<Reservation> newReservations, PartialDecision partial) {
+        partial.addReservations(newReservations);
+        if (newReservations.size() == 1
+                && context.state().offersOf(newReservations.getFirst().seat()).isEmpty()) {
             return List.of();
         }
         List<LibraryEvent> events = new ArrayList<>();
-        made.stream().map(Reservation::seat).distinct().forEach(seat -> {
-            List<Reservation> atSeat =
-                    made.stream().filter(each -> each.seat().equals(seat)).toList();
+        newReservations.stream().map(Reservation::seat).distinct().forEach(seat -> {
+            List<Reservation> seatReservations = newReservations.stream()
+                    .filter(each -> each.seat().equals(seat))
+                    .toList();
             for (WaitlistEntry entry : context.state().offersOf(seat)) {
                 Slot offered = entry.offer().orElseThrow().slot();
-                if (atSeat.stream()
+                if (seatReservations.stream()
                         .anyMatch(each ->
                                 each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
                     partial.markHandled(entry);
                     events.add(LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
-                    without(offered, atSeat)
-                            .forEach(rest -> events.addAll(notifyNextIfFree(
+                    subtractReservations(offered, seatReservations)
+                            .forEach(remainder -> events.addAll(notifyNextIfFree(
                                     context,
-                                    new FreePeriod(seat, rest),
+                                    new FreePeriod(seat, remainder),
                                     next -> !next.user().equals(entry.user()),
                                     partial)));
                 }
@@ -108,14 +113,14 @@ final class OfferRules {
         return events;
     }
 
-    private static List<Slot> without(Slot whole, List<Reservation> taken) {
-        List<Slot> remaining = List.of(whole);
-        for (Reservation each : taken) {
-            remaining = remaining.stream()
+    private static List<Slot> subtractReservations(Slot whole, List<Reservation> reservations) {
+        List<Slot> remainingSlots = List.of(whole);
+        for (Reservation each : reservations) {
+            remainingSlots = remainingSlots.stream()
                     .flatMap(part -> part.without(each.slot()))
                     .toList();
         }
-        return remaining;
+        return remainingSlots;
     }
 
     /** Refuses a seat that is held for another user. */
@@ -135,16 +140,18 @@ final class OfferRules {
     private record FreePeriod(SeatId seat, Slot slot) {
 
         FreePeriod remainder(RuleContext context) {
-            return new FreePeriod(seat, context.remainder(slot));
+            return new FreePeriod(seat, context.remainingSlot(slot));
         }
     }
 
     private static List<LibraryEvent> notifyNextIfFree(
             RuleContext context, FreePeriod offered, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
-        FreePeriod rest = offered.remainder(context);
-        return context.state().overlapping(rest.seat(), rest.slot()).isPresent()
+        FreePeriod remainder = offered.remainder(context);
+        return context.state()
+                        .findOverlapping(remainder.seat(), remainder.slot())
+                        .isPresent()
                 ? List.of()
-                : notifyNext(context, rest, isEligible, partial);
+                : notifyNext(context, remainder, isEligible, partial);
     }
 
     private static List<LibraryEvent> notifyNext(
@@ -171,10 +178,10 @@ final class OfferRules {
                         .isPresent())
                 .and(entry -> mayRequest(
                         context.asUser(entry.user()), seat, entry.desired().orElse(slot.start())))
-                .and(entry -> OfferChecks.canTake(context, seat, entry, slot, partial));
-        Optional<WaitlistEntry> preferred = preferredSpanEntry(context, seat, slot, next);
-        if (preferred.isPresent()) {
-            partial.markHandled(preferred.get());
+                .and(entry -> OfferChecks.canAcceptOffer(context, seat, entry, slot, partial));
+        Optional<WaitlistEntry> priorityEntry = findPriorityEntry(context, seat, slot, next);
+        if (priorityEntry.isPresent()) {
+            partial.markHandled(priorityEntry.get());
             return List.of(); // SpanOffers makes that offer
         }
         Optional<LibraryEvent.WaiterNotified> notified = context.state()
@@ -192,7 +199,7 @@ final class OfferRules {
         if (!freed.isAccessible() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return freed;
         }
-        return SeatChooser.forWaitlistEntry(
+        return SeatChooser.findForWaitlistEntry(
                         context,
                         waiter,
                         slot,
@@ -208,31 +215,35 @@ final class OfferRules {
      * users get precedence: those who ask for an accessible desk, and those who lost the daily draw. The latter would
      * otherwise rank behind entries that were created before the day was released.
      */
-    private static Optional<WaitlistEntry> preferredSpanEntry(
-            RuleContext context, Seat seat, Slot free, Predicate<WaitlistEntry> isEligible) {
+    private static Optional<WaitlistEntry> findPriorityEntry(
+            RuleContext context, Seat seat, Slot freeSlot, Predicate<WaitlistEntry> isEligible) {
         LibraryState state = context.state();
-        boolean isDrawn = state.rules().isSet(BookingRule.DAILY_DRAW)
+        boolean hasDailyDraw = state.rules().isSet(BookingRule.DAILY_DRAW)
                 && state.draws()
-                        .drawTime(Scope.of(seat), DailyDraw.dayOf(context.calendar(seat), free))
+                        .drawTime(Scope.of(seat), DailyDraw.lastOpeningDay(context.calendar(seat), freeSlot))
                         .isPresent();
-        if (!isDrawn && !(seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST))) {
+        if (!hasDailyDraw && !(seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST))) {
             return Optional.empty();
         }
         return state.waitlist()
-                .oldestForSpan(
+                .findOldestForPeriod(
                         seat,
-                        free,
-                        span -> context.remainder(span).without(free).findAny().isEmpty(),
-                        List.of(entry ->
-                                (isDrawn ? entry.requirements().isPresent() : SeatChooser.requestsAccessible(entry))
-                                        && isEligible.test(entry)
-                                        && SpanOffers.isEligible(context, seat, entry)));
+                        freeSlot,
+                        span -> context.remainingSlot(span)
+                                .without(freeSlot)
+                                .findAny()
+                                .isEmpty(),
+                        List.of(entry -> (hasDailyDraw
+                                        ? entry.requirements().isPresent()
+                                        : SeatChooser.requestsAccessible(entry))
+                                && isEligible.test(entry)
+                                && SpanOffers.isEligible(context, seat, entry)));
     }
 
     /** Returns whether the actor's group may reserve the seat this far ahead. Otherwise an offer would be useless. */
     static boolean mayRequest(RuleContext baseContext, Seat seat, Instant start) {
         RuleContext own = baseContext.forSlot(new Slot(start, start));
-        BookingRules rules = own.bindingRules(seat, own.actor().user());
+        BookingRules rules = own.enforcedRules(seat, own.actor().user());
         return BookingRuleChecks.checkGroup(rules)
                 .or(() -> DeadlineRules.checkHoursAhead(rules, start, own.now()))
                 .or(() -> LocalDayRules.checkDaysAhead(own, rules, own.calendar(seat), start))
@@ -242,12 +253,12 @@ final class OfferRules {
     /** Notifies a waiting user. The notice includes an offer if the rules set a duration for offers. */
     static LibraryEvent.WaiterNotified notifyWaiter(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
         BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
-        Optional<Integer> holds = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
-        Optional<Offer> offer = Stream.concat(holds.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
+        Optional<Integer> holdMinutes = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
+        Optional<Offer> offer = Stream.concat(holdMinutes.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
                 .findFirst()
-                .map(minutes ->
-                        new Offer(seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holds.isPresent()));
+                .map(minutes -> new Offer(
+                        seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()));
         return LibraryEvent.WaiterNotified.of(
-                waiter, waiter.notifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
+                waiter, waiter.withNotifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
     }
 }

@@ -27,7 +27,7 @@ final class OpenTimes {
     private final Map<SeatId, Seat> changedSeats;
     private final Map<Query, Optional<Slot>> cache = new LinkedHashMap<>();
 
-    private final Map<BitSet, Collection<List<Seat>>> areas = new LinkedHashMap<>();
+    private final Map<BitSet, Collection<List<Seat>>> areaCache = new LinkedHashMap<>();
 
     private record Query(BitSet seats, String group, Slot slot) {}
 
@@ -46,37 +46,39 @@ final class OpenTimes {
         return calendars.at(place);
     }
 
-    /** Returns the {@linkplain #longestPart longest open part} of a slot among the seats that match the criteria. */
-    Optional<Slot> longestPart(SeatCriteria criteria, Slot slot) {
+    /**
+     * Returns the {@linkplain #longestOpenPart longest open part} of a slot among the seats that match the criteria.
+     */
+    Optional<Slot> longestOpenPart(SeatCriteria criteria, Slot slot) {
         var seats = new BitSet();
         criteria.preferences()
                 .forEach(each -> seats.or(SeatPreferences.matchingSeats(context.state(), criteria, each)));
-        return longestPart(seats, criteria.user(), slot);
+        return longestOpenPart(seats, criteria.user(), slot);
     }
 
     /**
      * Returns the longest remaining part of the slot in which one of the seats is open to the user, unless it is too
      * short to be useful. Maintenance is ignored, because it may end at any time.
      */
-    Optional<Slot> longestPart(BitSet seats, UserId user, Slot slot) {
+    Optional<Slot> longestOpenPart(BitSet seats, UserId user, Slot slot) {
         var query = new Query(seats, User.groupOf(context.state().user(user)), slot);
         return slot.end().isAfter(context.now())
-                ? cache.computeIfAbsent(query, same -> search(seats, user, slot))
+                ? cache.computeIfAbsent(query, same -> findLongestPart(seats, user, slot))
                 : Optional.empty();
     }
 
-    private Optional<Slot> search(BitSet seats, UserId user, Slot slot) {
-        Slot remainder = context.remainder(slot);
+    private Optional<Slot> findLongestPart(BitSet seats, UserId user, Slot slot) {
+        Slot remainder = context.remainingSlot(slot);
         Optional<Slot> best = Optional.empty();
-        for (List<Seat> area : areas.computeIfAbsent(seats, this::byArea)) {
+        for (List<Seat> area : areaCache.computeIfAbsent(seats, this::groupByArea)) {
             List<Slot> hours = openHours(area.getFirst(), user, remainder);
             for (Seat seat : hours.isEmpty() ? List.<Seat>of() : area) {
-                for (Slot part : Displacement.unblockedParts(seat, hours)) {
+                for (Slot part : Displacement.availableParts(seat, hours)) {
                     if (part.equals(remainder)) {
                         return Optional.of(remainder);
                     }
                     if (part.length().compareTo(Displacement.USABLE_DURATION_MIN) >= 0
-                            && best.stream().allMatch(known -> part.lengthMicros() > known.lengthMicros())) {
+                            && best.stream().allMatch(longest -> part.lengthMicros() > longest.lengthMicros())) {
                         best = Optional.of(part);
                     }
                 }
@@ -89,11 +91,11 @@ final class OpenTimes {
      * Groups the seats that are not retired by area. If an area has a seat without closures or loans, only that seat is
      * kept, because no other seat there can be open for longer.
      */
-    private Collection<List<Seat>> byArea(BitSet numbers) {
+    private Collection<List<Seat>> groupByArea(BitSet seatNumbers) {
         Map<Scope, List<Seat>> byArea = new TreeMap<>();
         context.state()
                 .seatIndex()
-                .seats(numbers)
+                .seats(seatNumbers)
                 .map(seat -> changedSeats.getOrDefault(seat.id(), seat))
                 .filter(seat -> !seat.details().retired())
                 .forEach(seat -> byArea.computeIfAbsent(Scope.of(seat), area -> new ArrayList<>())

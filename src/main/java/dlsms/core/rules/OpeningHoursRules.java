@@ -30,56 +30,56 @@ final class OpeningHoursRules {
 
     private OpeningHoursRules() {}
 
-    static Decision set(RuleContext context, LibraryCommand.SetOpeningHours command) {
-        return context.withResolvedScope(command.scope(), scope -> set(context, command, scope));
+    static Decision setHours(RuleContext context, LibraryCommand.SetOpeningHours command) {
+        return context.withResolvedScope(command.scope(), scope -> setHours(context, command, scope));
     }
 
-    private static Decision set(RuleContext context, LibraryCommand.SetOpeningHours command, Scope scope) {
+    private static Decision setHours(RuleContext context, LibraryCommand.SetOpeningHours command, Scope scope) {
         Calendars calendars = context.state().calendars();
-        Optional<Integer> number = calendars.numberFor(scope);
+        Optional<Integer> number = calendars.recordNumberFor(scope);
         if (number.isEmpty()) {
-            return Decision.of(Refusal.limitReached("openingHoursMax", PlaceRecord.NUMBERS_MAX));
+            return Decision.of(Refusal.limitReached("openingHoursMax", PlaceRecord.RECORD_NUMBER_MAX));
         }
         Optional<OpeningHours> before = calendars.get(scope);
         OpeningHours after = applyChange(
                 before.orElseGet(() -> new OpeningHours(number.get(), scope, Optional.empty(), Hours.NONE)), command);
         return after.hours().special().size() > SPECIAL_DAYS_MAX
                 ? Decision.of(Refusal.limitReached("specialDaysMax", SPECIAL_DAYS_MAX))
-                : set(context, command, before, after);
+                : setHours(context, command, before, after);
     }
 
     private static OpeningHours applyChange(OpeningHours before, LibraryCommand.SetOpeningHours command) {
-        var special = new TreeMap<>(before.hours().special());
-        special.putAll(command.special());
-        command.usualAgain().forEach(special::remove);
+        var specialDays = new TreeMap<>(before.hours().special());
+        specialDays.putAll(command.special());
+        command.usualAgain().forEach(specialDays::remove);
         return command.usual()
                 .map(regular -> new OpeningHours(
-                        before.number(), before.scope(), regular.zone(), new Hours(regular.week(), special)))
+                        before.number(), before.scope(), regular.zone(), new Hours(regular.week(), specialDays)))
                 .orElseGet(() -> new OpeningHours(
                         before.number(),
                         before.scope(),
                         before.zone(),
-                        new Hours(before.hours().week(), special)));
+                        new Hours(before.hours().week(), specialDays)));
     }
 
-    private static Decision set(
+    private static Decision setHours(
             RuleContext context,
             LibraryCommand.SetOpeningHours command,
             Optional<OpeningHours> before,
             OpeningHours after) {
-        Displacement affected = findAffected(context, after);
-        if (affected.count() > 0 && !command.cancelReservations()) {
-            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(affected.count()));
+        Displacement displacement = findAffected(context, after);
+        if (displacement.affectedCount() > 0 && !command.cancelReservations()) {
+            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(displacement.affectedCount()));
         }
-        if (affected.count() + affected.zoneChangedCount() > AFFECTED_RESERVATIONS_MAX) {
+        if (displacement.affectedCount() + displacement.zoneChangedCount() > AFFECTED_RESERVATIONS_MAX) {
             return Decision.of(Refusal.limitReached("closingCancelsMax", AFFECTED_RESERVATIONS_MAX));
         }
-        List<LibraryEvent> events = new ArrayList<>(affected.events());
+        List<LibraryEvent> events = new ArrayList<>(displacement.createEvents());
         boolean isEmpty = after.zone().isEmpty() && after.hours().isEmpty();
-        Decision set = Decision.ofSettings(Cause.OPENING_HOURS_SET, before, after, isEmpty);
-        events.addAll(set.events());
+        Decision settingsDecision = Decision.ofSettings(Cause.OPENING_HOURS_SET, before, after, isEmpty);
+        events.addAll(settingsDecision.events());
         events.addAll(withdrawOffers(context, after));
-        return new Decision(set.outcome(), List.copyOf(events));
+        return new Decision(settingsDecision.outcome(), List.copyOf(events));
     }
 
     /** Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist. */
@@ -91,33 +91,34 @@ final class OpeningHoursRules {
                 .flatMap(seat -> SeatChangeRules.withdrawOffers(
                         context,
                         seat.id(),
-                        (entry, rest) -> SeatChangeRules.isOfferUnusable(newCalendars.at(seat), entry, rest))
+                        (entry, remainingSlot) ->
+                                SeatChangeRules.isOfferUnusable(newCalendars.at(seat), entry, remainingSlot))
                         .stream())
                 .toList();
     }
 
     private static Displacement findAffected(RuleContext context, OpeningHours after) {
         Calendars newCalendars = context.state().calendars().with(after);
-        var affected = new Displacement(context);
+        var displacement = new Displacement(context);
         context.state().seats().stream()
                 .filter(after.scope()::contains)
-                .forEach(seat -> affected.addHoursChange(seat, newCalendars.at(seat)));
-        return affected;
+                .forEach(seat -> displacement.addHoursChange(seat, newCalendars.at(seat)));
+        return displacement;
     }
 
     /** Replaces the table of a time zone's offsets in every place that uses the zone. */
-    static Decision renewTimeZone(RuleContext context, LibraryCommand.RenewTimeZone command) {
-        ZoneOffsets renewed = command.zone();
+    static Decision updateZoneOffsets(RuleContext context, LibraryCommand.RenewTimeZone command) {
+        ZoneOffsets newOffsets = command.zone();
         return new Decision(
                 new Outcome.Done(),
                 context.state().calendars().all().stream()
                         .filter(each -> each.zone()
-                                .filter(zone -> zone.zone().equals(renewed.zone()) && !zone.equals(renewed))
+                                .filter(zone -> zone.zone().equals(newOffsets.zone()) && !zone.equals(newOffsets))
                                 .isPresent())
                         .<LibraryEvent>map(each -> LibraryEvent.Changed.updated(
                                 Cause.TIME_ZONE_RENEWED,
                                 each,
-                                new OpeningHours(each.number(), each.scope(), Optional.of(renewed), each.hours())))
+                                new OpeningHours(each.number(), each.scope(), Optional.of(newOffsets), each.hours())))
                         .toList());
     }
 

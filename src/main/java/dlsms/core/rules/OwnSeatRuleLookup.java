@@ -29,8 +29,8 @@ record OwnSeatRuleLookup(
 
     /** Returns the user's rules in each area that the command concerns, or none if it is for somebody else. */
     Stream<BookingRules> rulesOf(LibraryCommand command) {
-        if (command instanceof LibraryCommand.ReservationScoped one) {
-            return rulesFor(one);
+        if (command instanceof LibraryCommand.ReservationScoped scopedCommand) {
+            return rulesFor(scopedCommand);
         }
         if (command instanceof LibraryCommand.Reserve reserve && user.equals(reserve.user())) {
             return forSeat(reserve.seat(), reserve.slot().start());
@@ -72,22 +72,23 @@ record OwnSeatRuleLookup(
                 .flatMap(place -> forPlace(place, criteria.slot().start()));
     }
 
-    private Stream<BookingRules> forWaitlist(Optional<SeatId> seat, Scope typed, Optional<Instant> desired) {
-        Instant start = desired.orElse(now);
+    private Stream<BookingRules> forWaitlist(
+            Optional<SeatId> seat, Scope requestedScope, Optional<Instant> desiredStart) {
+        Instant start = desiredStart.orElse(now);
         return seat.isPresent()
                 ? forSeat(seat.get(), start)
-                : state.places().find(typed).stream().flatMap(place -> forPlace(place, start));
+                : state.places().find(requestedScope).stream().flatMap(place -> forPlace(place, start));
     }
 
     private Stream<BookingRules> rulesFor(LibraryCommand.ReservationScoped command) {
-        Optional<Reservation> own = state.reservation(command.reservation())
+        Optional<Reservation> ownReservation = state.reservation(command.reservation())
                 .or(() -> pastReservations.apply(command.reservation()))
                 .filter(found -> isOwn(command, found));
-        if (own.isEmpty()) {
+        if (ownReservation.isEmpty()) {
             return Stream.empty();
         }
-        Slot slot = own.get().slot();
-        Stream<BookingRules> currentRules = forSeat(own.get().seat(), slot.start());
+        Slot slot = ownReservation.get().slot();
+        Stream<BookingRules> currentRules = forSeat(ownReservation.get().seat(), slot.start());
         if (command instanceof LibraryCommand.Move move) {
             Instant start = move.time().orElse(slot).start();
             return Stream.concat(currentRules, forSeat(move.seat(), start.isAfter(now) ? start : now));
@@ -104,7 +105,7 @@ record OwnSeatRuleLookup(
 
     private Stream<BookingRules> forPlace(Scope place, Instant start) {
         return state.seatIndex()
-                .firstOfEachArea(state.seatIndex().in(place))
+                .firstOfEachArea(state.seatIndex().seatsIn(place))
                 .flatMap(seat -> forSeat(seat.id(), start));
     }
 

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 final class PartialDecision {
 
     private final SortedSet<WaitlistId> handledEntries = new TreeSet<>();
-    private final List<WaitlistEntry> offered = new ArrayList<>();
+    private final List<WaitlistEntry> entriesWithOffers = new ArrayList<>();
     private final List<Reservation> newReservations = new ArrayList<>();
-    private final SortedSet<SeatId> reported = new TreeSet<>();
+    private final SortedSet<SeatId> reportedSeats = new TreeSet<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
 
     /**
@@ -35,14 +35,14 @@ final class PartialDecision {
 
     void markNotified(WaitlistEntry entry) {
         markHandled(entry);
-        entry.offer().ifPresent(any -> offered.add(entry));
+        entry.offer().ifPresent(any -> entriesWithOffers.add(entry));
     }
 
     /** Returns the user's waitlist entries that have an offer. */
     Stream<WaitlistEntry> offersTo(LibraryState state, UserId user) {
         return Stream.concat(
                 state.waitlistOf(user).stream().filter(entry -> entry.offer().isPresent() && !isHandled(entry)),
-                offered.stream().filter(entry -> entry.user().equals(user)));
+                entriesWithOffers.stream().filter(entry -> entry.user().equals(user)));
     }
 
     boolean isHandled(WaitlistEntry entry) {
@@ -51,7 +51,7 @@ final class PartialDecision {
 
     /** Returns whether the seat is held for a waiting user during any part of the slot. */
     boolean isHeld(LibraryState state, SeatId seat, Slot slot) {
-        return offered.stream()
+        return entriesWithOffers.stream()
                         .flatMap(entry -> entry.offer().stream())
                         .anyMatch(offer -> offer.held()
                                 && offer.seat().equals(seat)
@@ -68,18 +68,18 @@ final class PartialDecision {
         return newReservations.stream()
                         .noneMatch(
                                 each -> each.seat().equals(seat) && each.slot().overlaps(slot))
-                && Stream.concat(offered.stream(), state.offersOf(seat).stream())
+                && Stream.concat(entriesWithOffers.stream(), state.offersOf(seat).stream())
                         .flatMap(entry -> entry.offer().stream())
                         .noneMatch(offer ->
                                 offer.seat().equals(seat) && offer.slot().overlaps(slot));
     }
 
-    void reported(SeatId seat) {
-        reported.add(seat);
+    void markReported(SeatId seat) {
+        reportedSeats.add(seat);
     }
 
     boolean isReported(SeatId seat) {
-        return reported.contains(seat);
+        return reportedSeats.contains(seat);
     }
 
     void putUser(User user) {

@@ -33,16 +33,16 @@ final class PartyPresence {
     }
 
     /** Returns the reservation after a member has checked in or left. */
-    static Reservation withPresence(RuleContext context, Reservation room, UserId member, boolean present) {
+    static Reservation withPresence(RuleContext context, Reservation room, UserId member, boolean isPresent) {
         return isTracked(context, room)
-                ? room.with(room.details().with(room.party().withPresence(member, present)))
+                ? room.with(room.details().with(room.party().withPresence(member, isPresent)))
                 : room;
     }
 
     /** Returns the event for a member who joins or leaves a room that stays in use, or empty if nothing changes. */
     static Optional<LibraryEvent> updatePresence(
-            RuleContext context, Reservation room, UserId member, boolean present) {
-        return eventIfChanged(room, withPresence(context, room, member, present));
+            RuleContext context, Reservation room, UserId member, boolean isPresent) {
+        return eventIfChanged(room, withPresence(context, room, member, isPresent));
     }
 
     static Optional<LibraryEvent> eventIfChanged(Reservation room, Reservation after) {
@@ -53,10 +53,10 @@ final class PartyPresence {
 
     /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
     static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
-        Reservation seen = isUnattended(room) && context.seatOf(room).isShared()
+        Reservation attendedRoom = isUnattended(room) && context.seatOf(room).isShared()
                 ? Stays.withArrival(context, room, context.now())
                 : room;
-        return eventIfChanged(room, withPresence(context, seen, member, true));
+        return eventIfChanged(room, withPresence(context, attendedRoom, member, true));
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */
@@ -69,13 +69,13 @@ final class PartyPresence {
      * as present, ends a break because the new guest is present, or starts a break because nobody is left.
      */
     static Optional<LibraryEvent> onMembersChanged(RuleContext context, Reservation before, Reservation room) {
-        List<UserId> earlier = before.members();
+        List<UserId> previousMembers = before.members();
         if (room.isAway()) {
             boolean hasJoined = !room.isReportedEmpty()
                     && room.members().stream()
-                            .anyMatch(member -> !earlier.contains(member) && isPresent(context, room, member));
+                            .anyMatch(member -> !previousMembers.contains(member) && isPresent(context, room, member));
             return hasJoined
-                    ? Optional.of(LibraryEvent.Changed.updated(Cause.CAME_BACK, room, room.afterReturn()))
+                    ? Optional.of(LibraryEvent.Changed.updated(Cause.CAME_BACK, room, room.withBreakEnded()))
                     : Optional.empty();
         }
         if (!hasLeft(context, room, room.user())) {
@@ -83,7 +83,7 @@ final class PartyPresence {
                     ? Optional.empty()
                     : updatePresence(context, room, room.user(), true);
         }
-        boolean wasPresent = earlier.stream()
+        boolean wasPresent = previousMembers.stream()
                 .anyMatch(member ->
                         !room.members().contains(member) && RemovedGuests.wasPresent(context, before, member));
         return !wasPresent || room.members().stream().anyMatch(member -> isPresent(context, room, member))
@@ -93,21 +93,23 @@ final class PartyPresence {
 
     /** Returns the event for a room that is reported empty after its host has left it to the guests. */
     static Optional<LibraryEvent> onReportedEmpty(RuleContext context, Reservation room) {
-        return isLeftToGuests(context, room) ? eventIfChanged(room, room.withGuestLeftLast(true)) : Optional.empty();
+        return hostLeftBeforeGuests(context, room)
+                ? eventIfChanged(room, room.withGuestLeftLast(true))
+                : Optional.empty();
     }
 
     /**
      * Returns whether the host has left while a guest stayed: the guest is present, or has passed a gate since then.
      */
-    static boolean isLeftToGuests(RuleContext context, Reservation room) {
+    static boolean hostLeftBeforeGuests(RuleContext context, Reservation room) {
         if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
             return false;
         }
-        Instant exit = lastPassage(context, room.user()).orElseThrow().time();
+        Instant exitTime = lastPassage(context, room.user()).orElseThrow().time();
         return room.party().confirmedGuests().stream()
                 .anyMatch(guest -> hasProofOfPresence(context, room, guest)
                         || lastPassage(context, guest)
-                                .filter(latest -> !latest.time().isBefore(exit))
+                                .filter(latest -> !latest.time().isBefore(exitTime))
                                 .isPresent());
     }
 
@@ -116,15 +118,15 @@ final class PartyPresence {
      * host is excused, as in {@link #onReportedEmpty}.
      */
     static Optional<LibraryEvent> onExitBeforeReport(
-            RuleContext context, Reservation room, UserId member, Instant exit, PartialDecision partial) {
+            RuleContext context, Reservation room, UserId member, Instant exitTime, PartialDecision partial) {
         boolean wasLeftToGuests = member.equals(room.user())
                 && isTracked(context, room)
-                && ArrivalRules.checkInOfStay(context, room)
-                        .filter(exit::isAfter)
+                && ArrivalRules.stayCheckInTime(context, room)
+                        .filter(exitTime::isAfter)
                         .isPresent()
                 && room.details()
                         .emptyReport()
-                        .filter(report -> report.isOpen() && report.time().isAfter(exit))
+                        .filter(report -> report.isOpen() && report.time().isAfter(exitTime))
                         .isPresent();
         if (!wasLeftToGuests) {
             return Optional.empty();
@@ -135,32 +137,34 @@ final class PartyPresence {
     }
 
     /** Returns whether a checked-in room stays in use when one member leaves. */
-    static boolean staysInUse(RuleContext context, Reservation room, UserId leaving) {
+    static boolean staysInUse(RuleContext context, Reservation room, UserId leavingMember) {
         return isTracked(context, room)
                 && room.members().stream()
-                        .anyMatch(member -> !member.equals(leaving) && isPresent(context, room, member));
+                        .anyMatch(member -> !member.equals(leavingMember) && isPresent(context, room, member));
     }
 
     /** Returns the latest of the given exit and the members' recorded exits. Gates may report exits in any order. */
-    static Instant emptySince(RuleContext context, Reservation room, Instant exit) {
+    static Instant emptySince(RuleContext context, Reservation room, Instant exitTime) {
         return isTracked(context, room)
-                ? lastExit(context, room, room.members()).filter(exit::isBefore).orElse(exit)
-                : exit;
+                ? lastExit(context, room, room.members())
+                        .filter(exitTime::isBefore)
+                        .orElse(exitTime)
+                : exitTime;
     }
 
     /**
      * Returns the reservation after the last member has left, which starts a break. Records whether that member was a
      * guest, because only the host can check out.
      */
-    static Reservation afterLastExit(RuleContext context, Reservation room, UserId member, Instant exit) {
+    static Reservation recordLastExit(RuleContext context, Reservation room, UserId member, Instant exitTime) {
         if (!isTracked(context, room)) {
-            return RemovedGuests.afterHostLeft(room, exit);
+            return RemovedGuests.recordHostExit(room, exitTime);
         }
-        Instant last = emptySince(context, room, exit);
-        boolean isHostExit = member.equals(room.user()) && last.equals(exit)
-                || lastExit(context, room, List.of(room.user())).equals(Optional.of(last));
-        Reservation empty = withPresence(context, room, member, false).withGuestLeftLast(!isHostExit);
-        return isHostExit ? RemovedGuests.afterHostLeft(empty, last) : empty;
+        Instant lastExitTime = emptySince(context, room, exitTime);
+        boolean isHostExit = member.equals(room.user()) && lastExitTime.equals(exitTime)
+                || lastExit(context, room, List.of(room.user())).equals(Optional.of(lastExitTime));
+        Reservation emptyRoom = withPresence(context, room, member, false).withGuestLeftLast(!isHostExit);
+        return isHostExit ? RemovedGuests.recordHostExit(emptyRoom, lastExitTime) : emptyRoom;
     }
 
     private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
@@ -198,7 +202,7 @@ final class PartyPresence {
         return lastPassage(context, member)
                 .filter(passage -> !passage.entered()
                         && passage.time()
-                                .isAfter(ArrivalRules.checkInOfStay(context, room)
+                                .isAfter(ArrivalRules.stayCheckInTime(context, room)
                                         .orElseThrow()))
                 .isPresent();
     }
@@ -214,36 +218,42 @@ final class PartyPresence {
      * carries over because a group that stays in its room is not seen by any door. It also carries over if a gate has
      * already checked in the next reservation.
      *
-     * @param used the reservation that has just ended, in its state before completion
+     * @param endedReservation the reservation that has just ended, in its state before completion
      */
-    static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation used) {
+    static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation endedReservation) {
         if (!context.has(Behaviour.PARTY_PRESENCE)
-                || used.isAway()
-                || isUnattended(used)
-                || !context.seatOf(used).isShared()) {
+                || endedReservation.isAway()
+                || isUnattended(endedReservation)
+                || !context.seatOf(endedReservation).isShared()) {
             return Optional.empty();
         }
-        Instant end = used.slot().end();
+        Instant end = endedReservation.slot().end();
         return context.state()
-                .overlapping(used.seat(), new Slot(end, end.plus(1, ChronoUnit.MICROS)))
-                .filter(next -> next.status().isOpen() && !next.isPending() && !next.isAway())
-                .filter(next -> next.members().stream()
-                        .filter(member -> used.members().contains(member) && !hasLeft(context, used, member))
-                        .anyMatch(member -> member.equals(used.user()) || isPresent(context, used, member)))
-                .flatMap(next -> {
-                    boolean isDue = next.status() == Reservation.Status.CONFIRMED;
-                    Reservation updated = isDue
-                            ? next.checkedInAt(
-                                    context.notAfterNow(next.usableFrom()),
-                                    used.details().proof())
-                            : next;
-                    for (UserId member : used.party().present()) {
+                .findOverlapping(endedReservation.seat(), new Slot(end, end.plus(1, ChronoUnit.MICROS)))
+                .filter(nextReservation ->
+                        nextReservation.status().isOpen() && !nextReservation.isPending() && !nextReservation.isAway())
+                .filter(nextReservation -> nextReservation.members().stream()
+                        .filter(member -> endedReservation.members().contains(member)
+                                && !hasLeft(context, endedReservation, member))
+                        .anyMatch(member ->
+                                member.equals(endedReservation.user()) || isPresent(context, endedReservation, member)))
+                .flatMap(nextReservation -> {
+                    boolean needsCheckIn = nextReservation.status() == Reservation.Status.CONFIRMED;
+                    Reservation updated = needsCheckIn
+                            ? nextReservation.checkedInAt(
+                                    context.notAfterNow(nextReservation.usableFrom()),
+                                    endedReservation.details().proof())
+                            : nextReservation;
+                    for (UserId member : endedReservation.party().present()) {
                         updated = withPresence(
-                                context, updated, member, next.members().contains(member));
+                                context,
+                                updated,
+                                member,
+                                nextReservation.members().contains(member));
                     }
-                    return isDue
-                            ? Optional.of(LibraryEvent.Changed.updated(Cause.CHECKED_IN, next, updated))
-                            : eventIfChanged(next, updated);
+                    return needsCheckIn
+                            ? Optional.of(LibraryEvent.Changed.updated(Cause.CHECKED_IN, nextReservation, updated))
+                            : eventIfChanged(nextReservation, updated);
                 });
     }
 }

@@ -28,14 +28,14 @@ final class PartyRules {
     /** The minimum time for guests to confirm. Without {@code confirm_minutes}, they have until the start. */
     private static final Duration CONFIRM_TIME_MIN = Duration.ofMinutes(15);
 
-    private final ReservationRules reservations;
-    private final TickRules ticks;
-    private final DeadlineExtensions deadlines;
+    private final ReservationRules reservationRules;
+    private final TickRules tickRules;
+    private final DeadlineExtensions deadlineExtensions;
 
-    PartyRules(ReservationRules reservations, TickRules ticks, DeadlineExtensions deadlines) {
-        this.reservations = reservations;
-        this.ticks = ticks;
-        this.deadlines = deadlines;
+    PartyRules(ReservationRules reservationRules, TickRules tickRules, DeadlineExtensions deadlineExtensions) {
+        this.reservationRules = reservationRules;
+        this.tickRules = tickRules;
+        this.deadlineExtensions = deadlineExtensions;
     }
 
     /** Checks the number of people and the guest list. */
@@ -44,7 +44,7 @@ final class PartyRules {
         if (needsNoPartyChecks(context, requestedParty)) {
             return Optional.empty();
         }
-        BookingRules rules = context.bindingRules(seat, request.user());
+        BookingRules rules = context.enforcedRules(seat, request.user());
         boolean hasPartyRules = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
                 || rules.isEnabled(BookingRule.CONFIRMATIONS_MIN)
                 || rules.isEnabled(BookingRule.APPROVAL_HOURS);
@@ -54,7 +54,7 @@ final class PartyRules {
         if (request.path() == BookingPath.SIT_DOWN) {
             return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
         }
-        long invited = requestedParty.guests().stream()
+        long invitedCount = requestedParty.guests().stream()
                 .filter(each -> !each.hasDeclined())
                 .count();
         return checkGuests(context, request.user(), requestedParty)
@@ -62,7 +62,7 @@ final class PartyRules {
                         .filter(max -> !context.actor().isStaff() && requestedParty.people() > max)
                         .map(Refusal.TOO_MANY_PEOPLE::rejected))
                 .or(() -> rules.value(BookingRule.CONFIRMATIONS_MIN)
-                        .filter(min -> invited < min)
+                        .filter(min -> invitedCount < min)
                         .map(Refusal.TOO_FEW_GUESTS::rejected))
                 .or(() -> rules.value(BookingRule.PEOPLE_MIN)
                         .filter(min -> requestedParty.people() < min)
@@ -107,7 +107,7 @@ final class PartyRules {
         boolean isAnswered = !requestedParty.roomAnswer().isEmpty()
                 && !context.forSlot(made.slot())
                         .rules(made)
-                        .text(BookingRule.ROOM_QUESTION)
+                        .textValue(BookingRule.ROOM_QUESTION)
                         .orElse("")
                         .isEmpty();
         return isAnswered ? made.with(made.details().withRoomAnswer(requestedParty.roomAnswer())) : made;
@@ -118,19 +118,20 @@ final class PartyRules {
         if (needsNoPartyChecks(context, requestedParty)) {
             return made;
         }
-        List<BookingRules> days = rulesOfEachDay(context, made);
-        int needed = days.stream()
+        List<BookingRules> dailyRules = rulesOfEachDay(context, made);
+        int requiredConfirmations = dailyRules.stream()
                 .mapToInt(rules -> rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0))
                 .max()
                 .orElse(0);
-        Optional<Instant> approveBy = days.stream()
+        Optional<Instant> approveBy = dailyRules.stream()
                 .flatMap(rules -> rules.positiveValue(BookingRule.APPROVAL_HOURS).stream())
                 .findFirst()
                 .map(hours -> context.now().plus(Duration.ofHours(hours)));
-        if (requestedParty.isAlone() && needed == 0 && approveBy.isEmpty()) {
+        if (requestedParty.isAlone() && requiredConfirmations == 0 && approveBy.isEmpty()) {
             return made;
         }
-        Party party = new Party(1, List.of(), needed, made.party().confirmBy(), approveBy, false)
+        Party party = new Party(
+                        1, List.of(), requiredConfirmations, made.party().confirmBy(), approveBy, false)
                 .with(requestedParty.people(), requestedParty.guests(), confirmDeadline(context, made));
         return made.with(made.details().with(party));
     }
@@ -142,16 +143,16 @@ final class PartyRules {
 
     private static List<BookingRules> rulesOfEachDay(RuleContext context, Reservation made) {
         if (!context.has(Behaviour.PER_DAY_RULE_CHECKS) || context.actor().isStaff()) {
-            return List.of(context.bindingRules(made));
+            return List.of(context.enforcedRules(made));
         }
         var request = new SeatRequest(BookingPath.OFFER, made.user(), made.slot());
-        return BookingAttempt.of(context, context.seatOf(made), request).days().stream()
+        return BookingAttempt.of(context, context.seatOf(made), request).splitByDay().stream()
                 .map(BookingAttempt::rules)
                 .toList();
     }
 
     /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
-    static Reservation afterMove(RuleContext context, Reservation target, boolean isRescheduled) {
+    static Reservation applyRulesOfNewSeat(RuleContext context, Reservation target, boolean isRescheduled) {
         if (context.actor().isStaff()) {
             return target;
         }
@@ -164,8 +165,10 @@ final class PartyRules {
         Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         Reservation moved = withParty(context, target.with(target.details().with(guestsOnly)), old.toRequest());
-        Party kept = moved.party().withPresent(old.present()).withConfirmedLate(old.confirmedLate());
-        return kept.equals(moved.party()) ? moved : moved.with(moved.details().with(kept));
+        Party newParty = moved.party().withPresentMembers(old.present()).withConfirmedLate(old.confirmedLate());
+        return newParty.equals(moved.party())
+                ? moved
+                : moved.with(moved.details().with(newParty));
     }
 
     private static Instant confirmDeadline(RuleContext context, Reservation reservation) {
@@ -219,9 +222,9 @@ final class PartyRules {
      * extension reaches a day whose rules require more people.
      */
     static Optional<Outcome.Rejected> checkExtension(BookingAttempt attempt) {
-        Reservation old = attempt.replaced();
-        boolean isUndecided = old.isPending() && old.party().approveBy().isPresent();
-        if (!isUndecided
+        Reservation old = attempt.replacedReservation();
+        boolean awaitsApproval = old.isPending() && old.party().approveBy().isPresent();
+        if (!awaitsApproval
                 && isEnabledOnAnyDay(
                         attempt.context(), old.withEnd(attempt.slot().end()), BookingRule.APPROVAL_HOURS)) {
             return Optional.of(Refusal.APPROVAL_NEEDED.rejected());
@@ -242,17 +245,17 @@ final class PartyRules {
 
     Decision decide(RuleContext context, PartyCommand command) {
         return switch (command) {
-            case PartyCommand.ChangeParty change -> change(context, change);
-            case PartyCommand.AnswerInvitation answer -> answer(context, answer);
+            case PartyCommand.ChangeParty change -> changeParty(context, change);
+            case PartyCommand.AnswerInvitation answer -> answerInvitation(context, answer);
             case PartyCommand.DecideApproval decide -> decideApproval(context, decide);
         };
     }
 
-    private Decision change(RuleContext context, PartyCommand.ChangeParty command) {
+    private Decision changeParty(RuleContext context, PartyCommand.ChangeParty command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_CHANGE_PARTY, status -> !status.isOpen());
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             List<Guest> guests = command.party().guests().stream()
-                    .map(named -> withKnownAnswer(context, found.party(), named))
+                    .map(named -> withPreviousAnswer(context, found.party(), named))
                     .toList();
             var requestedParty = new PartyRequest(command.party().people(), guests);
             var request = SeatRequest.replacing(BookingPath.MOVE, found, found.slot());
@@ -264,10 +267,10 @@ final class PartyRules {
     }
 
     /** Carries over a guest's earlier answer. From level 3 on, the guest must be invited by the same identifier. */
-    private static Guest withKnownAnswer(RuleContext context, Party known, Guest named) {
+    private static Guest withPreviousAnswer(RuleContext context, Party currentParty, Guest named) {
         return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
-                ? known.entry(named).orElse(named.withoutAnswer())
-                : known.guest(named.user()).orElse(named);
+                ? currentParty.findEntry(named).orElse(named.withoutAnswer())
+                : currentParty.findGuest(named.user()).orElse(named);
     }
 
     private Decision updateParty(RuleContext context, Cause cause, Reservation before, PartyRequest requestedParty) {
@@ -277,23 +280,24 @@ final class PartyRules {
             return Decision.of(Refusal.GUEST_NEEDED.rejected());
         }
         Reservation changed = before.with(before.details().with(party));
-        Reservation after =
-                before.isPending() && !changed.isPending() ? deadlines.afterConfirmation(context, changed) : changed;
+        Reservation after = before.isPending() && !changed.isPending()
+                ? deadlineExtensions.extendAfterConfirmation(context, changed)
+                : changed;
         return after.equals(before)
                 ? Decision.of(new Outcome.Changed(before))
                 : Decision.of(new Outcome.Changed(after), LibraryEvent.Changed.updated(cause, before, after));
     }
 
-    private Decision answer(RuleContext context, PartyCommand.AnswerInvitation command) {
+    private Decision answerInvitation(RuleContext context, PartyCommand.AnswerInvitation command) {
         UserId guest = command.guest();
         if (!context.actor().mayActFor(guest)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         return context.state()
                 .reservation(command.reservation())
-                .filter(each -> each.party().guest(guest).isPresent())
-                .map(each -> ticks.applyDueDeadlines(context, each))
-                .map(current -> current.then(answerIncludingSeries(context, command, current.reservation())))
+                .filter(each -> each.party().findGuest(guest).isPresent())
+                .map(each -> tickRules.applyDueDeadlines(context, each))
+                .map(current -> current.prependEventsTo(answerIncludingSeries(context, command, current.reservation())))
                 .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
     }
 
@@ -303,27 +307,28 @@ final class PartyRules {
      */
     private Decision answerIncludingSeries(
             RuleContext context, PartyCommand.AnswerInvitation command, Reservation named) {
-        List<Reservation> confirmed = new ArrayList<>();
-        Decision first = answer(context, command, named, confirmed);
-        if (!command.wholeSeries() || first.outcome() instanceof Outcome.Rejected) {
-            return first;
+        List<Reservation> confirmedRooms = new ArrayList<>();
+        Decision firstDecision = answerInvitation(context, command, named, confirmedRooms);
+        if (!command.wholeSeries() || firstDecision.outcome() instanceof Outcome.Rejected) {
+            return firstDecision;
         }
-        List<LibraryEvent> events = new ArrayList<>(first.events());
+        List<LibraryEvent> events = new ArrayList<>(firstDecision.events());
         for (TickRules.UpToDateReservation other : restOfSeries(context, named)) {
             Reservation room = other.reservation();
             if (room.party().awaitsAnswerOf(command.guest())) {
-                events.addAll(other.then(answer(context.forSlot(room.slot()), command, room, confirmed))
+                events.addAll(other.prependEventsTo(
+                                answerInvitation(context.forSlot(room.slot()), command, room, confirmedRooms))
                         .events());
             }
         }
-        return new Decision(first.outcome(), List.copyOf(events));
+        return new Decision(firstDecision.outcome(), List.copyOf(events));
     }
 
     /** Returns the series' other open reservations. Those whose deadline has passed are left to the next tick. */
     private List<TickRules.UpToDateReservation> restOfSeries(RuleContext context, Reservation named) {
         return context.state().reservationsOf(named.user()).stream()
                 .filter(each -> each.isInSeriesWith(named) && !each.id().equals(named.id()))
-                .map(each -> ticks.applyDueDeadlines(context, each))
+                .map(each -> tickRules.applyDueDeadlines(context, each))
                 .filter(current -> current.reservation().status().isOpen())
                 .toList();
     }
@@ -331,10 +336,13 @@ final class PartyRules {
     /**
      * Records the guest's answer for one room reservation.
      *
-     * @param confirmed the rooms that the command has confirmed so far; this method adds to the list
+     * @param confirmedRooms the rooms that the command has confirmed so far; this method adds to the list
      */
-    private Decision answer(
-            RuleContext context, PartyCommand.AnswerInvitation command, Reservation room, List<Reservation> confirmed) {
+    private Decision answerInvitation(
+            RuleContext context,
+            PartyCommand.AnswerInvitation command,
+            Reservation room,
+            List<Reservation> confirmedRooms) {
         if (!room.status().isOpen()) {
             return Decision.of(Refusal.NOT_INVITED.rejected());
         }
@@ -342,44 +350,44 @@ final class PartyRules {
         Party party = room.party();
         List<Guest> guests = party.guestsWithAnswer(guest, command.accepted());
         Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
-        Optional<Outcome.Rejected> refused =
-                command.accepted() ? GuestChecks.check(context, guest, room, confirmed) : Optional.empty();
-        Decision answered = refused.map(Decision::of)
+        Optional<Outcome.Rejected> refusal =
+                command.accepted() ? GuestChecks.check(context, guest, room, confirmedRooms) : Optional.empty();
+        Decision decision = refusal.map(Decision::of)
                 .orElseGet(() -> updateParty(context, cause, room, new PartyRequest(party.people(), guests)));
-        if (answered.outcome() instanceof Outcome.Changed && command.accepted() && !party.isConfirmedBy(guest)) {
-            confirmed.add(room);
+        if (decision.outcome() instanceof Outcome.Changed && command.accepted() && !party.isConfirmedBy(guest)) {
+            confirmedRooms.add(room);
         }
-        return answered;
+        return decision;
     }
 
     private Decision decideApproval(RuleContext context, PartyCommand.DecideApproval command) {
         var statusCheck = new ReservationRules.StatusCheck(
                 Refusal.NOT_AWAITING_APPROVAL, status -> status != Reservation.Status.CONFIRMED);
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             if (found.party().approveBy().isEmpty()) {
                 return Decision.of(Refusal.NOT_AWAITING_APPROVAL.rejected(found.status()));
             }
             var partial = new PartialDecision();
-            Decision first = applyApproval(context, found, command.approved(), partial);
-            List<LibraryEvent> events = new ArrayList<>(first.events());
+            Decision firstDecision = applyApproval(context, found, command.approved(), partial);
+            List<LibraryEvent> events = new ArrayList<>(firstDecision.events());
             String branch = context.seatOf(found).branch();
             List<TickRules.UpToDateReservation> others =
                     command.wholeSeries() ? restOfSeries(context, found) : List.of();
             for (TickRules.UpToDateReservation other : others) {
                 Reservation room = other.reservation();
                 if (room.awaitsApproval() && context.seatOf(room).branch().equals(branch)) {
-                    events.addAll(
-                            other.then(applyApproval(context.forSlot(room.slot()), room, command.approved(), partial))
-                                    .events());
+                    events.addAll(other.prependEventsTo(
+                                    applyApproval(context.forSlot(room.slot()), room, command.approved(), partial))
+                            .events());
                 }
             }
-            return new Decision(first.outcome(), List.copyOf(events));
+            return new Decision(firstDecision.outcome(), List.copyOf(events));
         });
     }
 
     private Decision applyApproval(RuleContext context, Reservation room, boolean isApproved, PartialDecision partial) {
         if (isApproved) {
-            Reservation approved = deadlines.afterApproval(
+            Reservation approved = deadlineExtensions.extendAfterApproval(
                     context, room.with(room.details().with(room.party().withApproval())));
             return Decision.of(
                     new Outcome.Changed(approved), LibraryEvent.Changed.updated(Cause.APPROVED, room, approved));

@@ -40,7 +40,7 @@ final class PeriodQuotaRules {
     private PeriodQuotaRules() {}
 
     /** A week, month or term in the time zone of the requested seat. */
-    private record Period(QuotaPeriod kind, LocalDate first, Slot time) {}
+    private record Period(QuotaPeriod kind, LocalDate firstDay, Slot time) {}
 
     static boolean hasQuota(BookingRules rules) {
         return QuotaPeriod.WEEK.isLimitedBy(rules)
@@ -50,7 +50,7 @@ final class PeriodQuotaRules {
 
     /** Refuses a request that exceeds a weekly, monthly or term quota. */
     static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
-        if (!hasQuota(attempt.rules()) || attempt.isUncounted()) {
+        if (!hasQuota(attempt.rules()) || attempt.isExemptFromQuotas()) {
             return Optional.empty();
         }
         Calendar calendar = attempt.calendar();
@@ -58,7 +58,7 @@ final class PeriodQuotaRules {
         Optional<Outcome.Rejected> refusal = Optional.empty();
         for (QuotaPeriod kind : QuotaPeriod.ALL) {
             if (refusal.isEmpty() && kind.isLimitedBy(attempt.rules())) {
-                RuleTerms.Days days = kind.containing(day, attempt.rules());
+                RuleTerms.Days days = kind.daysContaining(day, attempt.rules());
                 var time = new Slot(
                         calendar.startOfDay(days.first()),
                         calendar.startOfDay(days.last().plusDays(1)));
@@ -70,20 +70,21 @@ final class PeriodQuotaRules {
 
     private static Optional<Outcome.Rejected> check(BookingAttempt attempt, Period period) {
         BookingRules rules = attempt.rules();
-        BookingRule minutesMax = period.kind().minutesRule();
-        if (rules.has(minutesMax)
-                && usage(attempt, minutesMax, period)
-                                .plus(amount(QuotaExemptions.countedSlot(attempt)))
+        BookingRule minutesRule = period.kind().minutesRule();
+        if (rules.has(minutesRule)
+                && computeUsage(attempt, minutesRule, period)
+                                .plus(toAmount(QuotaExemptions.countedSlot(attempt)))
                                 .minutes()
-                        > rules.get(minutesMax)) {
+                        > rules.get(minutesRule)) {
             return Optional.of(minutesRefusal(period.kind())
-                    .rejected(rules.get(minutesMax))
+                    .rejected(rules.get(minutesRule))
                     .retryableFrom(period.time().end()));
         }
         BookingRule countRule = period.kind().reservationsRule();
         return rules.has(countRule)
-                        && !Stays.isInterrupted(attempt)
-                        && usage(attempt, countRule, period).reservations() - alreadyCounted(attempt, period)
+                        && !Stays.continuesInterruptedStay(attempt)
+                        && computeUsage(attempt, countRule, period).reservations()
+                                        - alreadyCountedStays(attempt, period)
                                 >= rules.get(countRule)
                 ? Optional.of(countRefusal(period.kind())
                         .rejected(rules.get(countRule))
@@ -94,7 +95,7 @@ final class PeriodQuotaRules {
     /**
      * Returns 1 if the request undoes a check-out that has already counted the stay in this period, and otherwise 0.
      */
-    private static int alreadyCounted(BookingAttempt attempt, Period period) {
+    private static int alreadyCountedStays(BookingAttempt attempt, Period period) {
         return attempt.request().replaced().stream()
                         .anyMatch(old -> isCounted(old)
                                 && old.user().equals(attempt.user())
@@ -126,51 +127,52 @@ final class PeriodQuotaRules {
     }
 
     /** Returns the user's usage in the period that counts towards a limit at the seat. */
-    private static PeriodUsage.Amount usage(BookingAttempt attempt, BookingRule limit, Period period) {
+    private static PeriodUsage.Amount computeUsage(BookingAttempt attempt, BookingRule limit, Period period) {
         Optional<User> user = attempt.context().state().user(attempt.user());
-        Optional<PeriodUsage> use = user.isEmpty()
+        Optional<PeriodUsage> periodUsage = user.isEmpty()
                 ? Optional.empty()
-                : user.get().details().history().use(period.kind(), period.first());
-        PeriodUsage.Amount stored = use.isEmpty()
+                : user.get().details().history().findUsage(period.kind(), period.firstDay());
+        PeriodUsage.Amount storedAmount = periodUsage.isEmpty()
                 ? PeriodUsage.Amount.NONE
-                : storedUsage(attempt.context(), limit, attempt.seat(), attempt.user(), use.get());
+                : storedUsage(attempt.context(), limit, attempt.seat(), attempt.user(), periodUsage.get());
         long from = Micros.of(period.time().start());
         long until = Micros.of(period.time().end());
         int minutes = 0;
         int count = 0;
-        for (LiveReservation each : attempt.countedTowards(limit)) {
+        for (LiveReservation each : attempt.reservationsCountedFor(limit)) {
             if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
-                minutes += minutes(each.end() - each.countedStart());
+                minutes += toMinutes(each.end() - each.countedStart());
                 count += each.isInterrupted() ? 0 : 1;
             }
         }
-        List<QuotaCharge> charges = QuotaChargeRules.countedTowards(attempt, limit);
+        List<QuotaCharge> charges = QuotaChargeRules.chargesCountedFor(attempt, limit);
         if (!charges.isEmpty()) {
             List<QuotaCharge> inPeriod = charges.stream()
                     .filter(each -> period.time().contains(each.slot().start()))
                     .toList();
             minutes += inPeriod.stream()
-                    .mapToInt(each -> minutes(each.slot().lengthMicros()))
+                    .mapToInt(each -> toMinutes(each.slot().lengthMicros()))
                     .sum();
             count += QuotaChargeRules.countStays(attempt, inPeriod.stream());
         }
-        return stored.plus(new PeriodUsage.Amount(minutes, count));
+        return storedAmount.plus(new PeriodUsage.Amount(minutes, count));
     }
 
     private static PeriodUsage.Amount storedUsage(
-            RuleContext context, BookingRule limit, Seat seat, UserId user, PeriodUsage use) {
-        Optional<Scope> place = context.sourceScope(limit, Scope.of(seat), user);
-        return use.areas().entrySet().stream()
-                .filter(area -> context.sourceScope(limit, area.getKey(), user).equals(place))
+            RuleContext context, BookingRule limit, Seat seat, UserId user, PeriodUsage periodUsage) {
+        Optional<Scope> place = context.definingScope(limit, Scope.of(seat), user);
+        return periodUsage.areas().entrySet().stream()
+                .filter(area ->
+                        context.definingScope(limit, area.getKey(), user).equals(place))
                 .map(Map.Entry::getValue)
-                .reduce(use.unattributed(), PeriodUsage.Amount::plus);
+                .reduce(periodUsage.unattributed(), PeriodUsage.Amount::plus);
     }
 
-    private static PeriodUsage.Amount amount(Slot slot) {
-        return new PeriodUsage.Amount(minutes(slot.lengthMicros()), 1);
+    private static PeriodUsage.Amount toAmount(Slot slot) {
+        return new PeriodUsage.Amount(toMinutes(slot.lengthMicros()), 1);
     }
 
-    private static int minutes(long micros) {
+    private static int toMinutes(long micros) {
         return (int) (micros / Micros.ofMinutes(1));
     }
 
@@ -189,25 +191,26 @@ final class PeriodQuotaRules {
                 completedReservation(changed)
                         .ifPresent(completed -> usagesOf(
                                         context.forSlot(completed.slot()), completed, changed, decision)
-                                .forEach(use -> usages.computeIfAbsent(completed.user(), user -> new ArrayList<>())
-                                        .add(use)));
+                                .forEach(periodUsage -> usages.computeIfAbsent(
+                                                completed.user(), user -> new ArrayList<>())
+                                        .add(periodUsage)));
             }
         }
         if (usages.isEmpty()) {
             return decision;
         }
         List<LibraryEvent> events = new ArrayList<>(decision.events());
-        usages.forEach((id, added) -> Optional.ofNullable(users.get(id))
+        usages.forEach((id, newUsages) -> Optional.ofNullable(users.get(id))
                 .or(() -> context.state().user(id))
-                .ifPresent(user ->
-                        events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, user, withUsages(user, added)))));
+                .ifPresent(user -> events.add(
+                        LibraryEvent.Changed.updated(Cause.USE_COUNTED, user, withUsages(user, newUsages)))));
         return new Decision(decision.outcome(), List.copyOf(events));
     }
 
     private static User withUsages(User user, List<PeriodUsage> usages) {
         AccountHistory history = user.details().history();
-        for (PeriodUsage use : usages) {
-            history = history.with(use);
+        for (PeriodUsage periodUsage : usages) {
+            history = history.with(periodUsage);
         }
         return user.with(user.details().with(history));
     }
@@ -227,12 +230,12 @@ final class PeriodQuotaRules {
             RuleContext context, BookingRule limit, Reservation previous, Decision decision) {
         return !context.has(Behaviour.LIMITS_PER_PLACE)
                 || decision.events().stream()
-                        .flatMap(event -> event.changed().stream())
+                        .flatMap(event -> event.recordChange().stream())
                         .filter(changed -> changed.before().isEmpty() && changed.record() instanceof Reservation)
                         .map(changed -> (Reservation) changed.record())
                         .anyMatch(next -> next.user().equals(previous.user())
                                 && next.slot().start().equals(previous.slot().end())
-                                && context.isSameLimit(limit, previous.user(), previous.seat(), next.seat()));
+                                && context.seatsShareLimit(limit, previous.user(), previous.seat(), next.seat()));
     }
 
     /** Returns the usage that a completed reservation adds to each period that has a quota. */
@@ -244,20 +247,21 @@ final class PeriodQuotaRules {
         BookingRules rules = context.rules(completed);
         return QuotaPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).flatMap(kind -> {
             Seat seat = context.seatOf(completed);
-            LocalDate first = kind.containing(
+            LocalDate firstDay = kind.daysContaining(
                             context.calendar(seat).day(completed.slot().start()), rules)
                     .first();
             if (cause == Cause.UNDONE) {
-                return wasInterrupted ? Stream.empty() : undoCorrection(context, completed, kind, first).stream();
+                return wasInterrupted ? Stream.empty() : undoCorrection(context, completed, kind, firstDay).stream();
             }
-            PeriodUsage.Amount amount = amount(completed.countedSlot());
-            boolean continues =
+            PeriodUsage.Amount amount = toAmount(completed.countedSlot());
+            boolean isContinued =
                     cause == Cause.MOVED && isContinued(context, kind.reservationsRule(), completed, decision);
-            PeriodUsage.Amount counted = continues || completed.details().interrupted() ? amount.minutesOnly() : amount;
+            PeriodUsage.Amount countedAmount =
+                    isContinued || completed.details().interrupted() ? amount.minutesOnly() : amount;
             return Stream.of(
                     context.has(Behaviour.LIMITS_PER_PLACE)
-                            ? PeriodUsage.inArea(Scope.of(seat), kind, first, counted)
-                            : PeriodUsage.unattributed(first, counted));
+                            ? PeriodUsage.inArea(Scope.of(seat), kind, firstDay, countedAmount)
+                            : PeriodUsage.unattributed(firstDay, countedAmount));
         });
     }
 
@@ -266,13 +270,16 @@ final class PeriodQuotaRules {
      * again when it ends. The minutes already used still count.
      */
     private static Optional<PeriodUsage> undoCorrection(
-            RuleContext context, Reservation completed, QuotaPeriod kind, LocalDate first) {
+            RuleContext context, Reservation completed, QuotaPeriod kind, LocalDate firstDay) {
         Scope area = Scope.of(context.seatOf(completed));
         return context.state()
                 .user(completed.user())
-                .flatMap(user -> user.details().history().use(kind, first))
-                .filter(use ->
-                        use.areas().getOrDefault(area, PeriodUsage.Amount.NONE).reservations() > 0)
-                .map(any -> PeriodUsage.inArea(area, kind, first, new PeriodUsage.Amount(0, -1)));
+                .flatMap(user -> user.details().history().findUsage(kind, firstDay))
+                .filter(periodUsage -> periodUsage
+                                .areas()
+                                .getOrDefault(area, PeriodUsage.Amount.NONE)
+                                .reservations()
+                        > 0)
+                .map(any -> PeriodUsage.inArea(area, kind, firstDay, new PeriodUsage.Amount(0, -1)));
     }
 }

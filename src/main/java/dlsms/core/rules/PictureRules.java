@@ -46,8 +46,8 @@ final class PictureRules {
         if (after.descriptions().size() > Picture.DESCRIPTIONS_MAX) {
             return Optional.of(Decision.of(Refusal.limitReached("pictureDescriptionsMax", Picture.DESCRIPTIONS_MAX)));
         }
-        long growth = after.file().bytes() - before.file().bytes();
-        return context.state().pictures().totalBytes() + growth > Picture.TOTAL_BYTES_MAX
+        long addedBytes = after.file().bytes() - before.file().bytes();
+        return context.state().pictures().totalBytes() + addedBytes > Picture.TOTAL_BYTES_MAX
                 ? Optional.of(Decision.of(Refusal.limitReached("picturesBytesMax", Picture.TOTAL_BYTES_MAX)))
                 : Optional.empty();
     }

@@ -40,19 +40,19 @@ final class PlaceRules {
      * log too.
      */
     private static Decision markAudited(Decision decision) {
-        if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unmarked))
-                || unmarked.isAudited()
+        if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unauditedDetails))
+                || unauditedDetails.isAudited()
                 || decision.events().isEmpty()) {
             return decision;
         }
         var event = (LibraryEvent.Changed) decision.events().getFirst();
         Optional<PlaceDetails> before = event.before().map(PlaceDetails.class::cast);
-        Optional<PlaceDetails> older =
+        Optional<PlaceDetails> auditedBefore =
                 before.filter(old -> !old.library().isEmpty()).map(PlaceDetails::asAudited);
-        return Decision.ofSettings(event.cause(), older.or(() -> before), unmarked.asAudited(), false)
-                .precededBy(older.stream()
-                        .<LibraryEvent>map(
-                                marked -> LibraryEvent.Changed.updated(Cause.PLACE_CHANGED, before.get(), marked))
+        return Decision.ofSettings(event.cause(), auditedBefore.or(() -> before), unauditedDetails.asAudited(), false)
+                .precededBy(auditedBefore.stream()
+                        .<LibraryEvent>map(auditedDetails ->
+                                LibraryEvent.Changed.updated(Cause.PLACE_CHANGED, before.get(), auditedDetails))
                         .toList());
     }
 
@@ -61,9 +61,9 @@ final class PlaceRules {
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)
                 .map(number -> change.apply(before.orElse(PlaceDetails.empty(number, scope))))
-                .map(after -> after.translatedNames().size() > PlaceDetails.NAMES_MAX
-                        ? Decision.of(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX))
+                .map(after -> after.translatedNames().size() > PlaceDetails.TRANSLATED_NAMES_MAX
+                        ? Decision.of(Refusal.limitReached("placeNamesMax", PlaceDetails.TRANSLATED_NAMES_MAX))
                         : Decision.ofSettings(cause, before, after, after.isEmpty()))
-                .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
+                .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.RECORD_NUMBER_MAX)));
     }
 }

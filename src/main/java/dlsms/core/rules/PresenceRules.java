@@ -29,19 +29,19 @@ final class PresenceRules {
     /** The time for answering a report of an empty seat, if the place allows no breaks. */
     private static final Duration DEFAULT_RESPONSE_TIME = Duration.ofMinutes(15);
 
-    private final ArrivalRules arrivals;
+    private final ArrivalRules arrivalRules;
 
-    PresenceRules(ArrivalRules arrivals) {
-        this.arrivals = arrivals;
+    PresenceRules(ArrivalRules arrivalRules) {
+        this.arrivalRules = arrivalRules;
     }
 
     Decision decide(RuleContext context, PresenceCommand command) {
         return switch (command) {
-            case PresenceCommand.Arrive arrive -> arrivals.arrive(context, arrive);
-            case PresenceCommand.PassGate pass -> arrivals.passGate(context, pass);
+            case PresenceCommand.Arrive arrive -> arrivalRules.arrive(context, arrive);
+            case PresenceCommand.PassGate pass -> arrivalRules.passGate(context, pass);
             case PresenceCommand.ReportEmpty report -> reportEmpty(context, report);
-            case PresenceCommand.SeeScreen(Scope place) -> resume(context, place);
-            case PresenceCommand.SuspendPresence(Scope area) -> suspend(context, area);
+            case PresenceCommand.SeeScreen(Scope place) -> endScreenOutages(context, place);
+            case PresenceCommand.SuspendPresence(Scope area) -> startScreenOutage(context, area);
         };
     }
 
@@ -51,10 +51,10 @@ final class PresenceRules {
         }
         var moment = new Slot(context.now(), context.now().plus(1, ChronoUnit.MICROS));
         return context.state()
-                .overlapping(command.seat(), moment)
+                .findOverlapping(command.seat(), moment)
                 .filter(occupied -> isPresent(occupied)
                         && !occupied.user().equals(context.actor().user())
-                        && ProofRules.requirement(context, occupied) != PresenceRequirement.NONE)
+                        && ProofRules.requiredProof(context, occupied) != PresenceRequirement.NONE)
                 .map(occupied -> checkReportInterval(context, occupied)
                         .or(() -> checkReporterProof(context, occupied, command.proof()))
                         .map(Decision::of)
@@ -71,7 +71,7 @@ final class PresenceRules {
                 .emptyReport()
                 .map(report -> report.time().plus(REPORT_INTERVAL_MIN))
                 .filter(context.now()::isBefore)
-                .map(next -> Refusal.REPORTED_RECENTLY.rejected().retryableFrom(next));
+                .map(nextReportAt -> Refusal.REPORTED_RECENTLY.rejected().retryableFrom(nextReportAt));
     }
 
     /**
@@ -96,14 +96,15 @@ final class PresenceRules {
     private static Decision markReportedEmpty(RuleContext context, Reservation occupied) {
         Duration responseTime =
                 LocalDayRules.breakLength(context, occupied, context.now()).orElse(DEFAULT_RESPONSE_TIME);
-        Reservation reported = occupied.withCheckInDeadline(
+        Reservation reportedReservation = occupied.withCheckInDeadline(
                         Optional.of(context.now().plus(responseTime)))
                 .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
         return Decision.of(
-                new Outcome.Changed(reported), LibraryEvent.Changed.updated(Cause.REPORTED_EMPTY, occupied, reported));
+                new Outcome.Changed(reportedReservation),
+                LibraryEvent.Changed.updated(Cause.REPORTED_EMPTY, occupied, reportedReservation));
     }
 
-    private static Decision suspend(RuleContext context, Scope area) {
+    private static Decision startScreenOutage(RuleContext context, Scope area) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(area);
         if (before.flatMap(PlaceDetails::screensOfflineSince).isPresent()) {
@@ -113,10 +114,10 @@ final class PresenceRules {
                 .map(number -> before.orElse(PlaceDetails.empty(number, area))
                         .with(new PlaceDetails.ScreenOutage(context.now(), Optional.empty())))
                 .map(after -> Decision.ofSettings(Cause.PRESENCE_SUSPENDED, before, after, false))
-                .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
+                .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.RECORD_NUMBER_MAX)));
     }
 
-    private static Decision resume(RuleContext context, Scope place) {
+    private static Decision endScreenOutages(RuleContext context, Scope place) {
         List<LibraryEvent> events = context.state().places().details().all().stream()
                 .filter(before -> place.encloses(before.scope()))
                 .<LibraryEvent>flatMap(before -> before.screensOfflineSince().stream()

@@ -38,7 +38,7 @@ final class PrivacyRules {
                         .map(id -> UserRules.updateUser(context, id, Cause.DATA_EXPORTED, same -> same))
                         .orElseGet(() -> Decision.of(
                                 new Outcome.Done(),
-                                new LibraryEvent.OperationExecuted("export of " + export.subject(), "")));
+                                new LibraryEvent.OperationExecuted("export of " + export.describeExport(), "")));
         };
     }
 

@@ -22,20 +22,20 @@ public final class ProofRules {
     private ProofRules() {}
 
     /** Returns the proof that a place currently requires. No code is required while the area's screens are off. */
-    public static PresenceRequirement requirement(LibraryState state, Scope area, BookingRules rules) {
-        PresenceRequirement set = PresenceRequirement.of(rules);
-        boolean isSuspended = set == PresenceRequirement.CODE
+    public static PresenceRequirement requiredProof(LibraryState state, Scope area, BookingRules rules) {
+        PresenceRequirement configuredRequirement = PresenceRequirement.of(rules);
+        boolean areScreensOffline = configuredRequirement == PresenceRequirement.CODE
                 && state.places()
                         .details()
                         .get(area)
                         .flatMap(PlaceDetails::screensOfflineSince)
                         .isPresent();
-        return isSuspended ? PresenceRequirement.NONE : set;
+        return areScreensOffline ? PresenceRequirement.NONE : configuredRequirement;
     }
 
-    static PresenceRequirement requirement(RuleContext context, Reservation reservation) {
+    static PresenceRequirement requiredProof(RuleContext context, Reservation reservation) {
         return context.state().rules().isSet(BookingRule.PRESENCE)
-                ? requirement(context.state(), Scope.of(context.seatOf(reservation)), context.rules(reservation))
+                ? requiredProof(context.state(), Scope.of(context.seatOf(reservation)), context.rules(reservation))
                 : PresenceRequirement.NONE;
     }
 
@@ -60,7 +60,7 @@ public final class ProofRules {
             return Optional.of(Proof.DESK);
         }
         return suppliedProof
-                .filter(requirement(context, atReservation)::accepts)
+                .filter(requiredProof(context, atReservation)::accepts)
                 .or(() -> context.state()
                         .user(user)
                         .flatMap(each -> each.details().history().passage())
@@ -70,26 +70,26 @@ public final class ProofRules {
     }
 
     /** Returns the reservation checked in, if it has started by {@code moment} and a gate has seen its party enter. */
-    static Optional<Reservation> checkedInByGate(RuleContext context, Reservation reservation, Instant moment) {
+    static Optional<Reservation> tryCheckInByGate(RuleContext context, Reservation reservation, Instant moment) {
         if (moment.isBefore(reservation.slot().start())) {
             return Optional.empty();
         }
         return context.state()
-                .insideSince(reservation)
-                .map(entered -> entered.isAfter(reservation.usableFrom()) ? entered : reservation.usableFrom())
+                .gateEntryTime(reservation)
+                .map(enteredAt -> enteredAt.isAfter(reservation.usableFrom()) ? enteredAt : reservation.usableFrom())
                 .map(since -> reservation.checkedInAt(context.notAfterNow(since), Optional.of(Proof.GATE)));
     }
 
     /** Refuses a proof that is insufficient at the reservation's seat. */
     static Optional<Outcome.Rejected> check(RuleContext context, Reservation reservation, Optional<Proof> proof) {
-        PresenceRequirement needed = requirement(context, reservation);
-        Optional<Refusal> refusal = switch (needed) {
+        PresenceRequirement requirement = requiredProof(context, reservation);
+        Optional<Refusal> refusal = switch (requirement) {
             case NONE -> Optional.empty();
             case NETWORK -> Optional.of(Refusal.NETWORK_NEEDED);
             case CODE -> Optional.of(Refusal.CODE_NEEDED);
             case DESK -> Optional.of(Refusal.DESK_NEEDED);
         };
-        return proof.filter(needed::accepts).isPresent() ? Optional.empty() : refusal.map(Refusal::rejected);
+        return proof.filter(requirement::accepts).isPresent() ? Optional.empty() : refusal.map(Refusal::rejected);
     }
 
     /**
@@ -127,19 +127,19 @@ public final class ProofRules {
                 : check(
                         context,
                         target,
-                        afterMove(context, from, target, suppliedProof)
+                        carryOverProof(context, from, target, suppliedProof)
                                 .details()
                                 .proof());
     }
 
     /** Returns the reservation at the new seat with its proof. The old proof stays valid within the branch. */
-    static Reservation afterMove(
+    static Reservation carryOverProof(
             RuleContext context, Reservation from, Reservation target, Optional<Proof> suppliedProof) {
         boolean isSameBranch =
                 context.seatOf(from).branch().equals(context.seatOf(target).branch());
         Optional<Proof> proof = from.details()
                 .proof()
-                .filter(old -> isSameBranch && requirement(context, target).accepts(old))
+                .filter(old -> isSameBranch && requiredProof(context, target).accepts(old))
                 .or(() -> strongestProof(context, target, suppliedProof));
         return target.with(target.details().withProof(proof));
     }

@@ -39,21 +39,21 @@ final class QuotaChargeRules {
     }
 
     /** Returns the user's charges that count towards a limit at the seat, including meetings that are not over. */
-    static List<QuotaCharge> countedTowards(BookingAttempt attempt, BookingRule limit) {
+    static List<QuotaCharge> chargesCountedFor(BookingAttempt attempt, BookingRule limit) {
         RuleContext context = attempt.context();
         if (!isEnabled(context)) {
             return List.of();
         }
-        Stream<QuotaCharge> stored = context.state().user(attempt.user()).stream()
+        Stream<QuotaCharge> storedCharges = context.state().user(attempt.user()).stream()
                 .flatMap(user -> user.details().history().charges().stream())
                 .filter(each -> !isRefundedBy(attempt, each));
-        Stream<QuotaCharge> meetings = GuestChecks.meetings(attempt)
+        Stream<QuotaCharge> meetings = GuestChecks.confirmedMeetings(attempt)
                 .filter(room -> attempt.path().countsOtherReservations()
                         && !attempt.request().isSameStay(room))
                 .filter(room -> rulesFor(context, attempt.user(), room).isEnabled(BookingRule.LIMITS_FOR_GUESTS))
                 .map(room -> newCharge(room, room.slot(), true, room.slot().end()));
-        return Stream.concat(stored, meetings)
-                .filter(each -> context.isSameLimit(
+        return Stream.concat(storedCharges, meetings)
+                .filter(each -> context.seatsShareLimit(
                         limit, attempt.user(), each.seat(), attempt.seat().id()))
                 .toList();
     }
@@ -72,14 +72,14 @@ final class QuotaChargeRules {
 
     /** Counts the distinct stays among the charges, except interrupted ones and the one that the request continues. */
     static int countStays(BookingAttempt attempt, Stream<QuotaCharge> charges) {
-        List<QuotaCharge> all = charges.toList();
+        List<QuotaCharge> allCharges = charges.toList();
         boolean excusesAllParts = attempt.context().has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
-        return (int) all.stream()
+        return (int) allCharges.stream()
                 .filter(each -> !each.interrupted() && !belongsToSameStay(attempt, each))
                 .map(QuotaCharge::stay)
                 .distinct()
                 .filter(stay -> !excusesAllParts
-                        || all.stream()
+                        || allCharges.stream()
                                 .noneMatch(each ->
                                         each.interrupted() && each.stay().equals(stay)))
                 .count();
@@ -91,7 +91,7 @@ final class QuotaChargeRules {
             return decision;
         }
         List<LibraryEvent.Changed> changes = decision.events().stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .toList();
         if (changes.stream().anyMatch(changed -> changed.cause() == Cause.USER_ERASED)) {
             return decision;
@@ -103,13 +103,13 @@ final class QuotaChargeRules {
                 .forEach(user -> rules.partial.putUser((User) user));
         for (LibraryEvent.Changed changed : changes) {
             if (changed.before().orElse(null) instanceof Reservation before) {
-                rules.record(changed.cause(), before, (Reservation) changed.record());
+                rules.chargeOrRefund(changed.cause(), before, (Reservation) changed.record());
             }
         }
         return new Decision(decision.outcome(), rules.events).precededBy(decision.events());
     }
 
-    private void record(Cause cause, Reservation before, Reservation after) {
+    private void chargeOrRefund(Cause cause, Reservation before, Reservation after) {
         if (cause == Cause.UNDONE || cause == Cause.NO_SHOW_WITHDRAWN) {
             updateCharges(
                     after.user(),
@@ -119,12 +119,12 @@ final class QuotaChargeRules {
         } else if (before.status().isOpen() && after.status() == Reservation.Status.COMPLETED) {
             after.party()
                     .confirmedGuests()
-                    .forEach(guest -> add(guest, after, after.slot(), BookingRule.LIMITS_FOR_GUESTS));
+                    .forEach(guest -> addCharge(guest, after, after.slot(), BookingRule.LIMITS_FOR_GUESTS));
         } else if (cause == Cause.NO_SHOW && NoShowRules.countsAsNoShow(context, before, cause)) {
-            add(after.user(), after, after.slot(), BookingRule.NO_SHOWS_USE_QUOTA);
+            addCharge(after.user(), after, after.slot(), BookingRule.NO_SHOWS_USE_QUOTA);
         } else if (after.details().stay().resumableUntil().isPresent()
                 && NoShowRules.isCancelledLate(context, before)) {
-            add(
+            addCharge(
                     after.user(),
                     after,
                     new Slot(
@@ -134,7 +134,7 @@ final class QuotaChargeRules {
         }
     }
 
-    private void add(UserId user, Reservation ended, Slot slot, BookingRule rule) {
+    private void addCharge(UserId user, Reservation ended, Slot slot, BookingRule rule) {
         BookingRules rules = rulesFor(context, user, ended);
         if (rules.isEnabled(rule) && (LocalDayRules.hasDailyQuota(rules) || PeriodQuotaRules.hasQuota(rules))) {
             QuotaCharge added = newCharge(
@@ -143,12 +143,12 @@ final class QuotaChargeRules {
                     rule == BookingRule.LIMITS_FOR_GUESTS,
                     slot.end().plus(QuotaPeriod.retentionFor(rules)));
             updateCharges(user, charges -> {
-                List<QuotaCharge> all = Stream.concat(
+                List<QuotaCharge> allCharges = Stream.concat(
                                 charges.stream()
                                         .filter(each -> each.countsUntil().isAfter(context.now())),
                                 Stream.of(added))
                         .toList();
-                return all.subList(Math.max(0, all.size() - QuotaCharge.PER_USER_MAX), all.size());
+                return allCharges.subList(Math.max(0, allCharges.size() - QuotaCharge.PER_USER_MAX), allCharges.size());
             });
         }
     }

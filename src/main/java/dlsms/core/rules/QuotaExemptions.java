@@ -39,14 +39,15 @@ final class QuotaExemptions {
         return request.path() == BookingPath.UNDO
                 || request.path() == BookingPath.RESTORE
                 || request.path() != BookingPath.GUEST
-                        && isFreeWalkInAllowed(context, seat, request.replaced().get(), request.slot());
+                        && isExemptWalkInAllowed(
+                                context, seat, request.replaced().get(), request.slot());
     }
 
-    private static boolean isFreeWalkInAllowed(RuleContext context, Seat seat, Reservation old, Slot slot) {
-        var walkIn = new SeatRequest(BookingPath.SIT_DOWN, old.user(), context.remainder(slot));
+    private static boolean isExemptWalkInAllowed(RuleContext context, Seat seat, Reservation old, Slot slot) {
+        var walkIn = new SeatRequest(BookingPath.SIT_DOWN, old.user(), context.remainingSlot(slot));
         BookingAttempt attempt = BookingAttempt.of(context, seat, walkIn);
         return old.status() == Reservation.Status.CHECKED_IN
-                && attempt.days().stream()
+                && attempt.splitByDay().stream()
                         .allMatch(day -> day.rules().isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
                                 && !day.rules().isEnabled(BookingRule.RESERVATION_NEEDED))
                 && PartyRules.check(attempt.context(), seat, walkIn, PartyRequest.ALONE)
@@ -60,7 +61,9 @@ final class QuotaExemptions {
                 || attempt.path() == BookingPath.RESTORE
                         && attempt.request().replaced().isPresent();
         return staysAtSeat && attempt.context().has(Behaviour.CONTINUATION_CHECKS)
-                ? exemptUntil(attempt.replaced()).map(attempt.slot()::from).orElse(attempt.slot())
+                ? exemptUntil(attempt.replacedReservation())
+                        .map(attempt.slot()::from)
+                        .orElse(attempt.slot())
                 : attempt.slot();
     }
 
@@ -83,29 +86,30 @@ final class QuotaExemptions {
             return refusal;
         }
         Instant relinquishedAt =
-                attempt.replaced().details().stay().relinquishedAt().orElseThrow();
-        List<Reservation> others = attempt.others().stream()
+                attempt.replacedReservation().details().stay().relinquishedAt().orElseThrow();
+        List<Reservation> otherReservations = attempt.otherReservations().stream()
                 .map(LiveReservation::toReservation)
                 .filter(each -> !attempt.request().isSameStay(each))
                 .toList();
-        boolean isGranted = others.stream().allMatch(each -> each.created().isBefore(relinquishedAt))
+        boolean wasGrantedByStaff = otherReservations.stream()
+                        .allMatch(each -> each.created().isBefore(relinquishedAt))
                 && check.apply(attempt.without(new TreeSet<>(
-                                others.stream().map(Reservation::id).toList())))
+                                otherReservations.stream().map(Reservation::id).toList())))
                         .isPresent();
-        return isGranted ? Optional.empty() : refusal;
+        return wasGrantedByStaff ? Optional.empty() : refusal;
     }
 
     /** Returns the details of a reservation after its extension to {@code slot}. */
-    static ReservationDetails afterExtension(RuleContext context, Reservation old, Slot slot) {
-        boolean isKept = !old.details().uncounted()
+    static ReservationDetails detailsAfterExtension(RuleContext context, Reservation old, Slot slot) {
+        boolean keepsDetails = !old.details().uncounted()
                 || !context.has(Behaviour.CONTINUATION_CHECKS)
                 || context.actor().isStaff()
-                || isFreeWalkInAllowed(context, context.seatOf(old), old, slot);
-        return isKept ? old.details() : old.details().withUncounted(false).withCountedFrom(exemptUntil(old));
+                || isExemptWalkInAllowed(context, context.seatOf(old), old, slot);
+        return keepsDetails ? old.details() : old.details().withUncounted(false).withCountedFrom(exemptUntil(old));
     }
 
     /** Returns the reservation that continues {@code from} after a move, with the exemption that it keeps. */
-    static Reservation afterMove(RuleContext context, Reservation from, Reservation target) {
+    static Reservation carryOverExemption(RuleContext context, Reservation from, Reservation target) {
         ReservationDetails old = from.details();
         if (!context.has(Behaviour.CONTINUATION_CHECKS)) {
             return target.with(target.details()
@@ -120,7 +124,7 @@ final class QuotaExemptions {
         }
         return target.with(target.details()
                 .withUncounted(
-                        old.uncounted() && isFreeWalkInAllowed(context, context.seatOf(target), from, target.slot()))
+                        old.uncounted() && isExemptWalkInAllowed(context, context.seatOf(target), from, target.slot()))
                 .withCountedFrom(Optional.empty()));
     }
 }

@@ -23,23 +23,23 @@ final class RemovedGuests {
 
     /** Returns the event that records the removal of confirmed guests from a room that is or may be in use. */
     static Optional<LibraryEvent> recordRemoval(RuleContext context, Reservation before, Reservation room) {
-        List<UserId> removed = before.party().confirmedGuests().stream()
+        List<UserId> removedGuests = before.party().confirmedGuests().stream()
                 .filter(guest -> !room.party().isConfirmedBy(guest))
                 .toList();
         boolean mayBeInUse = room.status() == Reservation.Status.CHECKED_IN
                 || room.status() == Reservation.Status.CONFIRMED && room.slot().contains(context.now());
-        if (removed.isEmpty() || !mayBeInUse) {
+        if (removedGuests.isEmpty() || !mayBeInUse) {
             return Optional.empty();
         }
         var removal = new GuestRemoval(
                 context.now(),
                 Stream.concat(
                                 room.party().guestRemoval().flatMap(GuestRemoval::guestPresentUntil).stream(),
-                                removed.stream().flatMap(guest -> presentUntil(context, before, guest).stream()))
+                                removedGuests.stream().flatMap(guest -> presentUntil(context, before, guest).stream()))
                         .max(Comparator.naturalOrder()),
                 room.party().guestRemoval().flatMap(GuestRemoval::hostLeft));
         Reservation after = withRemoval(room, room.isAway() ? withCurrentBreak(context, room, removal) : removal);
-        for (UserId guest : removed) {
+        for (UserId guest : removedGuests) {
             after = after.with(after.details().with(after.party().withPresence(guest, false)));
         }
         return PartyPresence.eventIfChanged(room, after);
@@ -74,15 +74,15 @@ final class RemovedGuests {
     /** Records when the host left. If no gate reported the exit, the time is derived from the break's deadline. */
     private static GuestRemoval withCurrentBreak(RuleContext context, Reservation room, GuestRemoval removal) {
         Instant deadline = room.checkInDeadline().orElseThrow();
-        Optional<Instant> began = isOnBreak(room)
+        Optional<Instant> breakStart = isOnBreak(room)
                 ? LocalDayRules.breakLength(context, room, context.now()).map(deadline::minus)
                 : Optional.empty();
         return withLatestHostPassage(
-                context, room, removal.withHostLeft(removal.hostLeft().or(() -> began)));
+                context, room, removal.withHostLeft(removal.hostLeft().or(() -> breakStart)));
     }
 
     /** Returns the reservation after the host's exit has begun a break. */
-    static Reservation afterHostLeft(Reservation room, Instant exit) {
+    static Reservation recordHostExit(Reservation room, Instant exit) {
         return room.party()
                 .guestRemoval()
                 .map(removal -> withRemoval(room, removal.withHostLeft(Optional.of(exit))))
@@ -93,34 +93,38 @@ final class RemovedGuests {
     static boolean excusesHost(RuleContext context, Reservation room) {
         return room.party()
                 .guestRemoval()
-                .filter(removal -> withLatestHostPassage(context, room, removal).excusesHost())
+                .filter(removal -> withLatestHostPassage(context, room, removal).waivesHostPenalty())
                 .isPresent();
     }
 
     /**
      * Returns the events that follow from a passage that a gate reports after a guest's removal.
      *
-     * @param own the user's reservations that the passage has not changed otherwise
+     * @param ownReservations the user's reservations that the passage has not changed otherwise
      */
     static List<LibraryEvent> applyPassage(
-            RuleContext context, UserId user, Passage passage, Stream<Reservation> own, PartialDecision partial) {
+            RuleContext context,
+            UserId user,
+            Passage passage,
+            Stream<Reservation> ownReservations,
+            PartialDecision partial) {
         if (!context.has(Behaviour.PARTY_PRESENCE)) {
             return List.of();
         }
         Stream<Reservation> rooms = passage.entered()
                 ? context.state().parties().declinedBy(user)
-                : own.filter(room -> room.user().equals(user)
+                : ownReservations.filter(room -> room.user().equals(user)
                         && (room.isAway() || !room.status().isOpen()));
         List<LibraryEvent> events = new ArrayList<>();
         for (Reservation room : rooms.filter(
                         each -> each.party().guestRemoval().isPresent() && isInSameBranch(context, each, passage))
                 .toList()) {
-            GuestRemoval stored = room.party().guestRemoval().orElseThrow();
+            GuestRemoval storedRemoval = room.party().guestRemoval().orElseThrow();
             Reservation after = withRemoval(
                     room,
                     passage.entered()
-                            ? withEntry(context, stored, user, passage)
-                            : withHostExit(context, room, stored, passage));
+                            ? withGuestEntry(context, storedRemoval, user, passage)
+                            : withHostExit(context, room, storedRemoval, passage));
             if (context.state().reservation(room.id()).isPresent()) {
                 PartyPresence.eventIfChanged(room, after).ifPresent(events::add);
             }
@@ -132,12 +136,12 @@ final class RemovedGuests {
     }
 
     /** Adds a guest's entry. The guest counts as present until the removal, or until a known later exit. */
-    private static GuestRemoval withEntry(RuleContext context, GuestRemoval removal, UserId guest, Passage entry) {
+    private static GuestRemoval withGuestEntry(RuleContext context, GuestRemoval removal, UserId guest, Passage entry) {
         if (!entry.time().isBefore(removal.time()) || !entry.showsPresence(entry.branch(), removal.time())) {
             return removal;
         }
         return removal.withGuestPresent(PartyPresence.lastPassage(context, guest)
-                .filter(latest -> !latest.entered() && latest.isNewerThan(entry))
+                .filter(latestPassage -> !latestPassage.entered() && latestPassage.isNewerThan(entry))
                 .map(Passage::time)
                 .filter(removal.time()::isAfter)
                 .orElse(removal.time()));
@@ -145,17 +149,19 @@ final class RemovedGuests {
 
     private static GuestRemoval withLatestHostPassage(RuleContext context, Reservation room, GuestRemoval removal) {
         return PartyPresence.lastPassage(context, room.user())
-                .map(latest -> withHostExit(context, room, removal, latest))
+                .map(latestPassage -> withHostExit(context, room, removal, latestPassage))
                 .orElse(removal);
     }
 
     /** Adds a passage of the host, if it shows that they had left before the removal. */
     private static GuestRemoval withHostExit(
             RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
-        boolean isGone = isInSameBranch(context, room, passage)
+        boolean hasHostLeft = isInSameBranch(context, room, passage)
                 ? !passage.entered()
                 : removal.hostLeft().isEmpty();
-        return isGone && isDuringStay(context, room, passage) && passage.time().isBefore(removal.time())
+        return hasHostLeft
+                        && isDuringStay(context, room, passage)
+                        && passage.time().isBefore(removal.time())
                 ? removal.withHostLeft(Optional.of(passage.time()))
                 : removal;
     }
@@ -170,7 +176,7 @@ final class RemovedGuests {
      */
     private static boolean isDuringStay(RuleContext context, Reservation room, Passage passage) {
         return passage.time().isAfter(room.staySlot().start())
-                || ArrivalRules.checkInOfStay(context, room)
+                || ArrivalRules.stayCheckInTime(context, room)
                         .filter(passage.time()::isAfter)
                         .isPresent();
     }

@@ -24,93 +24,103 @@ final class RepeatingDrawEntries {
     private final OpenTimes openTimes;
     private final ZoneOffsets zone;
     private final List<LibraryEvent> events = new ArrayList<>();
-    private DrawEntry stored;
+    private DrawEntry storedEntry;
 
-    private RepeatingDrawEntries(RuleContext context, DrawEntry stored, OpenTimes openTimes) {
+    private RepeatingDrawEntries(RuleContext context, DrawEntry storedEntry, OpenTimes openTimes) {
         this.context = context;
         this.openTimes = openTimes;
-        this.zone = openTimes.calendar(stored.area()).zone();
-        this.stored = stored;
+        this.zone = openTimes.calendar(storedEntry.area()).zone();
+        this.storedEntry = storedEntry;
     }
 
     /**
      * Returns the events for an entry that has been drawn.
      *
-     * @param served the entry with the criteria to use for later days
+     * @param drawnEntry the entry with the criteria to use for later days
      */
-    static List<LibraryEvent> repeat(RuleContext context, DrawEntry stored, DrawEntry served, OpenTimes openTimes) {
-        return new RepeatingDrawEntries(context, stored, openTimes).advance(served);
+    static List<LibraryEvent> advanceAfterDraw(
+            RuleContext context, DrawEntry storedEntry, DrawEntry drawnEntry, OpenTimes openTimes) {
+        return new RepeatingDrawEntries(context, storedEntry, openTimes).advance(drawnEntry);
     }
 
     /** Returns the events for an entry whose day became unavailable before its draw. */
-    static List<LibraryEvent> skip(RuleContext context, DrawEntry stored, DrawEntry skipped, OpenTimes openTimes) {
-        var entries = new RepeatingDrawEntries(context, stored, openTimes);
-        entries.update(Cause.DRAW_SKIPPED, skipped);
-        return entries.advance(skipped);
+    static List<LibraryEvent> skipDay(
+            RuleContext context, DrawEntry storedEntry, DrawEntry skippedEntry, OpenTimes openTimes) {
+        var entries = new RepeatingDrawEntries(context, storedEntry, openTimes);
+        entries.update(Cause.DRAW_SKIPPED, skippedEntry);
+        return entries.advance(skippedEntry);
     }
 
     /**
      * Moves the entry to its next available day, skipping days for which the user has another entry. The user is
      * notified of the first unavailable day.
      */
-    private List<LibraryEvent> advance(DrawEntry last) {
-        Optional<Instant> accountEnd = context.state()
-                .user(last.user())
+    private List<LibraryEvent> advance(DrawEntry previousEntry) {
+        Optional<Instant> accountExpiry = context.state()
+                .user(previousEntry.user())
                 .flatMap(user -> user.lifecycle().expiresAt());
-        LocalDate lastDay = DrawEntryRules.dayOf(context, last);
+        LocalDate previousDay = DrawEntryRules.requestedDay(context, previousEntry);
         boolean notifiesChanges = context.has(Behaviour.DISPLACED_REQUESTS);
         for (int days = 1; days <= SKIPPED_DAYS_MAX; days++) {
-            LocalDate day = lastDay.plusDays(days);
-            Optional<DrawEntry> other =
-                    DrawEntryRules.entryOn(context, last.user(), day).filter(each -> each.number() != last.number());
-            if (other.filter(each -> each.isActive() && each.weekdays().containsAll(last.weekdays()))
+            LocalDate day = previousDay.plusDays(days);
+            Optional<DrawEntry> otherEntry = DrawEntryRules.findEntryForDay(context, previousEntry.user(), day)
+                    .filter(each -> each.number() != previousEntry.number());
+            if (otherEntry
+                    .filter(each -> each.isActive() && each.weekdays().containsAll(previousEntry.weekdays()))
                     .isPresent()) {
-                return end(Cause.DRAW_LEFT); // the other entry takes over
+                return removeEntry(Cause.DRAW_LEFT); // the other entry takes over
             }
-            LocalPeriod times = last.requestedTimes(zone).plusDays(days);
-            Slot requested = times.in(zone);
-            if (day.isAfter(last.lastDay())
-                    || accountEnd.filter(requested.end()::isAfter).isPresent()) {
+            LocalPeriod times = previousEntry.requestedTimes(zone).plusDays(days);
+            Slot requestedSlot = times.toSlot(zone);
+            if (day.isAfter(previousEntry.lastDay())
+                    || accountExpiry.filter(requestedSlot.end()::isAfter).isPresent()) {
                 break;
             }
-            if (other.isPresent() || !last.weekdays().contains(day.getDayOfWeek())) {
+            if (otherEntry.isPresent() || !previousEntry.weekdays().contains(day.getDayOfWeek())) {
                 continue;
             }
-            Optional<DrawEntry> next = assignToDraw(last, times)
-                    .filter(entry -> DrawEntryRules.dayOf(context, entry).equals(day));
-            if (next.isPresent()) {
+            Optional<DrawEntry> nextEntry = assignToDraw(previousEntry, times)
+                    .filter(entry -> DrawEntryRules.requestedDay(context, entry).equals(day));
+            if (nextEntry.isPresent()) {
                 update(
-                        next.get().criteria().slot().equals(requested) ? Cause.DRAW_ENTERED : Cause.DRAW_CHANGED,
-                        next.get());
+                        nextEntry.get().criteria().slot().equals(requestedSlot)
+                                ? Cause.DRAW_ENTERED
+                                : Cause.DRAW_CHANGED,
+                        nextEntry.get());
                 return events;
             }
             if (notifiesChanges && events.isEmpty()) {
-                update(Cause.DRAW_SKIPPED, last.withPeriod(requested, times, zone));
+                update(Cause.DRAW_SKIPPED, previousEntry.withPeriod(requestedSlot, times, zone));
             }
         }
-        return end(Cause.DRAW_STOPPED);
+        return removeEntry(Cause.DRAW_STOPPED);
     }
 
     /**
      * Assigns the entry to the draw for these times. From level 4 on, its period is shortened to the part that is open.
      */
-    private Optional<DrawEntry> assignToDraw(DrawEntry last, LocalPeriod times) {
+    private Optional<DrawEntry> assignToDraw(DrawEntry previousEntry, LocalPeriod times) {
         Optional<DrawEntry> draft = context.has(Behaviour.DISPLACED_REQUESTS)
-                ? openTimes.longestPart(last.criteria(), times.in(zone)).map(part -> last.withPeriod(part, times, zone))
-                : Optional.of(last.forDraw(last.criteria().withSlot(times.in(zone)), last.area(), last.day()));
-        return draft.flatMap(entry ->
-                DrawEntryRules.assignToDraw(context, entry, entry.criteria()) instanceof Outcome.Changed(DrawEntry next)
-                        ? Optional.of(next)
-                        : Optional.empty());
+                ? openTimes
+                        .longestOpenPart(previousEntry.criteria(), times.toSlot(zone))
+                        .map(part -> previousEntry.withPeriod(part, times, zone))
+                : Optional.of(previousEntry.forDraw(
+                        previousEntry.criteria().withSlot(times.toSlot(zone)),
+                        previousEntry.area(),
+                        previousEntry.day()));
+        return draft.flatMap(entry -> DrawEntryRules.assignToDraw(context, entry, entry.criteria())
+                        instanceof Outcome.Changed(DrawEntry nextEntry)
+                ? Optional.of(nextEntry)
+                : Optional.empty());
     }
 
-    private void update(Cause cause, DrawEntry next) {
-        events.add(LibraryEvent.Changed.updated(cause, stored, next));
-        stored = next;
+    private void update(Cause cause, DrawEntry nextEntry) {
+        events.add(LibraryEvent.Changed.updated(cause, storedEntry, nextEntry));
+        storedEntry = nextEntry;
     }
 
-    private List<LibraryEvent> end(Cause cause) {
-        events.add(LibraryEvent.Changed.removed(cause, stored));
+    private List<LibraryEvent> removeEntry(Cause cause) {
+        events.add(LibraryEvent.Changed.removed(cause, storedEntry));
         return events;
     }
 }

@@ -26,17 +26,17 @@ import java.util.stream.Stream;
 final class ReservationChangeRules {
 
     private final Policy policy;
-    private final ReservationRules reservations;
+    private final ReservationRules reservationRules;
 
-    ReservationChangeRules(Policy policy, ReservationRules reservations) {
+    ReservationChangeRules(Policy policy, ReservationRules reservationRules) {
         this.policy = policy;
-        this.reservations = reservations;
+        this.reservationRules = reservationRules;
     }
 
     /** Extends or shortens a reservation. A refused extension leaves the reservation unchanged. */
     Decision changeEnd(RuleContext context, LibraryCommand.ChangeEnd command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_EXTEND, status -> !status.isOpen());
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             Instant end = found.slot().end();
             if (command.end().equals(end)) {
                 return Decision.of(new Outcome.Changed(found));
@@ -53,7 +53,7 @@ final class ReservationChangeRules {
         return Eligibility.checkAll(context, context.seatOf(reservation), request)
                 .map(Decision::of)
                 .orElseGet(() -> {
-                    Reservation extended = ExtensionRules.extended(context, reservation, end);
+                    Reservation extended = ExtensionRules.extend(context, reservation, end);
                     List<LibraryEvent> events = new ArrayList<>();
                     events.add(LibraryEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
                     events.addAll(OfferRules.endAcceptedOffers(context, List.of(extended), new PartialDecision()));
@@ -69,32 +69,33 @@ final class ReservationChangeRules {
         if (!end.isAfter(context.now())) {
             return Decision.of(Refusal.ALREADY_OVER.rejected());
         }
-        Reservation shorter = reservation.withEnd(end);
+        Reservation shortenedReservation = reservation.withEnd(end);
         Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
                 ? DeadlineRules.checkCancelDeadline(context, reservation)
                         .or(() -> SlotRules.check(
                                 context.state(),
-                                context.bindingRules(reservation),
+                                context.enforcedRules(reservation),
                                 context.calendar(context.seatOf(reservation)),
-                                shorter.slot(),
+                                shortenedReservation.slot(),
                                 context.now()))
                         .or(() -> BookingRuleChecks.checkMinLength(
-                                context.bindingRules(reservation), context.truncatedIfStarted(shorter.slot())))
+                                context.enforcedRules(reservation),
+                                context.truncatedIfStarted(shortenedReservation.slot())))
                 : Optional.empty();
         if (tooShort.isPresent()) {
             return Decision.of(tooShort.get());
         }
         return ReservationRules.withOfferOfFreedTime(
                 context,
-                new Outcome.Changed(shorter),
-                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shorter),
+                new Outcome.Changed(shortenedReservation),
+                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shortenedReservation),
                 reservation.withSlot(new Slot(end, reservation.slot().end())));
     }
 
     /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
     Decision move(RuleContext context, LibraryCommand.Move command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             if (command.time().filter(time -> !time.equals(found.slot())).isPresent()) {
                 return reschedule(context, found, command.seat(), command.time().get());
             }
@@ -105,48 +106,55 @@ final class ReservationChangeRules {
     }
 
     /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
-    Decision takeOffer(RuleContext context, LibraryCommand.Move command, PartyRequest requestedParty) {
-        Reservation own = context.state().reservation(command.reservation()).orElseThrow();
-        Decision moved = move(context.forSlot(own.slot()), command);
-        if (!(moved.outcome() instanceof Outcome.Changed(Reservation target))) {
-            return moved;
+    Decision acceptOffer(RuleContext context, LibraryCommand.Move command, PartyRequest requestedParty) {
+        Reservation ownReservation =
+                context.state().reservation(command.reservation()).orElseThrow();
+        Decision moveDecision = move(context.forSlot(ownReservation.slot()), command);
+        if (!(moveDecision.outcome() instanceof Outcome.Changed(Reservation target))) {
+            return moveDecision;
         }
-        Reservation answered =
-                target.id().equals(own.id()) ? target : PartyRules.withRoomAnswer(context, target, requestedParty);
-        List<LibraryEvent> events = new ArrayList<>(moved.events());
+        Reservation targetWithAnswer = target.id().equals(ownReservation.id())
+                ? target
+                : PartyRules.withRoomAnswer(context, target, requestedParty);
+        List<LibraryEvent> events = new ArrayList<>(moveDecision.events());
         Collections.replaceAll(
                 events,
                 LibraryEvent.Changed.added(Cause.MOVED, target),
-                LibraryEvent.Changed.added(Cause.MOVED, answered));
-        return new Decision(new Outcome.Reserved(answered), List.copyOf(events));
+                LibraryEvent.Changed.added(Cause.MOVED, targetWithAnswer));
+        return new Decision(new Outcome.Reserved(targetWithAnswer), List.copyOf(events));
     }
 
     /** Reschedules a reservation atomically, if the user could cancel it and reserve the new time. */
-    private Decision reschedule(RuleContext context, Reservation from, SeatId to, Slot time) {
+    private Decision reschedule(RuleContext context, Reservation from, SeatId targetSeat, Slot time) {
         if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {
             return Decision.of(Refusal.ALREADY_BEGUN.rejected());
         }
-        Slot slot = time.end().isAfter(context.now()) ? context.remainder(time) : time;
+        Slot slot = time.end().isAfter(context.now()) ? context.remainingSlot(time) : time;
         var request = SeatRequest.replacing(BookingPath.RESCHEDULE, from, slot);
-        Reservation made = ReservationRules.newReservation(context, to, request);
+        Reservation newReservation = ReservationRules.newReservation(context, targetSeat, request);
         return DeadlineRules.checkCancelDeadline(context, from)
-                .or(() -> ReservationRules.check(context, to, request))
+                .or(() -> ReservationRules.check(context, targetSeat, request))
                 .map(Decision::of)
                 .orElseGet(() -> completeMove(
-                        context, from, PartyRules.afterMove(context, atNewSeat(context, from, made), true)));
+                        context,
+                        from,
+                        PartyRules.applyRulesOfNewSeat(
+                                context, continueAtNewSeat(context, from, newReservation), true)));
     }
 
     private Decision move(RuleContext context, Reservation from, LibraryCommand.Move command) {
-        SeatId to = command.seat();
-        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainder(from.slot()));
-        Optional<Outcome.Rejected> refusal = ReservationRules.check(context, to, request)
-                .or(() -> tooLateToMove(context, from, to))
-                .or(() -> NoShowRules.checkMove(context, from, to));
+        SeatId targetSeat = command.seat();
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()));
+        Optional<Outcome.Rejected> refusal = ReservationRules.check(context, targetSeat, request)
+                .or(() -> checkMoveDeadline(context, from, targetSeat))
+                .or(() -> NoShowRules.checkMove(context, from, targetSeat));
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        Reservation target = PartyRules.afterMove(
-                context, atNewSeat(context, from, ReservationRules.newReservation(context, to, request)), false);
+        Reservation target = PartyRules.applyRulesOfNewSeat(
+                context,
+                continueAtNewSeat(context, from, ReservationRules.newReservation(context, targetSeat, request)),
+                false);
         if (from.status() != Status.CHECKED_IN) {
             return completeMove(context, from, target);
         }
@@ -156,14 +164,16 @@ final class ReservationChangeRules {
         return ProofRules.checkMove(context, from, target, command.proof())
                 .map(Decision::of)
                 .orElseGet(() ->
-                        completeMove(context, from, ProofRules.afterMove(context, from, target, command.proof())));
+                        completeMove(context, from, ProofRules.carryOverProof(context, from, target, command.proof())));
     }
 
     /** Keeps users from avoiding the cancellation deadline by moving to a place that has none. */
-    private static Optional<Outcome.Rejected> tooLateToMove(RuleContext context, Reservation from, SeatId to) {
+    private static Optional<Outcome.Rejected> checkMoveDeadline(
+            RuleContext context, Reservation from, SeatId targetSeat) {
         Optional<Outcome.Rejected> tooLate = DeadlineRules.checkCancelDeadline(context, from);
         return tooLate.isPresent()
-                        && !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)
+                        && !context.seatsShareLimit(
+                                BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), targetSeat)
                 ? tooLate
                 : Optional.empty();
     }
@@ -175,35 +185,37 @@ final class ReservationChangeRules {
     Decision completeMove(RuleContext context, Reservation from, Reservation target, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
         events.add(
-                LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacated(context, from))));
+                LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacate(context, from))));
         events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
-        Stream<Slot> freed =
+        Stream<Slot> freedSlots =
                 from.seat().equals(target.seat()) ? from.slot().without(target.slot()) : Stream.of(from.slot());
-        freed.forEach(part -> events.addAll(OfferRules.offerFreedSeat(context, from.withSlot(part), partial)));
+        freedSlots.forEach(part -> events.addAll(OfferRules.offerFreedSeat(context, from.withSlot(part), partial)));
         return new Decision(new Outcome.Changed(target), List.copyOf(events));
     }
 
     /**
      * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
      */
-    static Reservation vacated(RuleContext context, Reservation from) {
+    static Reservation vacate(RuleContext context, Reservation from) {
         return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
     }
 
     /** Returns the reservation at the new seat. It is checked in if the old one was. */
-    Reservation atNewSeat(RuleContext context, Reservation from, Reservation made) {
+    Reservation continueAtNewSeat(RuleContext context, Reservation from, Reservation newReservation) {
         Reservation target = from.status() == Status.CHECKED_IN
-                ? made.checkedInAt(context.now())
-                : made.withCheckInDeadline(checkInDeadline(context, from, made));
+                ? newReservation.checkedInAt(context.now())
+                : newReservation.withCheckInDeadline(checkInDeadline(context, from, newReservation));
         if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
             return target;
         }
-        Reservation next = Stays.movedAfterReport(
-                context, from, QuotaExemptions.afterMove(context, from, Stays.asContinuation(context, from, target)));
+        Reservation continuation = Stays.interruptIfMovedByStaff(
+                context,
+                from,
+                QuotaExemptions.carryOverExemption(context, from, Stays.asContinuation(context, from, target)));
         boolean isStillAway = from.isAway()
                 && context.has(Behaviour.PARTY_PRESENCE)
                 && !context.actor().user().equals(from.user());
-        return isStillAway ? carryOverBreak(from, next) : next;
+        return isStillAway ? carryOverBreak(from, continuation) : continuation;
     }
 
     /** Carries a break, or a report that the seat is empty, over to the new seat. */
@@ -217,17 +229,17 @@ final class ReservationChangeRules {
      * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
      * the new seat allows. A user who is moved by staff gets a new check-in window.
      */
-    private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation made) {
+    private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation newReservation) {
         if (from.slot().start().isAfter(context.now())) {
-            return made.checkInDeadline();
+            return newReservation.checkInDeadline();
         }
         if (!context.has(Behaviour.CHECK_IN_DEADLINE_OF_NEW_SEAT)) {
-            return policy.releasedAt(from);
+            return policy.seatReleaseTime(from);
         }
         return context.actor().isStaff()
-                ? made.checkInDeadline()
-                : Stream.of(from, made)
-                        .flatMap(each -> policy.releasedAt(each).stream())
+                ? newReservation.checkInDeadline()
+                : Stream.of(from, newReservation)
+                        .flatMap(each -> policy.seatReleaseTime(each).stream())
                         .min(Comparator.naturalOrder());
     }
 }

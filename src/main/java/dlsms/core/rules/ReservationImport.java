@@ -40,12 +40,13 @@ final class ReservationImport {
 
     Decision decide(RuleContext context, ImportReservations command) {
         LibraryState state = context.state();
-        int last = state.lastIds().reservation();
-        if (last - command.comparedUpTo() > ImportReservations.UNCOMPARED_MAX) {
-            return Decision.of(Refusal.limitReached("uncomparedReservationsMax", ImportReservations.UNCOMPARED_MAX));
+        int lastId = state.lastIds().reservation();
+        if (lastId - command.comparedUpTo() > ImportReservations.UNCOMPARED_RESERVATIONS_MAX) {
+            return Decision.of(
+                    Refusal.limitReached("uncomparedReservationsMax", ImportReservations.UNCOMPARED_RESERVATIONS_MAX));
         }
         SortedMap<ReservationId, Reservation> withdrawn = new TreeMap<>();
-        command.withdrawn().forEach(id -> find(state, id).ifPresent(found -> withdrawn.put(id, found)));
+        command.withdrawn().forEach(id -> find(state, id).ifPresent(reservation -> withdrawn.put(id, reservation)));
         return withdrawn.values().stream().allMatch(ImportSource::isReplaceable)
                 ? replace(context, command, withdrawn)
                 : Decision.of(Refusal.SEAT_TAKEN.rejected());
@@ -54,41 +55,46 @@ final class ReservationImport {
     private Decision replace(
             RuleContext context, ImportReservations command, SortedMap<ReservationId, Reservation> withdrawn) {
         LibraryState state = context.state();
-        SortedMap<SeatId, List<Row>> bySeat = rowsAfter(state, command.comparedUpTo(), withdrawn.keySet());
-        List<Reservation> added = new ArrayList<>();
-        for (int at = 0; at < command.rows().size(); at++) {
-            Row row = command.rows().get(at);
-            List<Row> others = bySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
-            overlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(others::add);
-            boolean isNew = others.stream().noneMatch(row::isSameReservation);
+        SortedMap<SeatId, List<Row>> rowsBySeat = rowsAfter(state, command.comparedUpTo(), withdrawn.keySet());
+        List<Reservation> newReservations = new ArrayList<>();
+        for (int i = 0; i < command.rows().size(); i++) {
+            Row row = command.rows().get(i);
+            List<Row> seatRows = rowsBySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
+            overlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(seatRows::add);
+            boolean isNew = seatRows.stream().noneMatch(row::isSameReservation);
             Optional<Outcome.Rejected> refusal =
-                    checkRow(context, row).or(() -> isNew ? checkConflicts(row, others) : Optional.empty());
+                    checkRow(context, row).or(() -> isNew ? checkConflicts(row, seatRows) : Optional.empty());
             if (refusal.isPresent()) {
-                return Decision.of(refusal.get().withItem(at + 1));
+                return Decision.of(refusal.get().withItem(i + 1));
             }
             if (isNew) {
-                added.add(prepareForStorage(
-                        context, row.toReservation(state.lastIds().reservation() + added.size() + 1)));
+                newReservations.add(prepareForStorage(
+                        context, row.toReservation(state.lastIds().reservation() + newReservations.size() + 1)));
                 if (!row.allowsDuplicates()) {
-                    others.add(row);
+                    seatRows.add(row);
                 }
             }
         }
-        long live = state.liveReservationCount()
-                + added.stream().filter(each -> each.status().occupiesSeat()).count();
-        return live > policy.liveReservationsMax()
+        long liveCount = state.liveReservationCount()
+                + newReservations.stream()
+                        .filter(each -> each.status().occupiesSeat())
+                        .count();
+        return liveCount > policy.liveReservationsMax()
                 ? Decision.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()))
-                : decision(context, withdrawn.values(), added);
+                : toDecision(context, withdrawn.values(), newReservations);
     }
 
-    private static Decision decision(RuleContext context, Collection<Reservation> withdrawn, List<Reservation> added) {
+    private static Decision toDecision(
+            RuleContext context, Collection<Reservation> withdrawn, List<Reservation> newReservations) {
         List<LibraryEvent> events = new ArrayList<>();
         withdrawn.forEach(each -> events.add(LibraryEvent.Changed.removed(Cause.IMPORT_WITHDRAWN, each)));
-        added.forEach(each -> events.add(LibraryEvent.Changed.added(
+        newReservations.forEach(each -> events.add(LibraryEvent.Changed.added(
                 each.status().isOpen() ? Cause.UPCOMING_IMPORTED : Cause.RESERVATION_IMPORTED, each)));
         events.addAll(OfferRules.endAcceptedOffers(
-                context, added.stream().filter(each -> each.status().isOpen()).toList(), new PartialDecision()));
-        return new Decision(new Outcome.Imported(added.size(), 0), List.copyOf(events));
+                context,
+                newReservations.stream().filter(each -> each.status().isOpen()).toList(),
+                new PartialDecision()));
+        return new Decision(new Outcome.Imported(newReservations.size(), 0), List.copyOf(events));
     }
 
     /** Exempts an open reservation from checking in, because its user may not know this system yet. */
@@ -96,10 +102,11 @@ final class ReservationImport {
         if (!row.status().isOpen()) {
             return row;
         }
-        Reservation open = row.with(row.details().withNoCheckIn(true)).asConfirmed();
-        return open.slot().start().isAfter(context.now())
-                ? open
-                : open.checkedInAt(
+        Reservation openReservation =
+                row.with(row.details().withNoCheckIn(true)).asConfirmed();
+        return openReservation.slot().start().isAfter(context.now())
+                ? openReservation
+                : openReservation.checkedInAt(
                         context.notAfterNow(row.checkedIn().orElse(row.usableFrom())),
                         row.details().proof());
     }
@@ -110,24 +117,25 @@ final class ReservationImport {
 
     /** Returns the earliest live reservation that overlaps the row and is not withdrawn. */
     private static Optional<Reservation> overlapping(LibraryState state, Row row, Set<ReservationId> withdrawn) {
-        Optional<Reservation> found = state.overlapping(row.seat(), row.slot());
-        while (found.isPresent() && withdrawn.contains(found.get().id())) {
-            var rest = new Slot(found.get().slot().end(), row.slot().end());
-            found = rest.length().isPositive() ? state.overlapping(row.seat(), rest) : Optional.empty();
+        Optional<Reservation> reservation = state.findOverlapping(row.seat(), row.slot());
+        while (reservation.isPresent() && withdrawn.contains(reservation.get().id())) {
+            var rest = new Slot(reservation.get().slot().end(), row.slot().end());
+            reservation = rest.length().isPositive() ? state.findOverlapping(row.seat(), rest) : Optional.empty();
         }
-        return found;
+        return reservation;
     }
 
     /** Returns the live and past reservations with numbers above the given one, by seat. */
     private SortedMap<SeatId, List<Row>> rowsAfter(LibraryState state, int number, Set<ReservationId> withdrawn) {
-        SortedMap<SeatId, List<Row>> bySeat = new TreeMap<>();
+        SortedMap<SeatId, List<Row>> rowsBySeat = new TreeMap<>();
         IntStream.rangeClosed(number + 1, state.lastIds().reservation())
                 .mapToObj(ReservationId::new)
                 .filter(id -> !withdrawn.contains(id))
                 .flatMap(id -> find(state, id).stream())
-                .forEach(each -> bySeat.computeIfAbsent(each.seat(), seat -> new ArrayList<>())
+                .forEach(each -> rowsBySeat
+                        .computeIfAbsent(each.seat(), seat -> new ArrayList<>())
                         .add(Row.of(each)));
-        return bySeat;
+        return rowsBySeat;
     }
 
     private Optional<Outcome.Rejected> checkRow(RuleContext context, Row row) {
@@ -154,8 +162,8 @@ final class ReservationImport {
                 : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> checkConflicts(Row row, List<Row> others) {
-        return others.stream()
+    private static Optional<Outcome.Rejected> checkConflicts(Row row, List<Row> seatRows) {
+        return seatRows.stream()
                 .filter(row::conflictsWith)
                 .map(Row::slot)
                 .min(Slot.ORDER)

@@ -30,12 +30,13 @@ final class ReservationRules {
 
     private final Policy policy;
     private final Function<ReservationId, Optional<Reservation>> pastReservations;
-    private final TickRules ticks;
+    private final TickRules tickRules;
 
-    ReservationRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, TickRules ticks) {
+    ReservationRules(
+            Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, TickRules tickRules) {
         this.policy = policy;
         this.pastReservations = pastReservations;
-        this.ticks = ticks;
+        this.tickRules = tickRules;
     }
 
     Decision reserve(RuleContext context, LibraryCommand.Reserve command) {
@@ -49,8 +50,10 @@ final class ReservationRules {
         return check(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
             Reservation reservation = PartyRules.withPartyAndAnswer(
                     context, newReservation(context, command.seat(), request), command.party());
-            Optional<Outcome.Rejected> lost = command.late() ? Optional.empty() : checkNotOverdue(context, reservation);
-            return lost.map(Decision::of)
+            Optional<Outcome.Rejected> overdueRefusal =
+                    command.late() ? Optional.empty() : checkNotOverdue(context, reservation);
+            return overdueRefusal
+                    .map(Decision::of)
                     .orElseGet(() -> new Decision(
                             new Outcome.Reserved(reservation),
                             creationEvents(context, Cause.RESERVED, List.of(reservation), new PartialDecision())));
@@ -58,8 +61,8 @@ final class ReservationRules {
     }
 
     /** Refuses a reservation whose check-in deadline has already passed. */
-    Optional<Outcome.Rejected> checkNotOverdue(RuleContext context, Reservation made) {
-        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isCheckInOverdue(made, context.now())
+    Optional<Outcome.Rejected> checkNotOverdue(RuleContext context, Reservation created) {
+        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isCheckInOverdue(created, context.now())
                 ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
                         .rejected(policy.noShowGrace().toMinutes())
                         .retryableFrom(context.now()))
@@ -81,26 +84,26 @@ final class ReservationRules {
             return Decision.of(
                     Refusal.limitReached("reservationsAtOnceMax", LibraryCommand.ReserveSeveral.RESERVATIONS_MAX));
         }
-        List<Reservation> made = new ArrayList<>();
-        for (LibraryCommand.SeatTime wanted : command.items()) {
+        List<Reservation> created = new ArrayList<>();
+        for (LibraryCommand.SeatTime item : command.items()) {
             SeatRequest request = requestFor
-                    .apply(context.effectiveSlot(wanted.seat(), wanted.slot()))
-                    .withUncommitted(made);
-            Reservation next = newReservation(context, wanted.seat(), request);
+                    .apply(context.effectiveSlot(item.seat(), item.slot()))
+                    .withUncommitted(created);
+            Reservation next = newReservation(context, item.seat(), request);
             Optional<Outcome.Rejected> refused =
-                    check(context, wanted.seat(), request).or(() -> checkNotOverdue(context, next));
+                    check(context, item.seat(), request).or(() -> checkNotOverdue(context, next));
             if (refused.isPresent()) {
-                return Decision.of(refused.get().withItem(made.size() + 1));
+                return Decision.of(refused.get().withItem(created.size() + 1));
             }
-            made.add(PartyRules.withPartyAndAnswer(context, next, command.party()));
+            created.add(PartyRules.withPartyAndAnswer(context, next, command.party()));
         }
-        if (context.has(Behaviour.RESERVATION_SERIES) && made.size() > 1) {
-            Optional<ReservationId> series = Optional.of(made.getFirst().id());
-            made.replaceAll(each -> each.with(each.details().withSeries(series)));
+        if (context.has(Behaviour.RESERVATION_SERIES) && created.size() > 1) {
+            Optional<ReservationId> series = Optional.of(created.getFirst().id());
+            created.replaceAll(each -> each.with(each.details().withSeries(series)));
         }
         return new Decision(
-                new Outcome.ReservedSeveral(List.copyOf(made)),
-                creationEvents(context, Cause.RESERVED, made, new PartialDecision()));
+                new Outcome.ReservedSeveral(List.copyOf(created)),
+                creationEvents(context, Cause.RESERVED, created, new PartialDecision()));
     }
 
     /** Builds the reservation for a request, without checking it. */
@@ -115,7 +118,7 @@ final class ReservationRules {
         return new Reservation(
                 new ReservationId(context.state().lastIds().reservation()
                         + 1
-                        + request.uncommitted().size()),
+                        + request.uncommittedReservations().size()),
                 request.user(),
                 id,
                 request.slot(),
@@ -131,10 +134,10 @@ final class ReservationRules {
 
     /** Returns the events that add new reservations and end the offers that they accept. */
     static List<LibraryEvent> creationEvents(
-            RuleContext context, Cause cause, List<Reservation> made, PartialDecision partial) {
+            RuleContext context, Cause cause, List<Reservation> created, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
-        made.forEach(reservation -> events.add(LibraryEvent.Changed.added(cause, reservation)));
-        events.addAll(OfferRules.endAcceptedOffers(context, made, partial));
+        created.forEach(reservation -> events.add(LibraryEvent.Changed.added(cause, reservation)));
+        events.addAll(OfferRules.endAcceptedOffers(context, created, partial));
         return List.copyOf(events);
     }
 
@@ -157,7 +160,7 @@ final class ReservationRules {
 
     Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {
         var statusCheck = new StatusCheck(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
-        return change(
+        return checkAndChange(
                 context, command.reservation(), statusCheck, room -> PartyRules.isByGuest(context, room), found -> {
                     if (found.isAway()) {
                         return endBreak(context, found, command.proof());
@@ -180,9 +183,9 @@ final class ReservationRules {
                 && !present.party().present().contains(member)) {
             return Decision.of(proofRefusal.get());
         }
-        Optional<LibraryEvent> joined =
+        Optional<LibraryEvent> joinEvent =
                 proofRefusal.isEmpty() ? PartyPresence.onMemberJoined(context, present, member) : Optional.empty();
-        return new Decision(new Outcome.CheckedIn(present), joined.stream().toList());
+        return new Decision(new Outcome.CheckedIn(present), joinEvent.stream().toList());
     }
 
     /**
@@ -209,7 +212,7 @@ final class ReservationRules {
     private static Decision endBreak(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
         Reservation present = PartyPresence.withPresence(
                 context,
-                Stays.withArrival(context, reservation.afterReturn(), context.now()),
+                Stays.withArrival(context, reservation.withBreakEnded(), context.now()),
                 PartyPresence.memberCheckingIn(context, reservation),
                 true);
         return ProofRules.checkReturn(context, reservation, suppliedProof)
@@ -220,10 +223,11 @@ final class ReservationRules {
     }
 
     private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
-        Instant from = BookingRuleChecks.earliestCheckIn(context, reservation);
-        if (context.now().isBefore(from)) {
+        Instant earliestCheckIn = BookingRuleChecks.earliestCheckIn(context, reservation);
+        if (context.now().isBefore(earliestCheckIn)) {
             var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
-            return Decision.of(context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.retryableFrom(from) : early);
+            return Decision.of(
+                    context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.retryableFrom(earliestCheckIn) : early);
         }
         if (!context.now().isBefore(reservation.slot().end())) {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
@@ -246,34 +250,34 @@ final class ReservationRules {
 
     Decision cancel(RuleContext context, LibraryCommand.Cancel command) {
         var statusCheck = new StatusCheck(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
-        return change(context, command.reservation(), statusCheck, found -> {
-            Optional<Outcome.Rejected> late = DeadlineRules.checkCancelDeadline(context, found);
-            if (late.isPresent()) {
-                return Decision.of(late.get());
+        return checkAndChange(context, command.reservation(), statusCheck, found -> {
+            Optional<Outcome.Rejected> deadlineRefusal = DeadlineRules.checkCancelDeadline(context, found);
+            if (deadlineRefusal.isPresent()) {
+                return Decision.of(deadlineRefusal.get());
             }
             Reservation ended = LocalDayRules.countsElapsedTime(context, found)
                     ? found.endedAt(context.now())
                     : found.with(Status.CANCELLED);
             Reservation cancelled = Stays.markRelinquished(context, found, ended);
-            Decision freed = withOfferOfFreedTime(
+            Decision decision = withOfferOfFreedTime(
                     context,
                     new Outcome.Cancelled(cancelled),
                     LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
                     found);
-            return NoShowRules.countLateCancellation(context, found)
-                    .map(freed::with)
-                    .orElse(freed);
+            return NoShowRules.recordLateCancellation(context, found)
+                    .map(decision::with)
+                    .orElse(decision);
         });
     }
 
-    /** Returns a decision that also offers the time of {@code released} to the waitlist. */
+    /** Returns a decision that also offers the time of {@code releasedReservation} to the waitlist. */
     static Decision withOfferOfFreedTime(
-            RuleContext context, Outcome outcome, LibraryEvent event, Reservation released) {
+            RuleContext context, Outcome outcome, LibraryEvent event, Reservation releasedReservation) {
         return new Decision(
                 outcome,
                 Stream.concat(
                                 Stream.of(event),
-                                OfferRules.offerFreedSeat(context, released, new PartialDecision()).stream())
+                                OfferRules.offerFreedSeat(context, releasedReservation, new PartialDecision()).stream())
                         .toList());
     }
 
@@ -283,33 +287,33 @@ final class ReservationRules {
     /**
      * Checks the actor's permission, applies any deadline that has passed, checks the status, and then runs the change.
      */
-    Decision change(
+    Decision checkAndChange(
             RuleContext context, ReservationId id, StatusCheck statusCheck, Function<Reservation, Decision> change) {
-        return change(context, id, statusCheck, any -> false, change);
+        return checkAndChange(context, id, statusCheck, any -> false, change);
     }
 
     /**
      * Applies a change that users other than the owner may be allowed to make.
      *
-     * @param isShared whether the actor may change the reservation although it belongs to another user
+     * @param allowsNonOwner whether the actor may change the reservation although it belongs to another user
      */
-    private Decision change(
+    private Decision checkAndChange(
             RuleContext context,
             ReservationId id,
             StatusCheck statusCheck,
-            Predicate<Reservation> isShared,
+            Predicate<Reservation> allowsNonOwner,
             Function<Reservation, Decision> change) {
         Optional<Reservation> found = find(context, id);
         if (found.isEmpty()) {
             return Decision.of(Refusal.RESERVATION_UNKNOWN.rejected());
         }
         Reservation reservation = found.get();
-        if (!context.actor().mayActFor(reservation.user()) && !isShared.test(reservation)) {
+        if (!context.actor().mayActFor(reservation.user()) && !allowsNonOwner.test(reservation)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        TickRules.UpToDateReservation current = ticks.applyDueDeadlines(context, reservation);
+        TickRules.UpToDateReservation current = tickRules.applyDueDeadlines(context, reservation);
         Status status = current.reservation().status();
-        return current.then(
+        return current.prependEventsTo(
                 statusCheck.isForbidden().test(status)
                         ? Decision.of(statusCheck.refusal().rejected(status))
                         : change.apply(current.reservation()));

@@ -41,7 +41,7 @@ final class RetentionRules {
             case NameRetentionCommand.KeepNames(int days) -> setRetention(context, days);
             case NameRetentionCommand.DropNames drop ->
                 ExpiredPersonalData.of(context.state(), context.now())
-                        .map(expiry -> drop(context, drop, expiry))
+                        .map(expiry -> deleteExpiredData(context, drop, expiry))
                         .orElseGet(() -> Decision.of(new Outcome.Done()));
         };
     }
@@ -57,18 +57,19 @@ final class RetentionRules {
                 : Decision.of(outcome, new NameRetentionEvent.NamesKept(before, days));
     }
 
-    private Decision drop(RuleContext context, NameRetentionCommand.DropNames command, ExpiredPersonalData expiry) {
+    private Decision deleteExpiredData(
+            RuleContext context, NameRetentionCommand.DropNames command, ExpiredPersonalData expiry) {
         LibraryState state = context.state();
         List<Reservation> reservations = limitBatch(command.reservations())
                 .flatMap(id -> state.reservation(id).or(() -> pastReservations.apply(id)).stream())
                 .filter(each -> ExpiredPersonalData.hasEndedBefore(expiry.cutoff(), each))
                 .toList();
-        List<WaitlistId> waitlist = limitBatch(command.waitlist())
+        List<WaitlistId> expiredEntryIds = limitBatch(command.waitlist())
                 .filter(id -> state.waitlistEntry(id).filter(expiry::isExpired).isPresent())
                 .toList();
-        Instant dropped = state.retention().names().droppedBefore();
-        Instant allowed = Collections.min(List.of(command.before(), expiry.cutoff()));
-        var expiredPeriod = new Slot(dropped, Collections.max(List.of(dropped, allowed)));
+        Instant previousCutoff = state.retention().names().droppedBefore();
+        Instant newCutoff = Collections.min(List.of(command.before(), expiry.cutoff()));
+        var expiredPeriod = new Slot(previousCutoff, Collections.max(List.of(previousCutoff, newCutoff)));
         List<NameRetentionCommand.Wait> waits = command.waits().stream()
                 .filter(wait -> expiredPeriod.contains(wait.notifiedAt()))
                 .limit(policy.droppedPerEntryMax())
@@ -76,10 +77,10 @@ final class RetentionRules {
         List<LibraryEvent> events = new ArrayList<>();
         totalsEvent(context, reservations, waits).ifPresent(events::add);
         if (!reservations.isEmpty()
-                || !waitlist.isEmpty()
-                || expiredPeriod.end().isAfter(dropped)) {
+                || !expiredEntryIds.isEmpty()
+                || expiredPeriod.end().isAfter(previousCutoff)) {
             List<ReservationId> ids = reservations.stream().map(Reservation::id).toList();
-            events.add(new NameRetentionEvent.NamesDropped(expiredPeriod.end(), ids, waitlist, reservations));
+            events.add(new NameRetentionEvent.NamesDropped(expiredPeriod.end(), ids, expiredEntryIds, reservations));
         }
         // The event must not contain the deleted data.
         limitBatch(command.users())
@@ -96,32 +97,32 @@ final class RetentionRules {
     /** Returns the event that adds reservations and waitlist entries to the totals, or empty if there are none. */
     static Optional<LibraryEvent> totalsEvent(
             RuleContext context, List<Reservation> reservations, List<NameRetentionCommand.Wait> waits) {
-        var sums = new DayTotals.Accumulator();
+        var totals = new DayTotals.Accumulator();
         for (Reservation reservation : reservations) {
             context.state()
                     .seat(reservation.seat())
                     .ifPresent(seat -> new ReservationFigures(
-                                    context.calendar(seat), context.now(), sums.tallyFor(Scope.of(seat)))
+                                    context.calendar(seat), context.now(), totals.tallyFor(Scope.of(seat)))
                             .add(reservation));
         }
         for (NameRetentionCommand.Wait wait : waits) {
             context.state()
                     .seat(wait.seat())
-                    .ifPresent(seat -> sums.tallyFor(Scope.of(seat))
+                    .ifPresent(seat -> totals.tallyFor(Scope.of(seat))
                             .add(context.calendar(seat).day(wait.notifiedAt()), Figure.WAITS, wait.minutes(), 1));
         }
-        return Optional.of(sums.all()).filter(all -> !all.isEmpty()).map(NameRetentionEvent.TotalsAdded::new);
+        return Optional.of(totals.toList()).filter(all -> !all.isEmpty()).map(NameRetentionEvent.TotalsAdded::new);
     }
 
     /** Removes the affected users and the reason from old announcements. */
     private static Optional<LibraryEvent> anonymizeAnnouncements(LibraryState state, Instant before) {
-        List<Announcement> anonymous = state.messages().announcements().stream()
+        List<Announcement> anonymizedAnnouncements = state.messages().announcements().stream()
                 .filter(each -> each.time().isBefore(before) && each.people().size() > 0)
                 .map(Announcement::anonymized)
                 .toList();
-        return anonymous.isEmpty()
+        return anonymizedAnnouncements.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new LibraryEvent.MessagesChanged(
-                        Optional.empty(), List.of(), List.of(), Optional.empty(), anonymous));
+                        Optional.empty(), List.of(), List.of(), Optional.empty(), anonymizedAnnouncements));
     }
 }

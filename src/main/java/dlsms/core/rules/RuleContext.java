@@ -53,9 +53,10 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
-    BookingRules bindingRules(Reservation reservation) {
+    BookingRules enforcedRules(Reservation reservation) {
         return actor.isStaff() ? BookingRules.NONE : rules(reservation);
     }
+
     boolean has(Behaviour behaviour) {
         return state.has(behaviour);
     }
@@ -68,10 +69,10 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /** Returns a copy of the user with all sessions ended. */
-    User signedOut(User user) {
+    User signOutEverywhere(User user) {
         AccountDetails details = user.details();
         return user.with(
-                has(Behaviour.SESSION_REVOCATION) ? details.signedOutMonotonically(now) : details.signedOutAt(now));
+                has(Behaviour.SESSION_REVOCATION) ? details.withLaterSignOut(now) : details.withSignOutAt(now));
     }
 
     /** Returns the booking rules for a user at a seat. */
@@ -80,7 +81,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
-    BookingRules bindingRules(Seat seat, UserId user) {
+    BookingRules enforcedRules(Seat seat, UserId user) {
         return actor.isStaff() ? BookingRules.NONE : rules(seat, user);
     }
 
@@ -93,31 +94,31 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     /**
      * Returns whether the user moved from this reservation to a seat under the same limit, so that both count as one.
      */
-    boolean hasMovedWithinLimit(Reservation left, BookingRule limit) {
-        Instant moved = left.slot().end();
-        return left.status() == Reservation.Status.COMPLETED
-                && state.reservationsOf(left.user()).stream()
-                        .anyMatch(next -> next.created().equals(moved)
-                                && next.slot().start().equals(moved)
-                                && isSameLimit(limit, left.user(), left.seat(), next.seat()));
+    boolean hasMovedWithinLimit(Reservation previous, BookingRule limit) {
+        Instant movedAt = previous.slot().end();
+        return previous.status() == Reservation.Status.COMPLETED
+                && state.reservationsOf(previous.user()).stream()
+                        .anyMatch(next -> next.created().equals(movedAt)
+                                && next.slot().start().equals(movedAt)
+                                && seatsShareLimit(limit, previous.user(), previous.seat(), next.seat()));
     }
 
     /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
-    boolean isSameLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
+    boolean seatsShareLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
         return !has(Behaviour.LIMITS_PER_PLACE)
-                || sourceScope(limit, one, user).equals(sourceScope(limit, other, user));
+                || definingScope(limit, one, user).equals(definingScope(limit, other, user));
     }
 
-    private Optional<Scope> sourceScope(BookingRule limit, SeatId seat, UserId user) {
-        return state.seat(seat).flatMap(found -> sourceScope(limit, Scope.of(found), user));
+    private Optional<Scope> definingScope(BookingRule limit, SeatId seat, UserId user) {
+        return state.seat(seat).flatMap(found -> definingScope(limit, Scope.of(found), user));
     }
 
     /**
      * Resolves a place name entered by a user to its stored spelling, and passes it to {@code decide}. Refuses an
      * unknown place.
      */
-    Decision withResolvedScope(Scope typed, Function<Scope, Decision> decide) {
-        Optional<Scope> found = state.places().find(typed);
+    Decision withResolvedScope(Scope input, Function<Scope, Decision> decide) {
+        Optional<Scope> found = state.places().find(input);
         if (found.isEmpty()) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
@@ -129,20 +130,21 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
      * Returns the user's reservations that count towards a limit at the seat: those in the place that sets the limit,
      * excluding areas with their own value. Below level 2 all reservations count.
      */
-    List<LiveReservation> countedTowards(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
-        if (others.isEmpty()
+    List<LiveReservation> countedTowards(
+            BookingRule limit, Seat seat, UserId user, List<LiveReservation> reservations) {
+        if (reservations.isEmpty()
                 || !has(Behaviour.LIMITS_PER_PLACE)
                 || !state.rules().dependsOnPlace(limit)) {
-            return others;
+            return reservations;
         }
-        Optional<Scope> place = sourceScope(limit, Scope.of(seat), user);
-        return others.stream()
-                .filter(each -> sourceScope(limit, each.seat(), user).equals(place))
+        Optional<Scope> place = definingScope(limit, Scope.of(seat), user);
+        return reservations.stream()
+                .filter(each -> definingScope(limit, each.seat(), user).equals(place))
                 .toList();
     }
 
     /** Returns the scope that supplies the rule's value for the user in a place. */
-    Optional<Scope> sourceScope(BookingRule rule, Scope place, UserId user) {
+    Optional<Scope> definingScope(BookingRule rule, Scope place, UserId user) {
         return state.rules().sourceScope(rule, place.of(User.groupOf(state.user(user))), start);
     }
 
@@ -153,19 +155,19 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
 
     /** Refuses a slot that would be invalid for every seat. At level 0 the refusal has no retry time. */
     Optional<Outcome.Rejected> checkSlot(Policy policy, Seat seat, Slot slot) {
-        return policy.check(slot, calendar(seat), now)
-                .map(refused ->
-                        has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refused : refused.retryableFrom(Optional.empty()));
+        return policy.checkSlot(slot, calendar(seat), now)
+                .map(refusal ->
+                        has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refusal : refusal.retryableFrom(Optional.empty()));
     }
 
     /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */
-    String branch(String typed) {
-        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().branch(typed) : typed;
+    String resolveBranchName(String input) {
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().resolveBranch(input) : input;
     }
 
     /** Returns the stored spelling of an area name. Level 0 uses names as typed. */
-    String area(String typed) {
-        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().area(typed) : typed;
+    String resolveAreaName(String input) {
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().resolveArea(input) : input;
     }
 
     /**
@@ -178,9 +180,9 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
                 || !slot.end().isAfter(now)) {
             return slot;
         }
-        Optional<Instant> left =
-                state.overlapping(seat, slot).map(each -> each.slot().end()).filter(end -> !end.isAfter(now));
-        return left.isEmpty() ? slot : trimToFreeTime(seat, new Slot(left.get(), slot.end()));
+        Optional<Instant> previous =
+                state.findOverlapping(seat, slot).map(each -> each.slot().end()).filter(end -> !end.isAfter(now));
+        return previous.isEmpty() ? slot : trimToFreeTime(seat, new Slot(previous.get(), slot.end()));
     }
 
     /**
@@ -204,7 +206,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /** Returns the part of a slot that is not in the past. */
-    Slot remainder(Slot slot) {
+    Slot remainingSlot(Slot slot) {
         return new Slot(notBeforeNow(slot.start()), slot.end());
     }
 

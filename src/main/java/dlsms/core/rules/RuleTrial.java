@@ -35,10 +35,10 @@ public final class RuleTrial {
     private static final Duration QUOTA_RETENTION = Duration.ofDays(8);
 
     private final LibraryState state;
-    private final boolean countsMonths;
-    private final SortedMap<UserId, List<Reservation>> accepted = new TreeMap<>();
+    private final boolean hasMonthOrTermQuota;
+    private final SortedMap<UserId, List<Reservation>> acceptedByUser = new TreeMap<>();
 
-    private final PriorityQueue<Release> releases = new PriorityQueue<>(Comparator.comparing(Release::time));
+    private final PriorityQueue<Release> pendingReleases = new PriorityQueue<>(Comparator.comparing(Release::time));
 
     /** The scheduled release of an accepted reservation that is cancelled or missed. */
     private record Release(Reservation open, Instant time, Cause cause) {}
@@ -50,7 +50,7 @@ public final class RuleTrial {
      */
     public RuleTrial(LibraryState state) {
         this.state = state;
-        this.countsMonths = state.rules().all().stream()
+        this.hasMonthOrTermQuota = state.rules().all().stream()
                 .anyMatch(rules -> QuotaPeriod.MONTH.isLimitedBy(rules) || QuotaPeriod.TERM.isLimitedBy(rules));
     }
 
@@ -88,22 +88,22 @@ public final class RuleTrial {
     }
 
     /** Returns the last reservation of a stay as if it had originally been made for the whole stay. */
-    public static Reservation asWholeStay(Reservation last) {
-        if (last.details().stay().start().isEmpty()) {
-            return last;
+    public static Reservation asWholeStay(Reservation lastPart) {
+        if (lastPart.details().stay().start().isEmpty()) {
+            return lastPart;
         }
-        Instant created = ReservationDetails.Origin.of(last).created();
-        Slot stay = last.staySlot();
+        Instant created = ReservationDetails.Origin.of(lastPart).created();
+        Slot stay = lastPart.staySlot();
         return new Reservation(
-                last.id(),
-                last.user(),
-                last.seat(),
+                lastPart.id(),
+                lastPart.user(),
+                lastPart.seat(),
                 stay,
-                last.status(),
+                lastPart.status(),
                 created,
-                last.checkedIn().map(any -> stay.start()),
+                lastPart.checkedIn().map(any -> stay.start()),
                 Optional.empty(),
-                last.details());
+                lastPart.details());
     }
 
     /**
@@ -112,9 +112,11 @@ public final class RuleTrial {
      */
     public Optional<Outcome.Rejected> replay(Reservation reservation) {
         releaseUntil(reservation.created());
-        List<Reservation> before = accepted.computeIfAbsent(reservation.user(), user -> new ArrayList<>());
-        if (!countsMonths) {
-            before.removeIf(each -> each.slot().end().plus(QUOTA_RETENTION).isBefore(reservation.created()));
+        List<Reservation> earlierReservations =
+                acceptedByUser.computeIfAbsent(reservation.user(), user -> new ArrayList<>());
+        if (!hasMonthOrTermQuota) {
+            earlierReservations.removeIf(
+                    each -> each.slot().end().plus(QUOTA_RETENTION).isBefore(reservation.created()));
         }
         RuleContext context =
                 contextFor(reservation.user(), reservation.created()).forSlot(reservation.slot());
@@ -125,7 +127,7 @@ public final class RuleTrial {
                         isWalkIn ? BookingPath.SIT_DOWN : BookingPath.RESERVE,
                         reservation.user(),
                         withoutExtraTime(reservation, rules))
-                .withUncommitted(before);
+                .withUncommitted(earlierReservations);
         Optional<Outcome.Rejected> refusal = state.seat(reservation.seat())
                 .flatMap(seat -> Eligibility.checkRules(context, seat, request)
                         .or(() -> checkPartySize(reservation.party(), rules))
@@ -143,7 +145,7 @@ public final class RuleTrial {
                 .withCheckInDeadline(state.seat(reservation.seat())
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context, seat, reservation.user(), reservation.slot())));
-        before.add(open);
+        earlierReservations.add(open);
         if (reservation.status() == Reservation.Status.CANCELLED) {
             scheduleCancellation(
                     open, reservation.details().stay().relinquishedAt().orElseThrow());
@@ -151,7 +153,10 @@ public final class RuleTrial {
         }
         boolean isLate = !isWalkIn
                 && rules.has(BookingRule.CHECK_IN_LATE_MINUTES)
-                && reservation.checkedIn().filter(deadline(open)::isBefore).isPresent();
+                && reservation
+                        .checkedIn()
+                        .filter(checkInDeadline(open)::isBefore)
+                        .isPresent();
         if (rules.isEnabled(BookingRule.NO_CHECK_IN) || !isLate && reservation.status() != Reservation.Status.NO_SHOW) {
             applyCharges(
                     context,
@@ -159,7 +164,7 @@ public final class RuleTrial {
                     Optional.empty());
             return Optional.empty();
         }
-        releases.add(new Release(open, deadline(open), Cause.NO_SHOW));
+        pendingReleases.add(new Release(open, checkInDeadline(open), Cause.NO_SHOW));
         return isLate ? Optional.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected()) : Optional.empty();
     }
 
@@ -169,13 +174,13 @@ public final class RuleTrial {
      */
     private static Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
         Slot slot = reservation.slot();
-        int extra = reservation.details().extensions() > 0
+        int extraMinutes = reservation.details().extensions() > 0
                 ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
                 : 0;
         return rules.value(BookingRule.MINUTES_MAX)
                 .map(max -> slot.start().plus(Duration.ofMinutes(max)))
                 .filter(end -> end.isBefore(slot.end())
-                        && !end.plus(Duration.ofMinutes(extra)).isBefore(slot.end()))
+                        && !end.plus(Duration.ofMinutes(extraMinutes)).isBefore(slot.end()))
                 .map(end -> new Slot(slot.start(), end))
                 .orElse(slot);
     }
@@ -201,7 +206,7 @@ public final class RuleTrial {
                         contextFor(guest, room.created()),
                         state.seat(room.seat()).orElseThrow(),
                         new SeatRequest(BookingPath.OFFER, guest, room.slot())
-                                .withUncommitted(accepted.getOrDefault(guest, List.of())))
+                                .withUncommitted(acceptedByUser.getOrDefault(guest, List.of())))
                         .stream())
                 .filter(rejected ->
                         rejected.refusal() != Refusal.TOO_MANY_OPEN && rejected.refusal() != Refusal.GAP_TOO_SHORT)
@@ -211,19 +216,21 @@ public final class RuleTrial {
 
     /** Schedules a cancellation. If it comes after a deadline, the reservation becomes a no-show instead. */
     private void scheduleCancellation(Reservation open, Instant time) {
-        boolean isInTime = time.isBefore(deadline(open))
+        boolean isInTime = time.isBefore(checkInDeadline(open))
                 && DeadlineRules.checkCancelDeadline(contextFor(open.user(), time), open)
                         .isEmpty();
-        releases.add(
-                isInTime ? new Release(open, time, Cause.CANCELLED) : new Release(open, deadline(open), Cause.NO_SHOW));
+        pendingReleases.add(
+                isInTime
+                        ? new Release(open, time, Cause.CANCELLED)
+                        : new Release(open, checkInDeadline(open), Cause.NO_SHOW));
     }
 
     private void releaseUntil(Instant moment) {
-        while (!releases.isEmpty() && !releases.peek().time().isAfter(moment)) {
-            Release release = releases.remove();
+        while (!pendingReleases.isEmpty() && !pendingReleases.peek().time().isAfter(moment)) {
+            Release release = pendingReleases.remove();
             Reservation open = release.open();
             RuleContext context = contextFor(open.user(), release.time());
-            accepted.get(open.user()).remove(open);
+            acceptedByUser.get(open.user()).remove(open);
             if (context.rules(open).isEnabled(BookingRule.NO_CHECK_IN)) {
                 continue;
             }
@@ -231,13 +238,13 @@ public final class RuleTrial {
                 applyCharges(
                         context,
                         LibraryEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)),
-                        NoShowRules.countNoShow(context, open, new PartialDecision()));
+                        NoShowRules.recordNoShow(context, open, new PartialDecision()));
             } else {
                 Reservation ended = Stays.markRelinquished(context, open, open.with(Reservation.Status.CANCELLED));
                 applyCharges(
                         context,
                         LibraryEvent.Changed.updated(Cause.CANCELLED, open, ended),
-                        NoShowRules.countLateCancellation(context, open));
+                        NoShowRules.recordLateCancellation(context, open));
             }
         }
     }
@@ -254,7 +261,7 @@ public final class RuleTrial {
         return new RuleContext(state, new Actor(user, Role.STUDENT, ""), time);
     }
 
-    private Instant deadline(Reservation open) {
-        return state.policy().releasedAt(open).orElseThrow();
+    private Instant checkInDeadline(Reservation open) {
+        return state.policy().seatReleaseTime(open).orElseThrow();
     }
 }

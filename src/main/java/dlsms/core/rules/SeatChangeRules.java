@@ -34,27 +34,27 @@ final class SeatChangeRules {
     static final int CLOSURES_MAX = 50;
 
     private final Policy policy;
-    private final ReservationChangeRules changes;
+    private final ReservationChangeRules changeRules;
 
-    SeatChangeRules(Policy policy, ReservationChangeRules changes) {
+    SeatChangeRules(Policy policy, ReservationChangeRules changeRules) {
         this.policy = policy;
-        this.changes = changes;
+        this.changeRules = changeRules;
     }
 
     Decision changeSeat(RuleContext context, LibraryCommand.ChangeSeat command) {
-        Optional<Seat> found = context.state().seat(command.seat());
-        if (found.isEmpty()) {
+        Optional<Seat> foundSeat = context.state().seat(command.seat());
+        if (foundSeat.isEmpty()) {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
-        Seat before = found.get();
+        Seat before = foundSeat.get();
         return change(
                 context,
                 before,
-                applyChange(context, before, command.change().withResolvedArea(context::area)),
+                applyChange(context, before, command.change().withResolvedArea(context::resolveAreaName)),
                 command.whenReserved());
     }
 
-    Decision change(RuleContext context, Seat before, Seat after, LibraryCommand.WhenReserved reserved) {
+    Decision change(RuleContext context, Seat before, Seat after, LibraryCommand.WhenReserved whenReserved) {
         boolean isReinstated =
                 !Capacity.isCounted(context.state(), before) && Capacity.isCounted(context.state(), after);
         if (isReinstated && !Capacity.hasRoomForSeat(context.state(), policy)) {
@@ -64,17 +64,17 @@ final class SeatChangeRules {
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        Displacement affected = new Displacement(context).addSeatChange(before, after);
-        if (affected.count() > 0 && reserved == LibraryCommand.WhenReserved.REFUSE) {
-            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affected.count()));
+        Displacement displacement = new Displacement(context).addSeatChange(before, after);
+        if (displacement.affectedCount() > 0 && whenReserved == LibraryCommand.WhenReserved.REFUSE) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(displacement.affectedCount()));
         }
-        if (affected.count() > policy.duePerTickMax()) {
+        if (displacement.affectedCount() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
         List<LibraryEvent> events = new ArrayList<>(
-                reserved == LibraryCommand.WhenReserved.MOVE
-                        ? affected.events((from, made) -> relocate(context, from, made))
-                        : affected.events());
+                whenReserved == LibraryCommand.WhenReserved.MOVE
+                        ? displacement.createEvents((from, newReservations) -> relocate(context, from, newReservations))
+                        : displacement.createEvents());
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
         events.addAll(notifyLoanHolders(context, before, after));
         events.addAll(withdrawOffers(context, after));
@@ -100,8 +100,8 @@ final class SeatChangeRules {
      * holder.
      */
     private static Optional<Outcome.Rejected> checkNotLent(RuleContext context, Seat before, Seat after) {
-        boolean closes = after.maintenance() && !before.maintenance();
-        return closes
+        boolean startsMaintenance = after.maintenance() && !before.maintenance();
+        return startsMaintenance
                 ? before.lentPeriodIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected)
                 : Optional.empty();
     }
@@ -116,7 +116,7 @@ final class SeatChangeRules {
                 .closureAddedSince(before)
                 .filter(closure -> context.has(Behaviour.LOAN_CLOSURE_NOTICES)
                         && closure.end().isAfter(context.now()))
-                .map(context::remainder)
+                .map(context::remainingSlot)
                 .filter(closure -> after.lentPeriodIn(closure).isPresent())
                 .stream()
                 .flatMap(closure -> book.places().stream()
@@ -137,39 +137,40 @@ final class SeatChangeRules {
 
     /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
     static List<LibraryEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
-        Stream<Slot> next = Stream.concat(
+        Stream<Slot> upcomingPeriods = Stream.concat(
                 context.state().schedule(seat.id()).stream()
-                        .flatMap(schedule -> schedule.endingAfter(from, 1).stream())
+                        .flatMap(schedule -> schedule.reservationsEndingAfter(from, 1).stream())
                         .map(Reservation::slot),
                 seat.details()
                         .unavailablePeriods()
                         .filter(closed -> closed.start().isAfter(from)));
-        Instant end = next.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
-        Instant longest = from.plus(context.state().policy().reservationMax());
-        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(longest) ? end : longest));
+        Instant end =
+                upcomingPeriods.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        Instant latestEnd = from.plus(context.state().policy().reservationMax());
+        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(latestEnd) ? end : latestEnd));
     }
 
     /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
-    static List<LibraryEvent> withdrawOffers(RuleContext context, Seat changed) {
-        boolean hasOtherHours = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
+    static List<LibraryEvent> withdrawOffers(RuleContext context, Seat changedSeat) {
+        boolean hoursDiffer = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
                 && context.state()
-                        .seat(changed.id())
-                        .filter(old -> context.calendar(old) != context.calendar(changed))
+                        .seat(changedSeat.id())
+                        .filter(old -> context.calendar(old) != context.calendar(changedSeat))
                         .isPresent();
         return withdrawOffers(
                 context,
-                changed.id(),
-                (entry, remainder) -> hasOtherHours && isOfferUnusable(context.calendar(changed), entry, remainder)
-                        || (entry.span().isPresent()
-                                ? changed.isClosed(remainder)
-                                : changed.isClosedThroughout(remainder)));
+                changedSeat.id(),
+                (entry, remainder) -> hoursDiffer && isOfferUnusable(context.calendar(changedSeat), entry, remainder)
+                        || (entry.requestedPeriod().isPresent()
+                                ? changedSeat.isClosed(remainder)
+                                : changedSeat.isClosedThroughout(remainder)));
     }
 
     /** Returns whether the opening hours prevent the user from taking the remaining time of an offer. */
     static boolean isOfferUnusable(Calendar hours, WaitlistEntry entry, Slot remainder) {
         return hours.openUntil(remainder.start(), remainder.end())
                 .isBefore(
-                        entry.span().isPresent()
+                        entry.requestedPeriod().isPresent()
                                 ? remainder.end()
                                 : remainder.start().plusNanos(1));
     }
@@ -183,8 +184,9 @@ final class SeatChangeRules {
             RuleContext context, SeatId seat, BiPredicate<WaitlistEntry, Slot> isUnusable) {
         return context.state().offersOf(seat).stream()
                 .filter(entry -> {
-                    Slot offered = entry.offer().orElseThrow().slot();
-                    return offered.end().isAfter(context.now()) && isUnusable.test(entry, context.remainder(offered));
+                    Slot offeredSlot = entry.offer().orElseThrow().slot();
+                    return offeredSlot.end().isAfter(context.now())
+                            && isUnusable.test(entry, context.remainingSlot(offeredSlot));
                 })
                 .<LibraryEvent>map(entry -> LibraryEvent.Changed.updated(
                         Cause.OFFER_OVER, entry, OfferRules.requeue(context.state(), entry)))
@@ -205,26 +207,27 @@ final class SeatChangeRules {
                 .toList();
     }
 
-    private Optional<Reservation> relocate(RuleContext context, Reservation from, List<Reservation> made) {
-        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainder(from.slot()))
-                .withUncommitted(made);
+    private Optional<Reservation> relocate(RuleContext context, Reservation from, List<Reservation> newReservations) {
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()))
+                .withUncommitted(newReservations);
         Predicate<Seat> isFree = seat -> isFree(context.state(), seat, request);
-        Optional<Seat> other = context.has(Behaviour.UNIFIED_SEAT_RANKING)
-                ? SeatChooser.replacement(context, from, isFree)
+        Optional<Seat> replacementSeat = context.has(Behaviour.UNIFIED_SEAT_RANKING)
+                ? SeatChooser.findReplacement(context, from, isFree)
                 : equivalentSeats(context.state(), context.seatOf(from)).stream()
                         .filter(isFree)
                         .findFirst();
-        return other.map(seat ->
-                        changes.atNewSeat(context, from, ReservationRules.newReservation(context, seat.id(), request)))
+        return replacementSeat
+                .map(seat -> changeRules.continueAtNewSeat(
+                        context, from, ReservationRules.newReservation(context, seat.id(), request)))
                 // A user who is away comes back to the new seat.
                 .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
     }
 
     private static boolean isFree(LibraryState state, Seat seat, SeatRequest request) {
         return !seat.isClosed(request.slot())
-                && state.overlapping(seat.id(), request.slot()).isEmpty()
+                && state.findOverlapping(seat.id(), request.slot()).isEmpty()
                 && state.heldOffers(seat.id(), request.slot()).findAny().isEmpty()
-                && request.uncommitted().stream()
+                && request.uncommittedReservations().stream()
                         .noneMatch(each ->
                                 each.seat().equals(seat.id()) && each.slot().overlaps(request.slot()));
     }

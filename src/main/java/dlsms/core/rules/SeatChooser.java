@@ -26,39 +26,39 @@ import java.util.function.Predicate;
  */
 final class SeatChooser {
 
-    private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.field();
+    private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.fieldName();
 
     private SeatChooser() {}
 
     /**
      * Free seats that match the criteria.
      *
-     * @param preference the index of the preference that they match
+     * @param preferenceIndex the index of the preference that they match
      */
-    record Candidate(int preference, List<Seat> seats) {}
+    record Candidate(int preferenceIndex, List<Seat> seats) {}
 
     /**
      * Tries candidates from best to worst, and returns the first result.
      *
-     * @param adjacentSeats the number of adjacent seats
+     * @param adjacentSeatCount the number of adjacent seats
      * @param isUsable a further condition for each seat
      */
-    static <T> Optional<T> firstResult(
+    static <T> Optional<T> tryCandidates(
             RuleContext context,
             SeatCriteria criteria,
-            int adjacentSeats,
+            int adjacentSeatCount,
             Predicate<Seat> isUsable,
             Function<Candidate, Optional<T>> attempt) {
         boolean hasAccessible =
-                !context.state().seatIndex().withFeature(ACCESSIBLE).isEmpty();
+                !context.state().seatIndex().seatsWithFeature(ACCESSIBLE).isEmpty();
         for (boolean skipsAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
-            for (int at = 0; at < criteria.preferences().size(); at++) {
+            for (int i = 0; i < criteria.preferences().size(); i++) {
                 var search =
-                        new SeatSearch(context, criteria, criteria.preferences().get(at), skipsAccessible, isUsable);
-                for (var seats = search.inNextArea(adjacentSeats);
+                        new SeatSearch(context, criteria, criteria.preferences().get(i), skipsAccessible, isUsable);
+                for (var seats = search.findInNextArea(adjacentSeatCount);
                         !seats.isEmpty();
-                        seats = search.inNextArea(adjacentSeats)) {
-                    Optional<T> result = attempt.apply(new Candidate(at, seats));
+                        seats = search.findInNextArea(adjacentSeatCount)) {
+                    Optional<T> result = attempt.apply(new Candidate(i, seats));
                     if (result.isPresent()) {
                         return result;
                     }
@@ -68,15 +68,15 @@ final class SeatChooser {
         return Optional.empty();
     }
 
-    private static Optional<Seat> best(
+    private static Optional<Seat> findBest(
             RuleContext context,
             UserId user,
             Slot slot,
-            int people,
+            int partySize,
             SeatPreference preference,
             Predicate<Seat> isUsable) {
-        var criteria = new SeatCriteria(user, slot, List.of(preference), new PartyRequest(people, List.of()));
-        return firstResult(
+        var criteria = new SeatCriteria(user, slot, List.of(preference), new PartyRequest(partySize, List.of()));
+        return tryCandidates(
                 context,
                 criteria,
                 1,
@@ -88,40 +88,43 @@ final class SeatChooser {
      * Returns the nearest free seat of the same area with the same features, or else one with additional features. A
      * room that needs approval is never replaced, because the approval is valid only for that room.
      */
-    static Optional<Seat> replacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
-        Seat own = context.seatOf(from);
+    static Optional<Seat> findReplacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
+        Seat currentSeat = context.seatOf(from);
         if (PartyRules.isEnabledOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
             return Optional.empty();
         }
-        var equivalent = new SeatPreference(Optional.empty(), Scope.of(own), own.features(), Optional.of(own.id()));
+        var equivalentPreference = new SeatPreference(
+                Optional.empty(), Scope.of(currentSeat), currentSeat.features(), Optional.of(currentSeat.id()));
         // If no party size was given, assume that the party needs the room's full capacity.
-        int capacity = own.details().people();
-        int people = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
-        Predicate<Seat> isOther = isUsable.and(
-                seat -> seat.area().equals(own.area()) && !seat.id().equals(own.id()));
-        Slot remainder = context.remainder(from.slot());
+        int capacity = currentSeat.details().people();
+        int partySize = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
+        Predicate<Seat> isOtherSeatInArea = isUsable.and(
+                seat -> seat.area().equals(currentSeat.area()) && !seat.id().equals(currentSeat.id()));
+        Slot remainder = context.remainingSlot(from.slot());
         // Better-equipped seats come last, because other users may need their features.
-        return best(
+        return findBest(
                         context,
                         from.user(),
                         remainder,
-                        people,
-                        equivalent,
-                        isOther.and(seat -> own.features().containsAll(seat.features())))
-                .or(() -> best(context, from.user(), remainder, people, equivalent, isOther));
+                        partySize,
+                        equivalentPreference,
+                        isOtherSeatInArea.and(seat -> currentSeat.features().containsAll(seat.features())))
+                .or(() ->
+                        findBest(context, from.user(), remainder, partySize, equivalentPreference, isOtherSeatInArea));
     }
 
     /** Returns the best free seat for a waitlist entry. */
-    static Optional<Seat> forWaitlistEntry(
+    static Optional<Seat> findForWaitlistEntry(
             RuleContext context, WaitlistEntry entry, Slot slot, Predicate<Seat> isUsable) {
         var place = new SeatPreference(
                 entry.seat(),
                 new Scope(entry.branch(), entry.area()),
                 entry.requirements().map(SeatRequirements::features).orElse(List.of()),
                 Optional.empty());
-        int people = entry.requirements().map(SeatRequirements::people).orElse(1);
-        return best(context, entry.user(), slot, people, place, isUsable)
-                .or(() -> best(context, entry.user(), slot, people, place.with(SeatFeature.GROUP_ROOM), isUsable));
+        int partySize = entry.requirements().map(SeatRequirements::people).orElse(1);
+        return findBest(context, entry.user(), slot, partySize, place, isUsable)
+                .or(() ->
+                        findBest(context, entry.user(), slot, partySize, place.with(SeatFeature.GROUP_ROOM), isUsable));
     }
 
     /**
@@ -132,17 +135,17 @@ final class SeatChooser {
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
-        boolean isNamed = entry.seat().isPresent() || !entry.area().isEmpty();
-        int people = entry.requirements()
+        boolean namesSeatOrArea = entry.seat().isPresent() || !entry.area().isEmpty();
+        int partySize = entry.requirements()
                 .map(SeatRequirements::people)
-                .orElse(isNamed ? seat.details().people() : 1);
+                .orElse(namesSeatOrArea ? seat.details().people() : 1);
         var request = new SeatRequest(BookingPath.OFFER, entry.user(), slot);
-        return !seat.isReported(slot)
-                && BookingAttempt.of(context.asUser(entry.user()), seat, request).days().stream()
-                        .allMatch(day -> people >= peopleMin(day.rules()));
+        return !seat.hasOpenReport(slot)
+                && BookingAttempt.of(context.asUser(entry.user()), seat, request).splitByDay().stream()
+                        .allMatch(day -> partySize >= partySizeMin(day.rules()));
     }
 
-    private static int peopleMin(BookingRules rules) {
+    private static int partySizeMin(BookingRules rules) {
         return Math.max(
                 rules.value(BookingRule.PEOPLE_MIN).orElse(1),
                 rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) + 1);
@@ -154,7 +157,7 @@ final class SeatChooser {
 
     static boolean requestsAccessible(WaitlistEntry entry) {
         return entry.requirements()
-                .filter(needs -> needs.features().contains(ACCESSIBLE))
+                .filter(requirements -> requirements.features().contains(ACCESSIBLE))
                 .isPresent();
     }
 }

@@ -26,8 +26,8 @@ final class SeatImport {
 
     private final RuleContext context;
     private final Policy policy;
-    private final Map<Integer, Seat> byNumber = new TreeMap<>();
-    private final Map<String, SortedMap<Integer, Seat>> byLabel = new TreeMap<>();
+    private final Map<Integer, Seat> seatsByNumber = new TreeMap<>();
+    private final Map<String, SortedMap<Integer, Seat>> seatsByLabel = new TreeMap<>();
     private final Map<String, String> newPlaceNames = new TreeMap<>(); // the names of new places
     private final ImportedChanges changes = new ImportedChanges();
     private final SortedSet<Integer> changedSeats = new TreeSet<>();
@@ -36,40 +36,41 @@ final class SeatImport {
     SeatImport(RuleContext context, Policy policy) {
         this.context = context;
         this.policy = policy;
-        context.state().seats().forEach(this::index);
-        seatCount = Capacity.seats(context.state());
+        context.state().seats().forEach(this::addToIndexes);
+        seatCount = Capacity.countSeats(context.state());
     }
 
-    private static String key(String branch, String area, String label) {
-        return String.join("\n", branch, area, TypedText.key(label));
+    private static String labelKey(String branch, String area, String label) {
+        return String.join("\n", branch, area, TypedText.comparisonKey(label));
     }
 
-    private static String key(Seat seat) {
-        return key(seat.branch(), seat.area(), seat.label()) + (seat.details().retired() ? RETIRED_SUFFIX : "");
+    private static String labelKey(Seat seat) {
+        return labelKey(seat.branch(), seat.area(), seat.label())
+                + (seat.details().retired() ? RETIRED_SUFFIX : "");
     }
 
-    private void index(Seat seat) {
-        byNumber.put(seat.number(), seat);
-        byLabel.computeIfAbsent(key(seat), label -> new TreeMap<>()).put(seat.number(), seat);
+    private void addToIndexes(Seat seat) {
+        seatsByNumber.put(seat.number(), seat);
+        seatsByLabel.computeIfAbsent(labelKey(seat), label -> new TreeMap<>()).put(seat.number(), seat);
     }
 
     /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
-        return changes.decision(changedSeats.stream()
-                .flatMap(number -> SeatChangeRules.withdrawOffers(context, byNumber.get(number)).stream())
+        return changes.toDecision(changedSeats.stream()
+                .flatMap(number -> SeatChangeRules.withdrawOffers(context, seatsByNumber.get(number)).stream())
                 .toList());
     }
 
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> applyRow(LibraryCommand.SeatRow row) {
         LibraryState state = context.state();
-        String branch = state.places().branch(row.branch(), newPlaceNames);
-        String area = state.places().area(row.area(), newPlaceNames);
+        String branch = state.places().resolveBranch(row.branch(), newPlaceNames);
+        String area = state.places().resolveArea(row.area(), newPlaceNames);
         Optional<Seat> before = row.seat().isPresent()
-                ? Optional.ofNullable(byNumber.get(row.seat().get().value()))
+                ? Optional.ofNullable(seatsByNumber.get(row.seat().get().value()))
                 : findByLabel(branch, area, row);
         if (before.isPresent()) {
-            return change(before.get(), row.change());
+            return updateSeat(before.get(), row.change());
         }
         if (row.seat().isPresent()) {
             return Optional.of(Refusal.SEAT_UNKNOWN.rejected());
@@ -79,9 +80,9 @@ final class SeatImport {
         }
         var id = new SeatId(state.lastIds().seat() + 1 + changes.addedCount());
         Seat seat = row.change().applyTo(new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT));
-        seatCount += count(seat);
+        seatCount += capacityUsedBy(seat);
         changes.add(Cause.SEAT_ADDED, seat);
-        index(seat);
+        addToIndexes(seat);
         return Optional.empty();
     }
 
@@ -91,40 +92,42 @@ final class SeatImport {
      */
     private Optional<Seat> findByLabel(String branch, String area, LibraryCommand.SeatRow row) {
         Optional<String> key =
-                row.change().label().filter(label -> !label.isBlank()).map(label -> key(branch, area, label));
-        boolean retires = row.change().retired().orElse(false);
-        return key.flatMap(this::oldest)
-                .or(() -> retires ? key.flatMap(retiredKey -> oldest(retiredKey + RETIRED_SUFFIX)) : Optional.empty());
+                row.change().label().filter(label -> !label.isBlank()).map(label -> labelKey(branch, area, label));
+        boolean marksRetired = row.change().retired().orElse(false);
+        return key.flatMap(this::findOldestByKey)
+                .or(() -> marksRetired
+                        ? key.flatMap(retiredKey -> findOldestByKey(retiredKey + RETIRED_SUFFIX))
+                        : Optional.empty());
     }
 
-    private int count(Seat seat) {
+    private int capacityUsedBy(Seat seat) {
         return Capacity.isCounted(context.state(), seat) ? 1 : 0;
     }
 
-    private Optional<Seat> oldest(String key) {
-        return byLabel.getOrDefault(key, new TreeMap<>()).values().stream().findFirst();
+    private Optional<Seat> findOldestByKey(String key) {
+        return seatsByLabel.getOrDefault(key, new TreeMap<>()).values().stream().findFirst();
     }
 
-    private Optional<Outcome.Rejected> change(Seat before, SeatChange change) {
+    private Optional<Outcome.Rejected> updateSeat(Seat before, SeatChange change) {
         Seat after = SeatChangeRules.applyChange(context, before, change);
         Optional<Outcome.Rejected> refusal = SeatChangeRules.check(context, before, after);
         if (refusal.isPresent()) {
             return refusal;
         }
         int affectedCount =
-                new Displacement(context).addSeatChange(before, after).count();
+                new Displacement(context).addSeatChange(before, after).affectedCount();
         if (affectedCount > 0) {
             return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affectedCount));
         }
-        seatCount += count(after) - count(before);
-        if (count(after) > count(before) && seatCount > policy.seatsMax()) {
+        seatCount += capacityUsedBy(after) - capacityUsedBy(before);
+        if (capacityUsedBy(after) > capacityUsedBy(before) && seatCount > policy.seatsMax()) {
             return Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
-        changes.change(Cause.SEAT_CHANGED, before, after);
+        changes.update(Cause.SEAT_CHANGED, before, after);
         changes.addEvents(SeatChangeRules.notifyLoanHolders(context, before, after));
         changedSeats.add(before.number());
-        byLabel.getOrDefault(key(before), new TreeMap<>()).remove(before.number());
-        index(after);
+        seatsByLabel.getOrDefault(labelKey(before), new TreeMap<>()).remove(before.number());
+        addToIndexes(after);
         return Optional.empty();
     }
 }

@@ -26,52 +26,54 @@ final class SeatPreferences {
     private SeatPreferences() {}
 
     /** Validates the criteria, resolves their place names to the stored spelling, and passes them to {@code decide}. */
-    static Decision resolve(RuleContext context, SeatCriteria typed, Function<SeatCriteria, Decision> decide) {
-        if (!context.actor().mayActFor(typed.user())) {
+    static Decision resolve(RuleContext context, SeatCriteria input, Function<SeatCriteria, Decision> decide) {
+        if (!context.actor().mayActFor(input.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        if (!context.hasAccount(typed.user())) {
+        if (!context.hasAccount(input.user())) {
             return Decision.of(Refusal.USER_UNKNOWN.rejected());
         }
-        if (typed.preferences().size() > SeatCriteria.PREFERENCES_MAX) {
+        if (input.preferences().size() > SeatCriteria.PREFERENCES_MAX) {
             return Decision.of(Refusal.limitReached("preferencesMax", SeatCriteria.PREFERENCES_MAX));
         }
-        List<SeatPreference> known = new ArrayList<>();
-        for (SeatPreference each : typed.preferences()) {
+        List<SeatPreference> resolvedPreferences = new ArrayList<>();
+        for (SeatPreference each : input.preferences()) {
             Optional<Scope> place = placeOf(context.state(), each);
             if (place.isEmpty()) {
                 return Decision.of(
                         (each.seat().isPresent() ? Refusal.SEAT_UNKNOWN : Refusal.BRANCH_UNKNOWN).rejected());
             }
-            if (context.state().seatIndex().in(place.get()).isEmpty()) {
+            if (context.state().seatIndex().seatsIn(place.get()).isEmpty()) {
                 return Decision.of(Refusal.AREA_UNKNOWN.rejected());
             }
-            known.add(each.withPlace(place.get()));
-            if (!place.get().branch().equals(known.getFirst().place().branch())) {
+            resolvedPreferences.add(each.withPlace(place.get()));
+            if (!place.get()
+                    .branch()
+                    .equals(resolvedPreferences.getFirst().place().branch())) {
                 return Decision.of(Refusal.PREFERENCES_IN_TWO_BRANCHES.rejected());
             }
         }
-        return known.isEmpty()
+        return resolvedPreferences.isEmpty()
                 ? Decision.of(Refusal.SEAT_OR_BRANCH_NEEDED.rejected())
-                : decide.apply(typed.with(known));
+                : decide.apply(input.with(resolvedPreferences));
     }
 
     /** Returns the preference's place in its stored spelling, or empty if the seat or the branch doesn't exist. */
-    static Optional<Scope> placeOf(LibraryState state, SeatPreference typed) {
-        return typed.seat().isPresent()
-                ? state.seat(typed.seat().get()).map(Scope::of)
+    static Optional<Scope> placeOf(LibraryState state, SeatPreference input) {
+        return input.seat().isPresent()
+                ? state.seat(input.seat().get()).map(Scope::of)
                 : state.places()
-                        .find(typed.place())
+                        .find(input.place())
                         .filter(place -> !place.branch().isEmpty());
     }
 
     /** Returns the requirements that a seat must meet. A single person gets a group room only by asking for one. */
     static SeatRequirements requirements(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
-        boolean rooms = preference.seat().isPresent()
+        boolean includesRooms = preference.seat().isPresent()
                 || criteria.party().people() > 1
-                || preference.features().contains(SeatFeature.GROUP_ROOM.field())
-                || state.seatIndex().in(preference.place(), ANY_DESK).isEmpty();
-        return new SeatRequirements(preference.features(), criteria.party().people(), rooms);
+                || preference.features().contains(SeatFeature.GROUP_ROOM.fieldName())
+                || state.seatIndex().seatsIn(preference.place(), ANY_DESK).isEmpty();
+        return new SeatRequirements(preference.features(), criteria.party().people(), includesRooms);
     }
 
     /** Returns the seats that match a preference, whether they are free or not. */
@@ -80,7 +82,7 @@ final class SeatPreferences {
             SeatId id = preference.seat().get();
             return state.seat(id).orElseThrow().details().retired() ? new BitSet() : SeatIndex.singleton(id);
         }
-        return state.seatIndex().in(preference.place(), requirements(state, criteria, preference));
+        return state.seatIndex().seatsIn(preference.place(), requirements(state, criteria, preference));
     }
 
     /** Lazily returns one matching seat per area, which is enough to look up the area's hours and rules. */
@@ -92,34 +94,35 @@ final class SeatPreferences {
      * Returns whether a loss in the draw was beyond the user's control: the criteria matched every desk of the branch,
      * or every room that is large enough, and the draw gave such a seat to somebody else.
      */
-    static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant release) {
+    static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant drawTime) {
         var anyRoom = new SeatRequirements(
-                List.of(SeatFeature.GROUP_ROOM.field()), criteria.party().people(), true);
-        return wasUnavoidableLoss(state, criteria, release, List.of(ANY_DESK, anyRoom));
+                List.of(SeatFeature.GROUP_ROOM.fieldName()), criteria.party().people(), true);
+        return wasUnavoidableLoss(state, criteria, drawTime, List.of(ANY_DESK, anyRoom));
     }
 
     /** Returns whether the criteria matched every accessible desk of the branch, and somebody else won one of them. */
-    static boolean wasUnavoidableAccessibleLoss(LibraryState state, SeatCriteria criteria, Instant release) {
+    static boolean wasUnavoidableAccessibleLoss(LibraryState state, SeatCriteria criteria, Instant drawTime) {
         return wasUnavoidableLoss(
                 state,
                 criteria,
-                release,
-                List.of(new SeatRequirements(List.of(SeatFeature.ACCESSIBLE.field()), 1, false)));
+                drawTime,
+                List.of(new SeatRequirements(List.of(SeatFeature.ACCESSIBLE.fieldName()), 1, false)));
     }
 
     private static boolean wasUnavoidableLoss(
-            LibraryState state, SeatCriteria criteria, Instant release, List<SeatRequirements> kinds) {
+            LibraryState state, SeatCriteria criteria, Instant drawTime, List<SeatRequirements> kinds) {
         var branch = new Scope(criteria.preferences().getFirst().place().branch(), "");
-        var accepted = new BitSet();
-        criteria.preferences().forEach(each -> accepted.or(matchingSeats(state, criteria, each)));
+        var acceptedSeats = new BitSet();
+        criteria.preferences().forEach(each -> acceptedSeats.or(matchingSeats(state, criteria, each)));
         for (SeatRequirements kind : kinds) {
-            BitSet all = state.seatIndex().in(branch, kind);
-            var declined = (BitSet) all.clone();
-            declined.andNot(accepted);
-            if (declined.isEmpty()
-                    && all.stream()
-                            .anyMatch(seat -> state.overlapping(new SeatId(seat), criteria.slot())
-                                    .filter(won -> !won.created().isBefore(release))
+            BitSet seatsOfKind = state.seatIndex().seatsIn(branch, kind);
+            var excludedSeats = (BitSet) seatsOfKind.clone();
+            excludedSeats.andNot(acceptedSeats);
+            if (excludedSeats.isEmpty()
+                    && seatsOfKind.stream()
+                            .anyMatch(seat -> state.findOverlapping(new SeatId(seat), criteria.slot())
+                                    .filter(reservation ->
+                                            !reservation.created().isBefore(drawTime))
                                     .isPresent())) {
                 return true;
             }

@@ -45,14 +45,15 @@ final class SeatProblemRules {
      */
     private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 
-    private final ReservationRules reservations;
-    private final ReservationChangeRules changes;
-    private final SeatChangeRules seatChanges;
+    private final ReservationRules reservationRules;
+    private final ReservationChangeRules changeRules;
+    private final SeatChangeRules seatChangeRules;
 
-    SeatProblemRules(ReservationRules reservations, ReservationChangeRules changes, SeatChangeRules seatChanges) {
-        this.reservations = reservations;
-        this.seatChanges = seatChanges;
-        this.changes = changes;
+    SeatProblemRules(
+            ReservationRules reservationRules, ReservationChangeRules changeRules, SeatChangeRules seatChangeRules) {
+        this.reservationRules = reservationRules;
+        this.seatChangeRules = seatChangeRules;
+        this.changeRules = changeRules;
     }
 
     /**
@@ -61,20 +62,22 @@ final class SeatProblemRules {
      */
     Decision report(RuleContext context, LibraryCommand.ReportProblem command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
-        return reservations.change(context, command.reservation(), statusCheck, found -> {
-            Decision arrival = ReservationRules.ensurePresent(context, found, command.proof());
-            if (!(arrival.outcome() instanceof Outcome.CheckedIn(Reservation present))) {
-                return arrival;
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, existing -> {
+            Decision checkInDecision = ReservationRules.ensurePresent(context, existing, command.proof());
+            if (!(checkInDecision.outcome() instanceof Outcome.CheckedIn(Reservation present))) {
+                return checkInDecision;
             }
             Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
-            Decision recorded = arrival.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
+            Decision reportDecision =
+                    checkInDecision.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
             if (!context.has(Behaviour.SEAT_REPORTS)) {
-                return relocate(context, reported).precededBy(recorded.events());
+                return relocate(context, reported).precededBy(reportDecision.events());
             }
             return checkReportLimit(context)
                     .map(Decision::of)
                     .orElseGet(() -> relocate(context, reported)
-                            .precededBy(recorded.followedBy(openReport(context, reported, command.kind()))
+                            .precededBy(reportDecision
+                                    .followedBy(openReport(context, reported, command.kind()))
                                     .events()));
         });
     }
@@ -85,19 +88,19 @@ final class SeatProblemRules {
                 .toList();
     }
 
-    private static Optional<User> limitedReporter(RuleContext context) {
+    private static Optional<User> rateLimitedReporter(RuleContext context) {
         return context.actor().isStaff()
                 ? Optional.empty()
                 : context.state().user(context.actor().user());
     }
 
     private static Optional<Outcome.Rejected> checkReportLimit(RuleContext context) {
-        return limitedReporter(context)
+        return rateLimitedReporter(context)
                 .map(user -> recentReports(context, user))
-                .filter(recent -> recent.size() >= REPORTS_MAX)
-                .map(recent -> Refusal.TOO_MANY_REPORTS
+                .filter(reportTimes -> reportTimes.size() >= REPORTS_MAX)
+                .map(reportTimes -> Refusal.TOO_MANY_REPORTS
                         .rejected(REPORTS_MAX)
-                        .retryableFrom(recent.getFirst().plus(REPORT_LIMIT_PERIOD)));
+                        .retryableFrom(reportTimes.getFirst().plus(REPORT_LIMIT_PERIOD)));
     }
 
     /** Returns the events that open the seat's report and count it towards the reporter's limit. */
@@ -112,7 +115,7 @@ final class SeatProblemRules {
                 .orElse(new SeatReport(kind, new Slot(context.now(), end)));
         List<LibraryEvent> events = new ArrayList<>();
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
-        limitedReporter(context).ifPresent(user -> {
+        rateLimitedReporter(context).ifPresent(user -> {
             List<Instant> times = Stream.concat(recentReports(context, user).stream(), Stream.of(context.now()))
                     .toList();
             events.add(LibraryEvent.Changed.updated(
@@ -128,11 +131,11 @@ final class SeatProblemRules {
 
     /** Ends a seat's report. Ending one that is already over succeeds. */
     Decision endReport(RuleContext context, LibraryCommand.EndSeatReport command) {
-        Optional<Seat> found = context.state().seat(command.seat());
-        if (found.isEmpty()) {
+        Optional<Seat> existing = context.state().seat(command.seat());
+        if (existing.isEmpty()) {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
-        Seat seat = found.get();
+        Seat seat = existing.get();
         if (seat.details().report().isEmpty()) {
             return Decision.of(command.closeForToday() ? Refusal.NO_OPEN_REPORT.rejected() : new Outcome.Changed(seat));
         }
@@ -143,7 +146,7 @@ final class SeatProblemRules {
         var closure = new SeatDetails.Closure(
                 new Slot(context.now(), endOfDay(context, seat)),
                 context.actor().reason());
-        return seatChanges.change(
+        return seatChangeRules.change(
                 context,
                 seat,
                 SeatChange.builder().closing(closure).build().applyTo(after, context.now()),
@@ -156,7 +159,7 @@ final class SeatProblemRules {
 
     /** Returns the events that close expired reports. */
     static List<LibraryEvent> expireReports(RuleContext context, int max) {
-        return context.state().seatIndex().reported().stream()
+        return context.state().seatIndex().reportedSeats().stream()
                 .filter(seat ->
                         !seat.details().report().orElseThrow().period().end().isAfter(context.now()))
                 .limit(max)
@@ -177,7 +180,7 @@ final class SeatProblemRules {
             return decision;
         }
         return decision.followedBy(decision.events().stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed ->
                         changed.cause() == Cause.CHECKED_IN || changed.before().isEmpty())
                 .filter(changed -> changed.record() instanceof Reservation target
@@ -191,36 +194,40 @@ final class SeatProblemRules {
     }
 
     private Decision relocate(RuleContext context, Reservation from) {
-        var request = SeatRequest.replacing(BookingPath.RELOCATE, from, context.remainder(from.slot()));
+        var request = SeatRequest.replacing(BookingPath.RELOCATE, from, context.remainingSlot(from.slot()));
         Predicate<Seat> isFree =
                 seat -> Eligibility.checkAll(context, seat, request).isEmpty();
         var partial = new PartialDecision();
         if (context.has(Behaviour.SEAT_REPORTS)) {
-            partial.reported(from.seat());
+            partial.markReported(from.seat());
         }
-        Optional<Seat> other = context.has(Behaviour.UNIFIED_SEAT_RANKING)
-                ? SeatChooser.replacement(context, from, isFree)
+        Optional<Seat> replacementSeat = context.has(Behaviour.UNIFIED_SEAT_RANKING)
+                ? SeatChooser.findReplacement(context, from, isFree)
                 : replacementAtLevelThree(context, context.seatOf(from), isFree);
-        return other.map(seat ->
-                        changes.atNewSeat(context, from, ReservationRules.newReservation(context, seat.id(), request)))
-                .map(target -> changes.completeMove(context, from, target, partial))
+        return replacementSeat
+                .map(seat -> changeRules.continueAtNewSeat(
+                        context, from, ReservationRules.newReservation(context, seat.id(), request)))
+                .map(target -> changeRules.completeMove(context, from, target, partial))
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }
 
-    private static Optional<Seat> replacementAtLevelThree(RuleContext context, Seat own, Predicate<Seat> isFree) {
-        return SeatChangeRules.equivalentSeats(context.state(), own).stream()
-                .sorted(Comparator.comparing((Seat seat) -> !own.canReplace(seat))
-                        .thenComparingLong(seat -> squaredDistance(own, seat)))
+    private static Optional<Seat> replacementAtLevelThree(
+            RuleContext context, Seat currentSeat, Predicate<Seat> isFree) {
+        return SeatChangeRules.equivalentSeats(context.state(), currentSeat).stream()
+                .sorted(Comparator.comparing((Seat seat) -> !currentSeat.canReplace(seat))
+                        .thenComparingLong(seat -> squaredDistance(currentSeat, seat)))
                 .filter(seat -> isFree.test(seat) && !wasReported(context, seat))
                 .findFirst();
     }
 
     /** Returns the squared distance on the floor plan. Seats without a position come last. */
-    private static long squaredDistance(Seat one, Seat other) {
+    private static long squaredDistance(Seat one, Seat replacementSeat) {
         return one.details()
                 .position()
-                .flatMap(from ->
-                        other.details().position().map(to -> square(from.x() - to.x()) + square(from.y() - to.y())))
+                .flatMap(from -> replacementSeat
+                        .details()
+                        .position()
+                        .map(to -> square(from.x() - to.x()) + square(from.y() - to.y())))
                 .orElse(Long.MAX_VALUE);
     }
 
@@ -233,7 +240,7 @@ final class SeatProblemRules {
                 .state()
                 .schedule(seat.id())
                 .orElseThrow()
-                .endingAfter(context.now().minus(OCCUPIED_DURATION), Integer.MAX_VALUE)
+                .reservationsEndingAfter(context.now().minus(OCCUPIED_DURATION), Integer.MAX_VALUE)
                 .stream()
                 .anyMatch(each -> each.details().problem().isPresent());
     }

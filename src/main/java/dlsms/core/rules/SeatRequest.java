@@ -16,28 +16,28 @@ import java.util.Optional;
  * A user's request for a seat.
  *
  * @param replaced the reservation that the request changes or replaces; for a guest, the host's reservation
- * @param uncommitted the user's reservations that are not in the state yet, because the same command made them; for a
- *     guest, the rooms that the same command has confirmed
- * @param requested the period that the user asked for, if a closure or an outage has reduced it to {@code slot}. The
- *     rules for slots and lengths apply to this period
+ * @param uncommittedReservations the user's reservations that are not in the state yet, because the same command made
+ *     them; for a guest, the rooms that the same command has confirmed
+ * @param requestedSlot the period that the user asked for, if a closure or an outage has reduced it to {@code slot}.
+ *     The rules for slots and lengths apply to this period
  */
 record SeatRequest(
         BookingPath path,
         UserId user,
         Slot slot,
         Optional<Reservation> replaced,
-        List<Reservation> uncommitted,
+        List<Reservation> uncommittedReservations,
         PartyRequest party,
-        Optional<Slot> requested) {
+        Optional<Slot> requestedSlot) {
 
     SeatRequest(
             BookingPath path,
             UserId user,
             Slot slot,
             Optional<Reservation> replaced,
-            List<Reservation> uncommitted,
+            List<Reservation> uncommittedReservations,
             PartyRequest party) {
-        this(path, user, slot, replaced, uncommitted, party, Optional.empty());
+        this(path, user, slot, replaced, uncommittedReservations, party, Optional.empty());
     }
 
     SeatRequest(BookingPath path, UserId user, Slot slot) {
@@ -50,28 +50,28 @@ record SeatRequest(
                 path, old.user(), slot, Optional.of(old), List.of(), old.party().toRequest());
     }
 
-    SeatRequest with(PartyRequest people) {
-        return new SeatRequest(path, user, slot, replaced, uncommitted, people, requested);
+    SeatRequest with(PartyRequest newParty) {
+        return new SeatRequest(path, user, slot, replaced, uncommittedReservations, newParty, requestedSlot);
     }
 
     SeatRequest withSlot(Slot other) {
-        return new SeatRequest(path, user, other, replaced, uncommitted, party, requested);
+        return new SeatRequest(path, user, other, replaced, uncommittedReservations, party, requestedSlot);
     }
 
     /** Returns a copy for a slot that may be only a part of the period that the user asked for. */
-    SeatRequest partOf(Slot whole) {
+    SeatRequest withRequestedSlot(Slot fullSlot) {
         return new SeatRequest(
                 path,
                 user,
                 slot,
                 replaced,
-                uncommitted,
+                uncommittedReservations,
                 party,
-                whole.equals(slot) ? Optional.empty() : Optional.of(whole));
+                fullSlot.equals(slot) ? Optional.empty() : Optional.of(fullSlot));
     }
 
-    SeatRequest withUncommitted(List<Reservation> earlier) {
-        return new SeatRequest(path, user, slot, replaced, List.copyOf(earlier), party, requested);
+    SeatRequest withUncommitted(List<Reservation> reservations) {
+        return new SeatRequest(path, user, slot, replaced, List.copyOf(reservations), party, requestedSlot);
     }
 
     /** Returns the reservation that this request continues, if it has started. Always empty below level 3. */
@@ -95,17 +95,17 @@ record SeatRequest(
             return List.of();
         }
         // From level 2 on, a limit at one of the user's other seats applies too.
-        boolean isCounted = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
+        boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || LocalDayRules.hasUsageLimit(rules)
                 || context.has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)
                         && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
-        return isCounted ? otherReservations(context.state()) : List.of();
+        return needsReservations ? otherReservations(context.state()) : List.of();
     }
 
     private List<LiveReservation> otherReservations(LibraryState state) {
         List<LiveReservation> others = state.liveReservationsOf(user);
-        for (Reservation each : path == BookingPath.GUEST ? List.<Reservation>of() : uncommitted) {
+        for (Reservation each : path == BookingPath.GUEST ? List.<Reservation>of() : uncommittedReservations) {
             others.add(LiveReservation.of(each));
         }
         // The time used before a check-out counts even if the check-out is undone.

@@ -25,16 +25,16 @@ final class SeatRestorationRules {
      *
      * @param alreadyRestored the reservations that the same command restores; this method adds to the list
      */
-    static Optional<LibraryEvent> afterBreak(
+    static Optional<LibraryEvent> restoreAfterBreak(
             RuleContext context, Arrival arrival, Reservation completed, List<Reservation> alreadyRestored) {
         Stay stay = completed.details().stay();
-        boolean isReportedSince = completed
+        boolean wasReportedEmptyLater = completed
                 .details()
                 .emptyReport()
                 .filter(report -> report.isOpen() && report.time().isAfter(arrival.time()))
                 .isPresent();
         if (stay.releasedUntil().filter(context.now()::isBefore).isEmpty()
-                || isReportedSince
+                || wasReportedEmptyLater
                 || !UndoRules.canContinue(context, completed)) {
             return Optional.empty();
         }
@@ -59,39 +59,39 @@ final class SeatRestorationRules {
      *
      * @param made the reservations that the same command has already restored
      */
-    static Optional<Reservation> afterNoShow(
-            RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
-        var request = new SeatRequest(BookingPath.RESTORE, missed.user(), context.remainder(missed.slot()))
-                .with(missed.party().toRequest())
+    static Optional<Reservation> restoreAfterNoShow(
+            RuleContext context, Arrival arrival, Reservation original, List<Reservation> made) {
+        var request = new SeatRequest(BookingPath.RESTORE, original.user(), context.remainingSlot(original.slot()))
+                .with(original.party().toRequest())
                 .withUncommitted(made);
-        return tryRestore(context, arrival, missed, request);
+        return tryRestore(context, arrival, original, request);
     }
 
     private static Optional<Reservation> tryRestore(
-            RuleContext context, Arrival arrival, Reservation missed, SeatRequest request) {
+            RuleContext context, Arrival arrival, Reservation original, SeatRequest request) {
         Slot remainder = request.slot();
         // Below level 3, restoring a seat ignores the user's booking limits.
         RuleContext checkContext = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
-                ? context.asUser(missed.user())
+                ? context.asUser(original.user())
                 : new RuleContext(context.state(), Actor.SYSTEM, context.now());
-        boolean isPossible = !context.state()
+        boolean canRestore = !context.state()
                         .accounts()
-                        .getOrPlaceholder(missed.user())
+                        .getOrPlaceholder(original.user())
                         .details()
                         .isBlocked()
-                && context.state().offersOf(missed.seat()).stream()
+                && context.state().offersOf(original.seat()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(remainder))
-                && !hasReplacement(context, arrival, missed, remainder)
-                && Eligibility.checkAll(checkContext, context.seatOf(missed), request)
+                && !hasReplacement(context, arrival, original, remainder)
+                && Eligibility.checkAll(checkContext, context.seatOf(original), request)
                         .isEmpty();
-        if (!isPossible) {
+        if (!canRestore) {
             return Optional.empty();
         }
         Reservation replacement = Stays.asContinuation(
-                        context, missed, ReservationRules.newReservation(context, missed.seat(), request))
+                        context, original, ReservationRules.newReservation(context, original.seat(), request))
                 .checkedInAt(context.now(), Optional.of(arrival.proof()));
         // The seat is the same, so keep the user's problem report, which lets them leave without a penalty.
-        Optional<SeatProblem> problem = missed.details().problem();
+        Optional<SeatProblem> problem = original.details().problem();
         if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
             replacement = replacement.with(replacement.details().with(problem.get()));
         }
@@ -99,12 +99,12 @@ final class SeatRestorationRules {
     }
 
     /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */
-    private static boolean hasReplacement(RuleContext context, Arrival arrival, Reservation missed, Slot remainder) {
-        ReservationDetails.Origin origin = ReservationDetails.Origin.of(missed);
+    private static boolean hasReplacement(RuleContext context, Arrival arrival, Reservation original, Slot remainder) {
+        ReservationDetails.Origin origin = ReservationDetails.Origin.of(original);
         return arrival.reservations().stream()
-                        .anyMatch(each -> each.number() > missed.number()
+                        .anyMatch(each -> each.number() > original.number()
                                 && ReservationDetails.Origin.of(each).equals(origin))
-                || context.state().reservationsOf(missed.user()).stream()
+                || context.state().reservationsOf(original.user()).stream()
                         .anyMatch(each -> each.status().isOpen()
                                 && each.slot().overlaps(remainder)
                                 && each.created().isAfter(arrival.time()));

@@ -27,12 +27,12 @@ final class SeatSearch {
     private final RuleContext context;
     private final SeatCriteria criteria;
     private final SeatIndex index;
-    private final Optional<Seat> near;
+    private final Optional<Seat> anchorSeat;
     private final BitSet candidates;
     private final Predicate<Seat> isUsable;
 
     /** The other candidates in the area of the last result. */
-    private BitSet skipped = new BitSet();
+    private BitSet skippedCandidates = new BitSet();
 
     /** @param skipsAccessible true to skip accessible desks, unless the preference asks for them */
     SeatSearch(
@@ -45,25 +45,25 @@ final class SeatSearch {
         // Users can still request a reported seat explicitly.
         this.isUsable = preference.seat().isPresent()
                 ? isUsable
-                : isUsable.and(seat -> !seat.isReported(context.remainder(criteria.slot())));
+                : isUsable.and(seat -> !seat.hasOpenReport(context.remainingSlot(criteria.slot())));
         this.criteria = criteria;
         this.index = context.state().seatIndex();
-        this.near = preference.near().flatMap(context.state()::seat);
-        this.candidates = index.possiblyFree(
+        this.anchorSeat = preference.near().flatMap(context.state()::seat);
+        this.candidates = index.filterPossiblyFree(
                 SeatPreferences.matchingSeats(context.state(), criteria, preference),
-                context.remainder(criteria.slot()));
-        String accessible = SeatFeature.ACCESSIBLE.field();
+                context.remainingSlot(criteria.slot()));
+        String accessibleFeature = SeatFeature.ACCESSIBLE.fieldName();
         if (skipsAccessible
                 && !candidates.isEmpty()
                 && preference.seat().isEmpty()
-                && !preference.features().contains(accessible)) {
-            BitSet accessibleSeats = index.withFeature(accessible);
-            near.ifPresent(seat -> accessibleSeats.clear(seat.number()));
+                && !preference.features().contains(accessibleFeature)) {
+            BitSet accessibleSeats = index.seatsWithFeature(accessibleFeature);
+            anchorSeat.ifPresent(seat -> accessibleSeats.clear(seat.number()));
             // If all matching desks are accessible, don't skip them.
-            BitSet others = SeatPreferences.matchingSeats(context.state(), criteria, preference);
-            others.andNot(accessibleSeats);
-            if (!others.isEmpty()) {
-                candidates.and(others);
+            BitSet nonAccessibleSeats = SeatPreferences.matchingSeats(context.state(), criteria, preference);
+            nonAccessibleSeats.andNot(accessibleSeats);
+            if (!nonAccessibleSeats.isEmpty()) {
+                candidates.and(nonAccessibleSeats);
             }
         }
     }
@@ -72,25 +72,29 @@ final class SeatSearch {
      * Returns the best free seats of the next area that has enough adjacent seats, or an empty list. The rules treat an
      * area's seats alike, so an area is revisited only for seats with a different available period.
      */
-    List<Seat> inNextArea(int adjacentSeats) {
+    List<Seat> findInNextArea(int adjacentSeatCount) {
         if (criteria.slot().start().isBefore(context.now())) {
-            index.seats(skipped).filter(this::isFreedLate).forEach(seat -> candidates.set(seat.number()));
-            skipped.clear();
+            index.seats(skippedCandidates)
+                    .filter(this::wasFreedAfterStart)
+                    .forEach(seat -> candidates.set(seat.number()));
+            skippedCandidates.clear();
         }
         while (!candidates.isEmpty()) {
-            Optional<Seat> centre = near.filter(seat -> index.areaOf(seat).intersects(candidates));
-            Seat inArea = centre.orElseGet(() -> index.seat(candidates.nextSetBit(0)));
-            Picture.File picture = planPictureOf(inArea);
-            BitSet remaining = index.areaOf(inArea);
-            remaining.and(candidates);
-            candidates.andNot(remaining);
-            for (Iterator<Seat> seats = bestFirst(remaining, centre, picture); seats.hasNext(); ) {
-                List<Seat> group = collectGroup(seats.next(), adjacentSeats, remaining, picture);
-                if (group.size() == adjacentSeats) {
-                    if (group.stream().anyMatch(this::isFreedLate)) {
-                        candidates.or(remaining); // the rules may refuse the shorter period, but allow the other seats
+            Optional<Seat> centre =
+                    anchorSeat.filter(seat -> index.seatsInAreaOf(seat).intersects(candidates));
+            Seat seatInArea = centre.orElseGet(() -> index.seat(candidates.nextSetBit(0)));
+            Picture.File floorPlan = planPictureOf(seatInArea);
+            BitSet unvisitedSeats = index.seatsInAreaOf(seatInArea);
+            unvisitedSeats.and(candidates);
+            candidates.andNot(unvisitedSeats);
+            for (Iterator<Seat> seats = iterateBestFirst(unvisitedSeats, centre, floorPlan); seats.hasNext(); ) {
+                List<Seat> group = collectGroup(seats.next(), adjacentSeatCount, unvisitedSeats, floorPlan);
+                if (group.size() == adjacentSeatCount) {
+                    if (group.stream().anyMatch(this::wasFreedAfterStart)) {
+                        candidates.or(
+                                unvisitedSeats); // the rules may refuse the shorter period, but allow the other seats
                     } else {
-                        skipped = remaining;
+                        skippedCandidates = unvisitedSeats;
                     }
                     return group;
                 }
@@ -103,21 +107,24 @@ final class SeatSearch {
      * Orders an area's seats by distance from the centre. If there is no centre, the smallest room or the lowest number
      * comes first.
      */
-    private Iterator<Seat> bestFirst(BitSet numbers, Optional<Seat> centre, Picture.File picture) {
+    private Iterator<Seat> iterateBestFirst(BitSet numbers, Optional<Seat> centre, Picture.File floorPlan) {
         if (centre.isEmpty() && index.seat(numbers.nextSetBit(0)).details().people() == 1) {
             return index.seats((BitSet) numbers.clone()).iterator();
         }
-        List<Ranked> all = new ArrayList<>();
+        List<RankedSeat> rankedSeats = new ArrayList<>();
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
             Seat seat = index.seat(number);
-            all.add(new Ranked(
+            rankedSeats.add(new RankedSeat(
                     centre.isPresent()
-                            ? cost(centre.get(), seat, picture)
+                            ? cost(centre.get(), seat, floorPlan)
                             : seat.details().people(),
                     seat));
         }
-        var heap = new PriorityQueue<>(all); // cheaper than sorting, because the first seat usually fits
-        return Stream.generate(heap::remove).limit(all.size()).map(Ranked::seat).iterator();
+        var heap = new PriorityQueue<>(rankedSeats); // cheaper than sorting, because the first seat usually fits
+        return Stream.generate(heap::remove)
+                .limit(rankedSeats.size())
+                .map(RankedSeat::seat)
+                .iterator();
     }
 
     private Picture.File planPictureOf(Seat seat) {
@@ -125,56 +132,56 @@ final class SeatSearch {
     }
 
     /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
-    private double cost(Seat centre, Seat seat, Picture.File picture) {
+    private double cost(Seat centre, Seat seat, Picture.File floorPlan) {
         boolean ranksBySize = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 && seat.isRoom()
                 && !seat.id().equals(centre.id());
-        return centre.distanceTo(seat, picture)
+        return centre.distanceTo(seat, floorPlan)
                 + (ranksBySize ? COST_PER_PERSON * seat.details().people() : 0);
     }
 
-    private record Ranked(double cost, Seat seat) implements Comparable<Ranked> {
+    private record RankedSeat(double cost, Seat seat) implements Comparable<RankedSeat> {
 
         @Override
-        public int compareTo(Ranked other) {
+        public int compareTo(RankedSeat other) {
             return cost == other.cost ? seat.id().compareTo(other.seat.id()) : Double.compare(cost, other.cost);
         }
     }
 
     /**
      * Collects a group of up to {@code max} adjacent free seats, starting from {@code first}. Removes each visited seat
-     * from {@code remaining}.
+     * from {@code unvisitedSeats}.
      */
-    private List<Seat> collectGroup(Seat first, int max, BitSet remaining, Picture.File picture) {
+    private List<Seat> collectGroup(Seat first, int max, BitSet unvisitedSeats, Picture.File floorPlan) {
         List<Seat> group = new ArrayList<>();
-        var reached = new PriorityQueue<>(List.of(new Ranked(0, first)));
-        while (group.size() < max && !reached.isEmpty()) {
-            Seat seat = reached.remove().seat();
-            if (remaining.get(seat.number()) && isFree(seat)) {
+        var frontier = new PriorityQueue<>(List.of(new RankedSeat(0, first)));
+        while (group.size() < max && !frontier.isEmpty()) {
+            Seat seat = frontier.remove().seat();
+            if (unvisitedSeats.get(seat.number()) && isFree(seat)) {
                 group.add(seat);
                 if (group.size() < max) {
                     index.neighboursOf(seat)
-                            .forEach(next -> reached.add(new Ranked(first.distanceTo(next, picture), next)));
+                            .forEach(next -> frontier.add(new RankedSeat(first.distanceTo(next, floorPlan), next)));
                 }
             }
-            remaining.clear(seat.number());
+            unvisitedSeats.clear(seat.number());
         }
         return group;
     }
 
     /** Returns whether the seat was given up after the start of the wanted period. */
-    private boolean isFreedLate(Seat seat) {
+    private boolean wasFreedAfterStart(Seat seat) {
         return !context.trimToFreeTime(seat.id(), criteria.slot()).equals(criteria.slot());
     }
 
     private boolean isFree(Seat seat) {
         Slot slot = context.effectiveSlot(seat.id(), criteria.slot());
         return !seat.isClosed(slot)
-                && context.state().overlapping(seat.id(), slot).isEmpty()
+                && context.state().findOverlapping(seat.id(), slot).isEmpty()
                 && context.state()
                         .heldOffers(seat.id(), slot)
                         .allMatch(entry -> entry.user().equals(criteria.user()))
-                && AvailabilityChecks.earlyOccupancy(context.state(), seat, slot, criteria.user())
+                && AvailabilityChecks.findEarlyOccupancy(context.state(), seat, slot, criteria.user())
                         .isEmpty()
                 && isUsable.test(seat);
     }

@@ -29,35 +29,37 @@ final class SecondFactorRules {
                     context,
                     user.id(),
                     Cause.SECOND_FACTOR_ADDED,
-                    before -> context.signedOut(withFactor(before, factor)));
+                    before -> context.signOutEverywhere(withFactor(before, factor)));
         });
     }
 
-    static Decision use(RuleContext context, CredentialCommand.UseSecondFactor command) {
+    static Decision checkCode(RuleContext context, CredentialCommand.UseSecondFactor command) {
         return withOwnAccount(
                 context,
                 command,
                 user -> user.security()
                         .secondFactor()
                         .filter(factor -> factor.seed().equals(command.seed()))
-                        .map(factor -> use(context, user, factor, command.step()))
+                        .map(factor -> checkCode(context, user, factor, command.step()))
                         .orElseGet(() -> Decision.of(Refusal.SECOND_FACTOR_WRONG.rejected())));
     }
 
-    private static Decision use(RuleContext context, User user, SecondFactor factor, long step) {
+    private static Decision checkCode(RuleContext context, User user, SecondFactor factor, long timeStep) {
         if (context.now().isBefore(factor.lockedUntil())) {
             return Decision.of(Refusal.SECOND_FACTOR_LOCKED.rejected().retryableFrom(factor.lockedUntil()));
         }
-        return step > factor.lastStep()
+        return timeStep > factor.lastStep()
                 ? UserRules.updateUser(
                         context,
                         user.id(),
                         Cause.SECOND_FACTOR_USED,
-                        before -> withFactor(before, SecondFactor.usedAt(factor.seed(), step)))
+                        before -> withFactor(before, SecondFactor.usedAt(factor.seed(), timeStep)))
                 : Decision.of(
                         Refusal.SECOND_FACTOR_WRONG.rejected(),
                         LibraryEvent.Changed.updated(
-                                Cause.SECOND_FACTOR_FAILED, user, withFactor(user, factor.failedAt(context.now()))));
+                                Cause.SECOND_FACTOR_FAILED,
+                                user,
+                                withFactor(user, factor.withFailureAt(context.now()))));
     }
 
     /**
@@ -77,7 +79,8 @@ final class SecondFactorRules {
                         context,
                         id,
                         Cause.SECOND_FACTOR_REMOVED,
-                        user -> context.signedOut(user.with(user.security().withSecondFactor(Optional.empty())))));
+                        user -> context.signOutEverywhere(
+                                user.with(user.security().withSecondFactor(Optional.empty())))));
     }
 
     private static Decision withOwnAccount(

@@ -26,63 +26,65 @@ final class SimultaneousSeatLimit {
     /**
      * A seat that the user holds.
      *
-     * @param max the limit that applies while the user holds this seat
+     * @param seatsMax the limit that applies while the user holds this seat
      */
-    private record HeldSeat(Slot slot, int max) {}
+    private record HeldSeat(Slot slot, int seatsMax) {}
 
     /** Refuses a further seat in the slot if it would exceed a limit. */
     static Optional<Outcome.Rejected> check(BookingAttempt attempt, Slot slot) {
         long from = Micros.of(slot.start());
         long until = Micros.of(slot.end());
-        List<HeldSeat> held = new ArrayList<>();
-        for (LiveReservation each : attempt.others()) {
+        List<HeldSeat> heldSeats = new ArrayList<>();
+        for (LiveReservation each : attempt.otherReservations()) {
             if (each.overlaps(from, until) && each.status().isOpen() && each.end() > Micros.of(attempt.now())) {
                 Reservation concurrent = each.toReservation();
-                held.add(new HeldSeat(concurrent.slot(), max(attempt.context().rules(concurrent))));
+                heldSeats.add(new HeldSeat(
+                        concurrent.slot(), seatLimit(attempt.context().rules(concurrent))));
             }
         }
         if (attempt.context().has(Behaviour.RULES_BIND_GUESTS)
                 && attempt.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
-            held.addAll(meetings(attempt, slot));
+            heldSeats.addAll(seatsHeldAsGuest(attempt, slot));
         }
-        if (held.isEmpty()) {
+        if (heldSeats.isEmpty()) {
             return Optional.empty();
         }
-        int max = max(attempt.rules());
+        int seatsMax = seatLimit(attempt.rules());
         // The number of seats held can rise only when a reservation starts.
         return Stream.concat(
                         Stream.of(slot.start()),
-                        held.stream().map(each -> each.slot().start()))
+                        heldSeats.stream().map(each -> each.slot().start()))
                 .filter(moment -> !moment.isBefore(slot.start()))
                 .distinct()
                 .sorted()
-                .flatMap(moment -> check(held, moment, max).stream())
+                .flatMap(moment -> check(heldSeats, moment, seatsMax).stream())
                 .findFirst();
     }
 
     /** Returns the other meetings in the slot that the user has confirmed as a guest. */
-    private static List<HeldSeat> meetings(BookingAttempt attempt, Slot slot) {
+    private static List<HeldSeat> seatsHeldAsGuest(BookingAttempt attempt, Slot slot) {
         RuleContext context = attempt.context();
-        return GuestChecks.meetings(attempt)
+        return GuestChecks.confirmedMeetings(attempt)
                 .filter(room -> room.slot().overlaps(slot)
                         && room.slot().end().isAfter(attempt.now())
                         && !attempt.request().isSameStay(room))
                 .map(room -> new HeldSeat(
-                        room.slot(), max(context.forSlot(room.slot()).rules(context.seatOf(room), attempt.user()))))
+                        room.slot(),
+                        seatLimit(context.forSlot(room.slot()).rules(context.seatOf(room), attempt.user()))))
                 .toList();
     }
 
-    private static Optional<Outcome.Rejected> check(List<HeldSeat> held, Instant moment, int max) {
+    private static Optional<Outcome.Rejected> check(List<HeldSeat> heldSeats, Instant moment, int seatsMax) {
         List<HeldSeat> concurrent =
-                held.stream().filter(each -> each.slot().contains(moment)).toList();
-        int strictestMax = concurrent.stream().mapToInt(HeldSeat::max).reduce(max, Math::min);
+                heldSeats.stream().filter(each -> each.slot().contains(moment)).toList();
+        int strictestMax = concurrent.stream().mapToInt(HeldSeat::seatsMax).reduce(seatsMax, Math::min);
         return concurrent.size() < strictestMax
                 ? Optional.empty()
                 : Optional.of(
                         Refusal.HAS_SEAT_THEN.rejected(concurrent.getFirst().slot(), strictestMax));
     }
 
-    private static int max(BookingRules rules) {
-        return rules.limit(BookingRule.SEATS_AT_A_TIME_MAX);
+    private static int seatLimit(BookingRules rules) {
+        return rules.upperLimit(BookingRule.SEATS_AT_A_TIME_MAX);
     }
 }

@@ -50,24 +50,24 @@ public final class SlotRules {
     }
 
     private static Optional<Outcome.Rejected> checkFixedSlots(
-            LibraryState state, BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
-        return rules.text(BookingRule.SLOTS).flatMap(text -> {
-            List<Slot> slots = fixedSlots(state, text, calendar, wanted.start());
-            boolean hasBegun = !wanted.start().isAfter(now);
-            boolean fits = slots.stream()
+            LibraryState state, BookingRules rules, Calendar calendar, Slot requestedSlot, Instant now) {
+        return rules.textValue(BookingRule.SLOTS).flatMap(text -> {
+            List<Slot> slots = fixedSlots(state, text, calendar, requestedSlot.start());
+            boolean hasBegun = !requestedSlot.start().isAfter(now);
+            boolean isValid = slots.stream()
                     .filter(first -> hasBegun
-                            ? first.contains(wanted.start())
-                            : first.start().equals(wanted.start()))
-                    .anyMatch(first -> coversExactly(slots, first.end(), wanted.end()));
-            Optional<Instant> next = slots.stream()
+                            ? first.contains(requestedSlot.start())
+                            : first.start().equals(requestedSlot.start()))
+                    .anyMatch(first -> coversExactly(slots, first.end(), requestedSlot.end()));
+            Optional<Instant> nextSlotStart = slots.stream()
                     .map(Slot::start)
-                    .filter(start -> !start.isBefore(wanted.start()))
+                    .filter(start -> !start.isBefore(requestedSlot.start()))
                     .findFirst();
-            return fits
+            return isValid
                     ? Optional.empty()
                     : Optional.of(Refusal.NOT_A_SLOT
                             .rejected(BookingRule.SLOTS.field(), text)
-                            .retryableFrom(next));
+                            .retryableFrom(nextSlotStart));
         });
     }
 
@@ -76,10 +76,10 @@ public final class SlotRules {
      * hours are slots too.
      */
     private static List<Slot> fixedSlots(LibraryState state, String text, Calendar calendar, Instant moment) {
-        List<Slot> whole = periodsAround(text, calendar, moment);
+        List<Slot> fullSlots = periodsAround(text, calendar, moment);
         return !state.has(Behaviour.PARTLY_OPEN_FIXED_SLOTS)
-                ? whole
-                : whole.stream()
+                ? fullSlots
+                : fullSlots.stream()
                         .flatMap(slot ->
                                 Stream.concat(OpeningHoursRules.openParts(calendar, slot).stream(), Stream.of(slot)))
                         .distinct()
@@ -89,14 +89,16 @@ public final class SlotRules {
 
     /** Returns whether consecutive slots cover exactly the time between two moments. */
     private static boolean coversExactly(List<Slot> slots, Instant from, Instant to) {
-        var reached = new TreeSet<>(List.of(from));
-        slots.stream().filter(slot -> reached.contains(slot.start())).forEachOrdered(slot -> reached.add(slot.end()));
-        return reached.contains(to);
+        var reachableTimes = new TreeSet<>(List.of(from));
+        slots.stream()
+                .filter(slot -> reachableTimes.contains(slot.start()))
+                .forEachOrdered(slot -> reachableTimes.add(slot.end()));
+        return reachableTimes.contains(to);
     }
 
     /** Returns the listed periods on the moment's day and on the days before and after it, in order. */
-    static List<Slot> periodsAround(String list, Calendar calendar, Instant moment) {
-        List<OpenSpan> spans = RuleTextFormat.items(list).stream()
+    static List<Slot> periodsAround(String periodsText, Calendar calendar, Instant moment) {
+        List<OpenSpan> spans = RuleTextFormat.splitItems(periodsText).stream()
                 .flatMap(item -> RuleTextFormat.parseSpan(item).stream())
                 .toList();
         LocalDate today = calendar.day(moment);
@@ -114,11 +116,11 @@ public final class SlotRules {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.LENGTH_STEP_MINUTES);
-        boolean fits = slot.start().isAfter(now)
+        boolean isValid = slot.start().isAfter(now)
                 ? isMultiple(slot, step)
                 : isMultiple(slot.truncatedToMinutes(), step)
                         || calendar.nextStep(slot.end(), step).equals(slot.end());
-        return fits ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
+        return isValid ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
     }
 
     private static boolean isMultiple(Slot slot, int minutes) {
@@ -129,21 +131,21 @@ public final class SlotRules {
      * Returns the end times to try for a stay that starts or continues at a moment, best first.
      *
      * @param after now, or the end of the user's reservation
-     * @param defaults the end times to try if neither slots nor steps are set
+     * @param defaultEnds the end times to try if neither slots nor steps are set
      */
     public static List<Instant> candidateEnds(
-            LibraryState state, Seat seat, UserId user, Instant after, List<Instant> defaults) {
+            LibraryState state, Seat seat, UserId user, Instant after, List<Instant> defaultEnds) {
         BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);
         Calendar calendar = state.calendars().at(seat);
-        Stream<Instant> slotEnds = rules.text(BookingRule.SLOTS).stream()
+        Stream<Instant> slotEnds = rules.textValue(BookingRule.SLOTS).stream()
                 .flatMap(text -> fixedSlots(state, text, calendar, after).stream())
                 .filter(slot -> slot.contains(after))
                 .map(Slot::end);
         Stream<Instant> stepEnds = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()
                 .flatMap(step -> Stream.concat(
-                        defaults.stream().map(end -> calendar.nextStep(end, step)),
+                        defaultEnds.stream().map(end -> calendar.nextStep(end, step)),
                         Stream.of(after.plus(Duration.ofMinutes(step)))));
-        List<Instant> fitting = Stream.concat(slotEnds, stepEnds).distinct().toList();
-        return fitting.isEmpty() ? defaults : fitting;
+        List<Instant> alignedEnds = Stream.concat(slotEnds, stepEnds).distinct().toList();
+        return alignedEnds.isEmpty() ? defaultEnds : alignedEnds;
     }
 }

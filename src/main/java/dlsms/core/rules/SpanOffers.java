@@ -46,13 +46,13 @@ import java.util.stream.Stream;
 final class SpanOffers {
 
     private final RuleContext context;
-    private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // spans all freed time of each seat
-    private final SortedMap<SeatId, Slot> freedAccessible = new TreeMap<>(); // offered after the other seats
+    private final SortedMap<SeatId, Slot> freedSlots = new TreeMap<>(); // spans all freed time of each seat
+    private final SortedMap<SeatId, Slot> freedAccessibleSlots = new TreeMap<>(); // offered after the other seats
     private final SortedMap<SeatId, SortedSet<UserId>> previousHolders =
             new TreeMap<>(); // who gave up the seat or its offer
     private final SortedSet<WaitlistId> entriesToCheck = new TreeSet<>(); // entries that are new or eligible again
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> openCache = new TreeMap<>(); // whether an area is open
-    private final SortedMap<Scope, SortedMap<Slot, Boolean>> demandCache = new TreeMap<>(); // whether anybody waits
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> isOpenCache = new TreeMap<>(); // whether an area is open
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> hasWaitersCache = new TreeMap<>(); // whether anybody waits
 
     private SpanOffers(RuleContext context) {
         this.context = context;
@@ -65,55 +65,58 @@ final class SpanOffers {
      * @param eventSink applies an event to the state
      * @return the same outcome, with all events that were applied
      */
-    static Decision apply(LibraryState state, Instant now, Decision decided, Consumer<LibraryEvent> eventSink) {
+    static Decision apply(LibraryState state, Instant now, Decision baseDecision, Consumer<LibraryEvent> eventSink) {
         var context = new RuleContext(state, Actor.SYSTEM, now);
-        var waits = UnsatisfiableWaitlistEntries.captureBefore(context, decided.events());
-        DisplacedRequests displaced = DisplacedRequests.of(state, now, decided.events());
-        decided.events().forEach(eventSink);
-        Decision decision = decided.followedBy(displaced.apply(eventSink))
-                .followedBy(FollowUps.apply(context, decided.events(), eventSink));
-        List<LibraryEvent> unsatisfiable = waits.eventsAfter();
-        unsatisfiable.forEach(eventSink);
-        List<LibraryEvent> reviewed = WaitlistReview.apply(context, decision.events(), eventSink);
-        if (unsatisfiable.isEmpty() && reviewed.isEmpty() && !state.waitlist().hasSpanEntries()) {
+        var unsatisfiableEntries = UnsatisfiableWaitlistEntries.captureBefore(context, baseDecision.events());
+        DisplacedRequests displacedRequests = DisplacedRequests.of(state, now, baseDecision.events());
+        baseDecision.events().forEach(eventSink);
+        Decision decision = baseDecision
+                .followedBy(displacedRequests.apply(eventSink))
+                .followedBy(FollowUps.apply(context, baseDecision.events(), eventSink));
+        List<LibraryEvent> unsatisfiableEvents = unsatisfiableEntries.createEvents();
+        unsatisfiableEvents.forEach(eventSink);
+        List<LibraryEvent> reviewEvents = WaitlistReview.apply(context, decision.events(), eventSink);
+        if (unsatisfiableEvents.isEmpty()
+                && reviewEvents.isEmpty()
+                && !state.waitlist().hasPeriodEntries()) {
             return decision;
         }
-        List<LibraryEvent> all = new ArrayList<>(decision.events());
-        all.addAll(unsatisfiable);
-        all.addAll(reviewed);
+        List<LibraryEvent> allEvents = new ArrayList<>(decision.events());
+        allEvents.addAll(unsatisfiableEvents);
+        allEvents.addAll(reviewEvents);
         var offers = new SpanOffers(context);
         List<LibraryEvent> notified = offers.notifyWaiters(
-                Stream.concat(decision.events().stream(), reviewed.stream()).toList(), eventSink);
-        all.addAll(notified);
+                Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(), eventSink);
+        allEvents.addAll(notified);
         // Review the offers again: a new offer may hold time that another user needs to accept an earlier offer by
         // moving. Only one extra pass is made, so that the process terminates.
-        List<LibraryEvent> withdrawn = WaitlistReview.apply(context, notified, eventSink);
-        if (!withdrawn.isEmpty()) {
-            all.addAll(withdrawn);
-            all.addAll(offers.notifyWaiters(withdrawn, eventSink));
+        List<LibraryEvent> withdrawalEvents = WaitlistReview.apply(context, notified, eventSink);
+        if (!withdrawalEvents.isEmpty()) {
+            allEvents.addAll(withdrawalEvents);
+            allEvents.addAll(offers.notifyWaiters(withdrawalEvents, eventSink));
         }
-        return new Decision(decision.outcome(), List.copyOf(all));
+        return new Decision(decision.outcome(), List.copyOf(allEvents));
     }
 
     /** Makes and applies the offers that follow from these changes. */
     private List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
-        changes.forEach(event -> event.changed().ifPresent(this::collect));
+        changes.forEach(event -> event.recordChange().ifPresent(this::collectChange));
         changes.forEach(this::removeNotified);
         recheckPreviousHolders();
         List<LibraryEvent> notified = new ArrayList<>();
-        for (var next = next(); next.isPresent(); next = next()) {
+        for (var next = nextNotification(); next.isPresent(); next = nextNotification()) {
             eventSink.accept(next.get());
             notified.add(next.get());
         }
         return notified;
     }
 
-    private void collect(LibraryEvent.Changed changed) {
+    private void collectChange(LibraryEvent.Changed changed) {
         switch (changed.record()) {
             case Reservation removed
-            when changed.after().isEmpty() -> collect(removed, removed.with(Reservation.Status.CANCELLED));
+            when changed.after().isEmpty() -> collectChange(removed, removed.with(Reservation.Status.CANCELLED));
             case Reservation after ->
-                changed.before().map(Reservation.class::cast).ifPresent(before -> collect(before, after));
+                changed.before().map(Reservation.class::cast).ifPresent(before -> collectChange(before, after));
             case Seat seat -> {
                 if (!changed.before().equals(changed.after())) {
                     addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
@@ -124,14 +127,14 @@ final class SpanOffers {
             when changed.before().isEmpty() && added.requirements().isPresent() && !hasBegun(added) -> {}
             case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
             case WaitlistEntry entry ->
-                collect(
+                collectChange(
                         changed.before().map(WaitlistEntry.class::cast),
                         changed.after().map(WaitlistEntry.class::cast));
-            case User after -> changed.before().map(User.class::cast).ifPresent(before -> collect(before, after));
+            case User after -> changed.before().map(User.class::cast).ifPresent(before -> collectChange(before, after));
             case OpeningHours hours ->
                 onPlaceChanged(
                         hours,
-                        changedTimes(
+                        affectedPeriod(
                                 changed.before().map(OpeningHours.class::cast),
                                 changed.after().map(OpeningHours.class::cast),
                                 context.now()));
@@ -150,8 +153,10 @@ final class SpanOffers {
                 && entry.desired().filter(context.now()::isAfter).isPresent();
     }
 
-    private void onPlaceChanged(PlaceRecord set, Slot period) {
-        context.state().seats().stream().filter(set.scope()::contains).forEach(seat -> addFreed(seat.id(), period));
+    private void onPlaceChanged(PlaceRecord settings, Slot period) {
+        context.state().seats().stream()
+                .filter(settings.scope()::contains)
+                .forEach(seat -> addFreed(seat.id(), period));
     }
 
     /**
@@ -159,7 +164,7 @@ final class SpanOffers {
      * only special days differ, the period begins a day before the first of them and ends two days after the last.
      * Otherwise it is all time from now on.
      */
-    static Slot changedTimes(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
+    static Slot affectedPeriod(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
         Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
         Hours next = after.map(OpeningHours::hours).orElse(Hours.NONE);
         if (!old.week().equals(next.week())
@@ -177,16 +182,16 @@ final class SpanOffers {
                         days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
-    private void collect(Reservation before, Reservation after) {
-        boolean shorter = after.slot().end().isBefore(before.slot().end());
-        if (before.status().isOpen() && (shorter || !after.status().isOpen())) {
+    private void collectChange(Reservation before, Reservation after) {
+        boolean isShortened = after.slot().end().isBefore(before.slot().end());
+        if (before.status().isOpen() && (isShortened || !after.status().isOpen())) {
             // Even if the reservation is over, the seat may now be free for the remainder of a period that somebody is
             // waiting for.
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
             addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
             if (context.has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT)) {
-                before.earlyUse().ifPresent(early -> addFreed(before.seat(), early));
+                before.earlyCheckInPeriod().ifPresent(early -> addFreed(before.seat(), early));
             }
             previousHolders
                     .computeIfAbsent(before.seat(), key -> new TreeSet<>())
@@ -202,14 +207,14 @@ final class SpanOffers {
         }
     }
 
-    private void collect(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
+    private void collectChange(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
         Optional<Offer> offer = after.flatMap(WaitlistEntry::offer);
         before.ifPresent(entry -> entry.offer()
-                .filter(over -> !offer.equals(Optional.of(over)))
-                .ifPresent(over -> {
-                    addFreed(over.seat(), over.slot());
+                .filter(endedOffer -> !offer.equals(Optional.of(endedOffer)))
+                .ifPresent(endedOffer -> {
+                    addFreed(endedOffer.seat(), endedOffer.slot());
                     previousHolders
-                            .computeIfAbsent(over.seat(), key -> new TreeSet<>())
+                            .computeIfAbsent(endedOffer.seat(), key -> new TreeSet<>())
                             .add(entry.user());
                 }));
         after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(entriesToCheck::add);
@@ -219,11 +224,11 @@ final class SpanOffers {
      * Reconsiders a user's waitlist entries after an unblock or a lifted suspension, because a seat may already be
      * free.
      */
-    private void collect(User before, User after) {
-        boolean isLiftedLocally = before.details().history().localPenalties().stream()
+    private void collectChange(User before, User after) {
+        boolean isLocalSuspensionLifted = before.details().history().localPenalties().stream()
                 .anyMatch(each -> each.activeSuspensionEnd(context.now()).isPresent()
                         && after.details().penalties(each.place()).pausedUntil().isEmpty());
-        if (isLiftedLocally
+        if (isLocalSuspensionLifted
                 || !UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
             context.state().waitlistOf(after.id()).forEach(entry -> entriesToCheck.add(entry.id()));
         }
@@ -246,7 +251,7 @@ final class SpanOffers {
     }
 
     private SortedMap<SeatId, Slot> freedMapFor(SeatId seat) {
-        return isOfferedLast(context.state().seat(seat).orElseThrow()) ? freedAccessible : freed;
+        return isOfferedLast(context.state().seat(seat).orElseThrow()) ? freedAccessibleSlots : freedSlots;
     }
 
     private boolean isOfferedLast(Seat seat) {
@@ -254,8 +259,8 @@ final class SpanOffers {
     }
 
     /** Returns the next notification. Apply it to the state before calling this again. */
-    private Optional<LibraryEvent.WaiterNotified> next() {
-        return nextOffer(freed).or(() -> nextOffer(freedAccessible)).or(this::nextForNewEntry);
+    private Optional<LibraryEvent.WaiterNotified> nextNotification() {
+        return nextOffer(freedSlots).or(() -> nextOffer(freedAccessibleSlots)).or(this::nextForNewEntry);
     }
 
     private Optional<LibraryEvent.WaiterNotified> nextOffer(SortedMap<SeatId, Slot> seats) {
@@ -282,8 +287,8 @@ final class SpanOffers {
             var next = context.state()
                     .waitlistEntry(id)
                     .filter(entry -> entry.notified().isEmpty())
-                    .flatMap(entry -> entry.span()
-                            .flatMap(span -> firstFree(entry, span)
+                    .flatMap(entry -> entry.requestedPeriod()
+                            .flatMap(span -> findFreeSeat(entry, span)
                                     .flatMap(seat ->
                                             notifyOldest(seat, span)))); // an older entry that also fits comes first
             if (!isOffer(next)) {
@@ -302,14 +307,16 @@ final class SpanOffers {
      */
     private boolean hasWaiters(Seat seat, Slot period) {
         return context.state().waitlist().hasEntriesForSeat(seat.id())
-                || demandCache
+                || hasWaitersCache
                         .computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
                         .computeIfAbsent(
                                 period,
-                                then -> context.state()
+                                timeSlot -> context.state()
                                         .waitlist()
                                         .hasEntriesForArea(
-                                                Scope.of(seat), then, span -> isOpen(seat, context.remainder(span))));
+                                                Scope.of(seat),
+                                                timeSlot,
+                                                span -> isOpen(seat, context.remainingSlot(span))));
     }
 
     /**
@@ -324,85 +331,85 @@ final class SpanOffers {
      * given up the seat or its offer come last.
      */
     private Optional<LibraryEvent.WaiterNotified> notifyOldest(Seat seat, Slot period) {
-        SortedSet<UserId> last = previousHolders.getOrDefault(seat.id(), new TreeSet<>());
+        SortedSet<UserId> lowPriorityUsers = previousHolders.getOrDefault(seat.id(), new TreeSet<>());
         return context.state()
                 .waitlist()
-                .oldestForSpan(
+                .findOldestForPeriod(
                         seat,
                         period,
                         span -> isFree(seat, span),
                         List.of(
                                 entry -> isOfferedLast(seat)
                                         && SeatChooser.requestsAccessible(entry)
-                                        && !last.contains(entry.user())
+                                        && !lowPriorityUsers.contains(entry.user())
                                         && isEligible(context, seat, entry),
-                                entry -> !last.contains(entry.user()) && isEligible(context, seat, entry),
-                                entry -> last.contains(entry.user()) && isEligible(context, seat, entry)))
+                                entry -> !lowPriorityUsers.contains(entry.user()) && isEligible(context, seat, entry),
+                                entry -> lowPriorityUsers.contains(entry.user()) && isEligible(context, seat, entry)))
                 .map(entry -> {
-                    Slot span = entry.span().orElseThrow();
-                    Seat offered = isOfferedLast(seat)
-                            ? firstFree(entry, span)
+                    Slot span = entry.requestedPeriod().orElseThrow();
+                    Seat offeredSeat = isOfferedLast(seat)
+                            ? findFreeSeat(entry, span)
                                     .filter(other -> !other.isAccessible())
                                     .orElse(seat)
                             : seat;
-                    return OfferRules.notifyWaiter(context, offered, context.remainder(span), entry);
+                    return OfferRules.notifyWaiter(context, offeredSeat, context.remainingSlot(span), entry);
                 });
     }
 
     /** Returns the seat that the entry names, or all seats of its area or branch. */
-    static Stream<Seat> seats(LibraryState state, WaitlistEntry entry) {
+    static Stream<Seat> requestedSeats(LibraryState state, WaitlistEntry entry) {
         return state.seatIndex().seats(seatNumbers(state, entry));
     }
 
-    /** Returns the numbers of the entry's {@link #seats}. */
+    /** Returns the numbers of the entry's {@link #requestedSeats}. */
     static BitSet seatNumbers(LibraryState state, WaitlistEntry entry) {
         return entry.seat()
                 .map(SeatIndex::singleton)
-                .orElseGet(() -> state.seatIndex().in(new Scope(entry.branch(), entry.area())));
+                .orElseGet(() -> state.seatIndex().seatsIn(new Scope(entry.branch(), entry.area())));
     }
 
     /** Returns the first free seat that the entry's user may have. */
-    private Optional<Seat> firstFree(WaitlistEntry entry, Slot span) {
+    private Optional<Seat> findFreeSeat(WaitlistEntry entry, Slot span) {
         if (context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return span.end().isAfter(context.now())
-                    ? SeatChooser.forWaitlistEntry(
+                    ? SeatChooser.findForWaitlistEntry(
                             context,
                             entry,
-                            context.remainder(span),
+                            context.remainingSlot(span),
                             seat -> isFree(seat, span) && isEligible(context, seat, entry))
                     : Optional.empty();
         }
         SeatIndex index = context.state().seatIndex();
-        return index.seats(index.possiblyFree(seatNumbers(context.state(), entry), context.remainder(span)))
+        return index.seats(index.filterPossiblyFree(seatNumbers(context.state(), entry), context.remainingSlot(span)))
                 .filter(seat -> isFree(seat, span) && isEligible(context, seat, entry))
                 .findFirst();
     }
 
     /** Returns whether the seat is open, unreserved and not offered for the rest of the period. */
     private boolean isFree(Seat seat, Slot span) {
-        Slot remainder = context.remainder(span);
+        Slot remainder = context.remainingSlot(span);
         return remainder.end().isAfter(remainder.start())
                 && isOpen(seat, remainder) // cheapest check first: staff may close thousands of seats
                 && !seat.isClosed(remainder)
-                && context.state().overlapping(seat.id(), remainder).isEmpty()
+                && context.state().findOverlapping(seat.id(), remainder).isEmpty()
                 && context.state().offersOf(seat.id()).stream()
                         .flatMap(entry -> entry.offer().stream())
                         .noneMatch(offer -> offer.slot().overlaps(remainder));
     }
 
     private boolean isOpen(Seat seat, Slot slot) {
-        return openCache
+        return isOpenCache
                 .computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
-                .computeIfAbsent(slot, then -> context.calendar(seat).isOpen(then.start(), then.end()));
+                .computeIfAbsent(slot, timeSlot -> context.calendar(seat).isOpen(timeSlot.start(), timeSlot.end()));
     }
 
     /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
     static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry) {
-        Slot remainder = context.remainder(entry.span().orElseThrow());
+        Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), remainder);
         return entry.accepts(seat)
                 && Eligibility.checkRules(context.asUser(entry.user()), seat, request)
                         .isEmpty()
-                && OfferChecks.canTake(context, seat, entry, remainder, new PartialDecision());
+                && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision());
     }
 }

@@ -58,14 +58,15 @@ final class StaffRights {
     /** Returns the actor with the rights that apply to this command. */
     Actor withRights(LibraryState state, Actor actor, Instant now, LibraryCommand command) {
         Rights rights =
-                state.user(actor.user()).map(user -> rights(state, user)).orElse(Rights.NONE);
+                state.user(actor.user()).map(user -> rightsOf(state, user)).orElse(Rights.NONE);
         if (actor.mayOperate() || rights.isNone() || rights.role() != Role.STUDENT) {
             return actor;
         }
-        List<Optional<String>> affectedBranches = branches(state, command).toList();
+        List<Optional<String>> affectedBranches =
+                affectedBranches(state, command).toList();
         boolean isPermitted = affectedBranches.isEmpty()
-                ? rights.has(Permission.ADMINISTER) && isAdministration(state, command)
-                : rights.has(isManagement(command) ? Permission.MANAGE : Permission.DESK)
+                ? rights.has(Permission.ADMINISTER) && isAllowedForAdministrator(state, command)
+                : rights.has(requiresManager(command) ? Permission.MANAGE : Permission.DESK)
                         && affectedBranches.stream()
                                 .allMatch(
                                         branch -> branch.map(rights::appliesTo).orElse(rights.everywhere()));
@@ -97,7 +98,7 @@ final class StaffRights {
      * Returns the rights of an account. Below level 3 its branch assignment applies regardless of its role, because the
      * role may have changed between proposing and applying the command.
      */
-    private static Rights rights(LibraryState state, User user) {
+    private static Rights rightsOf(LibraryState state, User user) {
         if (state.has(Behaviour.CREDENTIAL_ORIGINS)
                 && user.role() == Role.STAFF
                 && MachineAccountIds.isProgram(user.studentId())) {
@@ -109,7 +110,7 @@ final class StaffRights {
     }
 
     /** Returns whether a command for a branch needs a manager's rights rather than those of desk staff. */
-    private static boolean isManagement(LibraryCommand command) {
+    private static boolean requiresManager(LibraryCommand command) {
         return command instanceof LibraryCommand.StaffOnly
                 && !(command instanceof LibraryCommand.Notify
                         || command instanceof LibraryCommand.EndSeatReport
@@ -121,9 +122,9 @@ final class StaffRights {
      * Returns whether an administrator may issue a library-wide command. Administrators may neither change the accounts
      * of operators and full staff nor grant those roles, because those roles have permissions that administrators lack.
      */
-    private static boolean isAdministration(LibraryState state, LibraryCommand command) {
-        if (command instanceof LibraryCommand.ImportUsers list) {
-            return list.users().stream()
+    private static boolean isAllowedForAdministrator(LibraryState state, LibraryCommand command) {
+        if (command instanceof LibraryCommand.ImportUsers importCommand) {
+            return importCommand.users().stream()
                     .allMatch(row -> isStudentRole(row.change())
                             && state.userByStudentId(row.studentId()).stream()
                                     .allMatch(user -> isStudentRole(user)
@@ -135,8 +136,8 @@ final class StaffRights {
         if (command instanceof CredentialCommand.IssueKey key && !key.kind().equals(IssuedKey.API)) {
             return true; // a device's key doesn't have the rights of its account
         }
-        return command instanceof LibraryCommand.AccountScoped one
-                ? state.user(one.user()).stream().allMatch(StaffRights::isStudentRole)
+        return command instanceof LibraryCommand.AccountScoped scopedCommand
+                ? state.user(scopedCommand.user()).stream().allMatch(StaffRights::isStudentRole)
                 : command instanceof AccountCommand
                         || command instanceof LibraryCommand.SetTexts
                         || command instanceof ImportLoans
@@ -154,12 +155,13 @@ final class StaffRights {
     }
 
     /** Returns the branches that a command affects, or none if it needs library-wide rights. */
-    private Stream<Optional<String>> branches(LibraryState state, LibraryCommand command) {
+    private Stream<Optional<String>> affectedBranches(LibraryState state, LibraryCommand command) {
         return switch (command) {
             case LibraryCommand.Move move ->
                 Stream.of(branchOf(state, move.reservation()), branchOf(state, move.seat()));
-            case LibraryCommand.ReservationScoped one -> Stream.of(branchOf(state, one.reservation()));
-            case LibraryCommand.SeatScoped one -> Stream.of(branchOf(state, one.seat()));
+            case LibraryCommand.ReservationScoped scopedCommand ->
+                Stream.of(branchOf(state, scopedCommand.reservation()));
+            case LibraryCommand.SeatScoped scopedCommand -> Stream.of(branchOf(state, scopedCommand.seat()));
             case LibraryCommand.ReserveSeveral several ->
                 several.items().stream().map(each -> branchOf(state, each.seat()));
             case LibraryCommand.ReserveAny any -> branchOf(state, any.criteria());
@@ -174,8 +176,8 @@ final class StaffRights {
             case LibraryCommand.LeaveWaitlist(WaitlistId entry) ->
                 Stream.of(state.waitlistEntry(entry).map(WaitlistEntry::branch));
             case LibraryCommand.AddSeat add -> Stream.of(resolveBranch(state, add.branch()));
-            case LibraryCommand.ImportSeats list ->
-                list.seats().stream()
+            case LibraryCommand.ImportSeats importCommand ->
+                importCommand.seats().stream()
                         .map(row -> row.seat()
                                 .map(seat -> branchOf(state, seat))
                                 .orElseGet(() -> resolveBranch(state, row.branch())));
@@ -217,19 +219,23 @@ final class StaffRights {
         return switch (command) {
             case ImportLoans _ -> Optional.empty();
             case LoanCommand.AddLoanPlaces add -> resolveBranch(state, add.branch());
-            case LoanCommand.PlaceScoped one -> book.place(one.place()).map(LoanPlace::branch);
-            case LoanCommand.LoanScoped one ->
-                book.loan(one.loan()).flatMap(loan -> book.place(loan.place())).map(LoanPlace::branch);
+            case LoanCommand.PlaceScoped scopedCommand ->
+                book.place(scopedCommand.place()).map(LoanPlace::branch);
+            case LoanCommand.LoanScoped scopedCommand ->
+                book.loan(scopedCommand.loan())
+                        .flatMap(loan -> book.place(loan.place()))
+                        .map(LoanPlace::branch);
             case AllocationCommand.Announce announce ->
                 resolveBranch(state, announce.terms().branch());
-            case AllocationCommand.AllocationScoped one ->
-                book.allocation(one.allocation()).map(found -> found.terms().branch());
+            case AllocationCommand.AllocationScoped scopedCommand ->
+                book.allocation(scopedCommand.allocation())
+                        .map(found -> found.terms().branch());
         };
     }
 
     // Resolves a branch name. Release 0.1 allowed an empty name, which the rules would read as all branches.
-    private static Optional<String> resolveBranch(LibraryState state, String typed) {
-        return state.places().findBranch(typed);
+    private static Optional<String> resolveBranch(LibraryState state, String branchName) {
+        return state.places().findBranch(branchName);
     }
 
     private static Optional<String> branchOf(LibraryState state, SeatId seat) {

@@ -20,21 +20,24 @@ final class Stays {
         return withStay(context, old, new Stay(stay.start(), stay.relinquishedAt(), Optional.empty(), true));
     }
 
-    /** Returns {@code next} as the continuation of {@code old}, with its guests, approval and proof of presence. */
-    static Reservation asContinuation(RuleContext context, Reservation old, Reservation next) {
+    /**
+     * Returns {@code continuation} as the continuation of {@code old}, with its guests, approval and proof of presence.
+     */
+    static Reservation asContinuation(RuleContext context, Reservation old, Reservation continuation) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
         // An imported reservation stays exempt from check-in, because its user may not know this system yet. The
         // exemption ends when the user makes the change themselves.
-        boolean remainsExempt = old.details().source().isPresent()
+        boolean keepsCheckInExemption = old.details().source().isPresent()
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         return withStay(
                 context,
-                next.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
-                        .withSource(remainsExempt ? Optional.of(ImportSource.MOVED) : Optional.empty())
-                        .withNoCheckIn(remainsExempt || next.details().noCheckIn())
-                        .withInterrupted(remainsInterrupted(context, old, next.slot()))),
+                continuation.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
+                        .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
+                        .withNoCheckIn(
+                                keepsCheckInExemption || continuation.details().noCheckIn())
+                        .withInterrupted(remainsInterrupted(context, old, continuation.slot()))),
                 new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
     }
 
@@ -54,7 +57,7 @@ final class Stays {
      * Returns whether the request continues an interrupted stay, which doesn't count towards the number of
      * reservations.
      */
-    static boolean isInterrupted(BookingAttempt attempt) {
+    static boolean continuesInterruptedStay(BookingAttempt attempt) {
         Optional<Reservation> old = attempt.request().replaced();
         return old.isPresent() && remainsInterrupted(attempt.context(), old.get(), attempt.slot());
     }
@@ -69,21 +72,21 @@ final class Stays {
      * reported a problem with the seat, the stay is marked as interrupted, unless more than half of it is over.
      */
     static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
-        Optional<Instant> until = context.actor().user().equals(before.user())
+        Optional<Instant> resumableUntil = context.actor().user().equals(before.user())
                 ? Optional.of(before.slot().end())
                 : Optional.empty();
         Slot stay = before.staySlot();
         boolean isUnusable = before.details().problem().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS)
-                && 2 * context.remainder(stay).lengthMicros() >= stay.lengthMicros();
+                && 2 * context.remainingSlot(stay).lengthMicros() >= stay.lengthMicros();
         return withStay(
                 context,
                 isUnusable ? ended.with(ended.details().withInterrupted(true)) : ended,
-                new Stay(before.details().stay().start(), Optional.of(context.now()), until, false));
+                new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
     }
 
     /** Marks a stay as interrupted if staff move it after its user reported the seat. The user may have left. */
-    static Reservation movedAfterReport(RuleContext context, Reservation from, Reservation target) {
+    static Reservation interruptIfMovedByStaff(RuleContext context, Reservation from, Reservation target) {
         boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
                 && !context.actor().user().equals(from.user())
                 && from.details()

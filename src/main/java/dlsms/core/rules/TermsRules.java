@@ -37,7 +37,9 @@ final class TermsRules {
                 isNewVersion ? before.version() + 1 : before.version(),
                 command.text(),
                 command.url(),
-                keepsTranslations ? before.storedTranslations() : TermsOfUse.stored(command.translations()));
+                keepsTranslations
+                        ? before.storedTranslations()
+                        : TermsOfUse.encodeTranslations(command.translations()));
         return PlaceRules.change(context, Cause.TERMS_SET, after.toChange(), Scope.ALL);
     }
 

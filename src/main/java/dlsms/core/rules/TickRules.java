@@ -17,11 +17,11 @@ import java.util.Optional;
 final class TickRules {
 
     private final Policy policy;
-    private final DeadlineExtensions deadlines;
+    private final DeadlineExtensions deadlineExtensions;
 
-    TickRules(Policy policy, DeadlineExtensions deadlines) {
+    TickRules(Policy policy, DeadlineExtensions deadlineExtensions) {
         this.policy = policy;
-        this.deadlines = deadlines;
+        this.deadlineExtensions = deadlineExtensions;
     }
 
     /**
@@ -31,15 +31,16 @@ final class TickRules {
     Decision tick(RuleContext context) {
         List<LibraryEvent> events = new ArrayList<>();
         var partial = new PartialDecision();
-        List<WaitlistEntry> offers = context.state().waitlist().expiredOffers(context.now(), policy.duePerTickMax());
-        offers.forEach(entry -> events.addAll(expireOffer(context, entry, partial)));
+        List<WaitlistEntry> expiredOffers =
+                context.state().waitlist().expiredOffers(context.now(), policy.duePerTickMax());
+        expiredOffers.forEach(entry -> events.addAll(expireOffer(context, entry, partial)));
         context.state()
-                .dueReservations(context.now(), policy.duePerTickMax() - offers.size())
+                .dueReservations(context.now(), policy.duePerTickMax() - expiredOffers.size())
                 .forEach(reservation -> events.addAll(
                         applyDueDeadlines(context, reservation, partial).events()));
         context.state()
                 .waitlist()
-                .expired(context.now(), policy.duePerTickMax())
+                .expiredEntries(context.now(), policy.duePerTickMax())
                 .forEach(entry -> events.add(LibraryEvent.Changed.removed(Cause.WAIT_EXPIRED, entry)));
         events.addAll(SeatProblemRules.expireReports(context, policy.duePerTickMax()));
         events.addAll(
@@ -48,8 +49,8 @@ final class TickRules {
     }
 
     private List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry entry, PartialDecision partial) {
-        return deadlines
-                .extended(context, entry)
+        return deadlineExtensions
+                .extendDeadlines(context, entry)
                 .map(extended ->
                         List.<LibraryEvent>of(LibraryEvent.Changed.updated(Cause.OFFER_EXTENDED, entry, extended)))
                 .orElseGet(() -> OfferRules.expireOffer(context, entry, partial));
@@ -59,7 +60,7 @@ final class TickRules {
     record UpToDateReservation(Reservation reservation, List<LibraryEvent> events) {
 
         /** Returns the decision with this record's events inserted before its own events. */
-        Decision then(Decision decision) {
+        Decision prependEventsTo(Decision decision) {
             return decision.precededBy(events);
         }
     }
@@ -74,26 +75,26 @@ final class TickRules {
 
     private UpToDateReservation applyDueDeadlines(RuleContext context, Reservation before, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
-        Optional<Reservation> arrived = ProofRules.checkedInByGate(context, before, context.now())
+        Optional<Reservation> autoCheckedIn = ProofRules.tryCheckInByGate(context, before, context.now())
                 .or(() -> checkInAutomatically(context, before));
-        Reservation current = arrived.orElseGet(() -> deadlines.extended(context, before));
+        Reservation current = autoCheckedIn.orElseGet(() -> deadlineExtensions.extendDeadlines(context, before));
         if (!current.equals(before)) {
-            Cause change = arrived.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
-            events.add(LibraryEvent.Changed.updated(change, before, current));
+            Cause changeCause = autoCheckedIn.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
+            events.add(LibraryEvent.Changed.updated(changeCause, before, current));
         }
-        if (policy.dueAt(current).stream().allMatch(context.now()::isBefore)) {
+        if (policy.nextDeadline(current).stream().allMatch(context.now()::isBefore)) {
             return new UpToDateReservation(current, events);
         }
         Cause cause = causeOfEnd(context, current);
         Reservation ended = cause == Cause.CHECK_IN_IMPOSSIBLE
                 ? current.with(Status.CANCELLED)
-                : current.afterDeadline(context.now());
+                : current.applyDeadline(context.now());
         if (cause == Cause.STAYED_AWAY) {
             ended = Stays.markReleased(context, current, ended);
         }
         events.add(LibraryEvent.Changed.updated(cause, current, ended));
         if (NoShowRules.countsAsNoShow(context, current, cause)) {
-            NoShowRules.countNoShow(context, current, partial).ifPresent(events::add);
+            NoShowRules.recordNoShow(context, current, partial).ifPresent(events::add);
         }
         if (cause != Cause.COMPLETED) {
             events.addAll(OfferRules.offerFreedSeat(context, current, partial));
@@ -123,6 +124,6 @@ final class TickRules {
             Party party = due.party();
             return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
         }
-        return deadlines.wasCutShort(context, due) ? Cause.CHECK_IN_IMPOSSIBLE : Cause.NO_SHOW;
+        return deadlineExtensions.lackedFullCheckInWindow(context, due) ? Cause.CHECK_IN_IMPOSSIBLE : Cause.NO_SHOW;
     }
 }

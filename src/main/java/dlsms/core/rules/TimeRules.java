@@ -19,11 +19,11 @@ final class TimeRules {
 
     /** Sets the time back. Does nothing if the state's time is no longer in the future. */
     static Decision setBack(RuleContext context, LibraryCommand.SetTimeBack command) {
-        Duration ahead = Duration.between(command.now(), context.now());
-        if (ahead.compareTo(Duration.ofHours(SET_BACK_HOURS_MAX)) > 0) {
+        Duration correction = Duration.between(command.now(), context.now());
+        if (correction.compareTo(Duration.ofHours(SET_BACK_HOURS_MAX)) > 0) {
             return Decision.of(Refusal.limitReached("timeSetBackHoursMax", SET_BACK_HOURS_MAX));
         }
-        return ahead.isPositive()
+        return correction.isPositive()
                 ? Decision.of(new Outcome.Done(), new LibraryEvent.TimeSetBack(context.now(), command.now()))
                 : Decision.of(new Outcome.Done());
     }

@@ -24,22 +24,22 @@ import java.util.Optional;
 final class UndoRules {
 
     private final Policy policy;
-    private final ReservationRules reservations;
+    private final ReservationRules reservationRules;
 
-    UndoRules(Policy policy, ReservationRules reservations) {
+    UndoRules(Policy policy, ReservationRules reservationRules) {
         this.policy = policy;
-        this.reservations = reservations;
+        this.reservationRules = reservationRules;
     }
 
     Decision undo(RuleContext context, LibraryCommand.Undo command) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_UNDO, status -> false);
-        return reservations.change(context, command.reservation(), statusCheck, old -> {
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, old -> {
             Optional<Instant> end = old.details().stay().resumableUntil().filter(context.now()::isBefore);
             return end.isPresent() && canContinue(context, old)
                     ? resume(
                             context,
                             old,
-                            context.remainder(old.withEnd(end.get()).slot()),
+                            context.remainingSlot(old.withEnd(end.get()).slot()),
                             command.proof())
                     : Decision.of(Refusal.CANNOT_UNDO.rejected());
         });
@@ -58,18 +58,21 @@ final class UndoRules {
 
     private Decision resume(RuleContext context, Reservation old, Slot remainder, Optional<Proof> suppliedProof) {
         var request = SeatRequest.replacing(BookingPath.UNDO, old, remainder);
-        Reservation made =
+        Reservation continuation =
                 Stays.asContinuation(context, old, ReservationRules.newReservation(context, old.seat(), request));
-        made = made.with(made.details().with(withoutErasedGuests(context, old.party())));
+        continuation = continuation.with(continuation.details().with(withoutErasedGuests(context, old.party())));
         if (context.has(Behaviour.CONTINUATION_CHECKS) && old.checkedIn().isEmpty()) {
-            made = PartyRules.recountConfirmations(context, made);
+            continuation = PartyRules.recountConfirmations(context, continuation);
         }
-        Optional<Proof> proof = ProofRules.strongestProof(context, made, suppliedProof);
+        Optional<Proof> proof = ProofRules.strongestProof(context, continuation, suppliedProof);
         Reservation resumed = old.checkedIn().isPresent()
                 ? PartyPresence.withPresence(
-                        context, made.checkedInAt(context.now(), proof.or(old.details()::proof)), old.user(), true)
-                : made.withCheckInDeadline(policy.releasedAt(old.asConfirmed()));
-        if (!policy.dueAt(resumed).orElseThrow().isAfter(context.now())) {
+                        context,
+                        continuation.checkedInAt(context.now(), proof.or(old.details()::proof)),
+                        old.user(),
+                        true)
+                : continuation.withCheckInDeadline(policy.seatReleaseTime(old.asConfirmed()));
+        if (!policy.nextDeadline(resumed).orElseThrow().isAfter(context.now())) {
             return Decision.of(Refusal.CANNOT_UNDO.rejected());
         }
         return ReservationRules.check(
@@ -81,13 +84,13 @@ final class UndoRules {
 
     /** Returns the party without erased guests. Erasure itself removes a guest only from open reservations. */
     private static Party withoutErasedGuests(RuleContext context, Party party) {
-        Party remaining = party;
+        Party remainingParty = party;
         for (Guest guest : party.guests()) {
             if (context.state().accounts().getOrPlaceholder(guest.user()).isErased()) {
-                remaining = remaining.without(guest.user());
+                remainingParty = remainingParty.without(guest.user());
             }
         }
-        return remaining;
+        return remainingParty;
     }
 
     private static Decision completeUndo(RuleContext context, Reservation old, Reservation resumed) {

@@ -43,25 +43,25 @@ final class UnsatisfiableWaitlistEntries {
 
     /** Records which entries can be satisfied before the events are applied. Does nothing below level 2. */
     static UnsatisfiableWaitlistEntries captureBefore(RuleContext context, List<LibraryEvent> events) {
-        var waits = new UnsatisfiableWaitlistEntries(context);
+        var tracker = new UnsatisfiableWaitlistEntries(context);
         if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
                 && context.state().waitlistSize() > 0
                 && events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability)) {
-            var lookup = new Lookup(context);
+            var cache = new AvailabilityCache(context);
             for (WaitlistEntry entry : context.state().waitlist().all()) {
-                if (lookup.hasMatchingSeat(entry)) {
-                    waits.entriesWithSeats.add(entry.id());
+                if (cache.hasMatchingSeat(entry)) {
+                    tracker.entriesWithSeats.add(entry.id());
                 }
-                if (entry.notified().isEmpty() && lookup.isSatisfiable(entry)) {
-                    waits.satisfiableEntries.add(entry.id());
+                if (entry.notified().isEmpty() && cache.isSatisfiable(entry)) {
+                    tracker.satisfiableEntries.add(entry.id());
                 }
             }
         }
-        return waits;
+        return tracker;
     }
 
     private static boolean mayAffectAvailability(LibraryEvent event) {
-        return event.changed()
+        return event.recordChange()
                 .filter(changed -> switch (changed.record()) {
                     case Seat seat ->
                         changed.before()
@@ -88,20 +88,20 @@ final class UnsatisfiableWaitlistEntries {
     }
 
     /** Returns the events for entries that can no longer be satisfied. Call it after the events have been applied. */
-    List<LibraryEvent> eventsAfter() {
+    List<LibraryEvent> createEvents() {
         if (entriesWithSeats.isEmpty()) {
             return List.of();
         }
-        var lookup = new Lookup(context);
+        var cache = new AvailabilityCache(context);
         var events = new ArrayList<LibraryEvent>();
         for (WaitlistId id : entriesWithSeats) {
             context.state()
                     .waitlistEntry(id)
                     .filter(entry -> entry.notified().isEmpty())
                     .ifPresent(entry -> {
-                        if (!lookup.hasMatchingSeat(entry)) {
+                        if (!cache.hasMatchingSeat(entry)) {
                             events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
-                        } else if (satisfiableEntries.contains(id) && !lookup.isSatisfiable(entry)) {
+                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry)) {
                             events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
                         }
                     });
@@ -110,47 +110,48 @@ final class UnsatisfiableWaitlistEntries {
     }
 
     /** Caches the answers for one state, so that each place's seats are read once, however many users wait for it. */
-    private static final class Lookup {
+    private static final class AvailabilityCache {
 
         private final RuleContext context;
-        private final Map<String, Collection<List<Seat>>> areas = new TreeMap<>(); // keyed by the entry's place
-        private final Map<String, Boolean> satisfiable = new TreeMap<>(); // keyed by place, time and kind of user
+        private final Map<String, Collection<List<Seat>>> seatsByPlace = new TreeMap<>(); // keyed by the entry's place
+        private final Map<String, Boolean> satisfiableByKey = new TreeMap<>(); // keyed by place, time and kind of user
 
-        Lookup(RuleContext context) {
+        AvailabilityCache(RuleContext context) {
             this.context = context;
         }
 
         /** Returns whether any seat that matches the entry is not retired. */
         boolean hasMatchingSeat(WaitlistEntry entry) {
-            return !areasOf(entry).isEmpty();
+            return !seatsByArea(entry).isEmpty();
         }
 
         /** Returns whether a matching seat is open at the requested time, and the rules allow the user that time. */
         boolean isSatisfiable(WaitlistEntry entry) {
-            Optional<Slot> wanted = entry.span()
+            Optional<Slot> wantedSlot = entry.requestedPeriod()
                     .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))
                     .filter(slot -> slot.end().isAfter(context.now())); // ignore periods that are already over
-            if (wanted.isEmpty()) {
+            if (wantedSlot.isEmpty()) {
                 return true;
             }
             User user = context.state().user(entry.user()).orElseThrow();
-            String key = placeKey(entry) + "\n" + wanted + user.role() + User.groupOf(Optional.of(user));
-            Slot remainder = context.remainder(wanted.get());
+            String key = placeKey(entry) + "\n" + wantedSlot + user.role() + User.groupOf(Optional.of(user));
+            Slot remainder = context.remainingSlot(wantedSlot.get());
             // Hours and rules are the same for all seats of an area, so checking one seat is enough.
-            return satisfiable.computeIfAbsent(
+            return satisfiableByKey.computeIfAbsent(
                     key,
-                    same -> areasOf(entry).stream()
+                    same -> seatsByArea(entry).stream()
                             .flatMap(seats ->
-                                    seats.stream().filter(seat -> !isBlocked(seat, remainder)).findFirst().stream())
+                                    seats.stream().filter(seat -> !isUnavailable(seat, remainder)).findFirst().stream())
                             .anyMatch(seat -> context.calendar(seat).isOpen(remainder.start(), remainder.end())
-                                    && entry.span().stream().allMatch(span -> isAllowed(seat, user.id(), span))));
+                                    && entry.requestedPeriod().stream()
+                                            .allMatch(span -> isAllowed(seat, user.id(), span))));
         }
 
         /** Returns the seats that the entry waits for and that are not retired, in one list for each area. */
-        private Collection<List<Seat>> areasOf(WaitlistEntry entry) {
-            return areas.computeIfAbsent(placeKey(entry), same -> {
+        private Collection<List<Seat>> seatsByArea(WaitlistEntry entry) {
+            return seatsByPlace.computeIfAbsent(placeKey(entry), same -> {
                 var byArea = new TreeMap<String, List<Seat>>();
-                SpanOffers.seats(context.state(), entry)
+                SpanOffers.requestedSeats(context.state(), entry)
                         .filter(seat -> !seat.details().retired())
                         .forEach(seat -> byArea.computeIfAbsent(seat.area(), area -> new ArrayList<>())
                                 .add(seat));
@@ -166,12 +167,12 @@ final class UnsatisfiableWaitlistEntries {
          * Returns whether a closure or a loan overlaps the slot. Maintenance is ignored, because it may end at any
          * time.
          */
-        private static boolean isBlocked(Seat seat, Slot slot) {
+        private static boolean isUnavailable(Seat seat, Slot slot) {
             return seat.details().unavailablePeriods().anyMatch(slot::overlaps);
         }
 
         private boolean isAllowed(Seat seat, UserId user, Slot span) {
-            BookingRules binding = context.asUser(user).forSlot(span).bindingRules(seat, user);
+            BookingRules binding = context.asUser(user).forSlot(span).enforcedRules(seat, user);
             return BookingRuleChecks.check(binding, context.state(), Scope.of(seat), span, context.now())
                     .isEmpty();
         }

@@ -28,16 +28,16 @@ final class UserImport {
 
     private final RuleContext context;
     private final Policy policy;
-    private final int codeDays;
+    private final int codeValidityDays;
     private final Map<String, User> importedUsers = new TreeMap<>(); // keyed by the normalized student ID
     private final Map<String, String> assignedCards = new TreeMap<>(); // maps a card to its key in importedUsers
-    private final Map<UserId, User> withoutCard = new TreeMap<>();
+    private final Map<UserId, User> formerCardHolders = new TreeMap<>();
     private final ImportedChanges changes = new ImportedChanges();
 
-    UserImport(RuleContext context, Policy policy, int codeDays) {
+    UserImport(RuleContext context, Policy policy, int codeValidityDays) {
         this.context = context;
         this.policy = policy;
-        this.codeDays = codeDays;
+        this.codeValidityDays = codeValidityDays;
     }
 
     ImportedChanges changes() {
@@ -47,10 +47,10 @@ final class UserImport {
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> applyRow(LibraryCommand.UserRow row) {
         LibraryState state = context.state();
-        String key = TypedText.key(row.studentId());
+        String key = TypedText.comparisonKey(row.studentId());
         Optional<User> before = Optional.ofNullable(importedUsers.get(key))
-                .or(() ->
-                        state.userByStudentId(row.studentId()).map(user -> withoutCard.getOrDefault(user.id(), user)));
+                .or(() -> state.userByStudentId(row.studentId())
+                        .map(user -> formerCardHolders.getOrDefault(user.id(), user)));
         if (before.isPresent()) {
             if (context.actor().user().equals(before.get().id()) && row.change().blocksOrDemotes()) {
                 return Optional.of(Refusal.OWN_ACCOUNT.rejected());
@@ -67,23 +67,23 @@ final class UserImport {
                 after = CredentialRules.withSessionsEnded(
                         context, after, after.with(after.lifecycle().withoutExpiry()));
             }
-            changes.change(Cause.USER_CHANGED, before.get(), after);
+            changes.update(Cause.USER_CHANGED, before.get(), after);
             importedUsers.put(key, after);
             return Optional.empty();
         }
         if (state.isStudentIdTaken(row.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (Capacity.users(state) + changes.addedCount() >= policy.usersMax()) {
+        if (Capacity.countUsers(state) + changes.addedCount() >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
-        User blank = newUser(row);
-        Optional<Outcome.Rejected> refusal = checkCard(blank, row.change());
+        User newUser = newUser(row);
+        Optional<Outcome.Rejected> refusal = checkCard(newUser, row.change());
         if (refusal.isPresent()) {
             return refusal;
         }
-        reassignCard(blank, row.change());
-        User user = UserRules.applyChange(context, row.change(), blank);
+        reassignCard(newUser, row.change());
+        User user = UserRules.applyChange(context, row.change(), newUser);
         changes.add(Cause.USER_REGISTERED, user);
         importedUsers.put(key, user);
         return Optional.empty();
@@ -102,24 +102,25 @@ final class UserImport {
     private void reassignCard(User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
         if (!context.has(Behaviour.UNIQUE_CARDS)
-                || TypedText.key(card).isEmpty()
+                || TypedText.comparisonKey(card).isEmpty()
                 || TypedText.areEquivalent(card, user.details().card())) {
             return;
         }
         Stream<User> holders = Stream.concat(
                 UserRules.holdersOfNewCard(context, user, change).stream(),
-                Stream.ofNullable(assignedCards.put(TypedText.key(card), TypedText.key(user.studentId())))
+                Stream.ofNullable(assignedCards.put(
+                                TypedText.comparisonKey(card), TypedText.comparisonKey(user.studentId())))
                         .map(importedUsers::get));
-        for (User known : holders.toList()) {
-            String key = TypedText.key(known.studentId());
+        for (User previousHolder : holders.toList()) {
+            String key = TypedText.comparisonKey(previousHolder.studentId());
             User holder = Optional.ofNullable(importedUsers.get(key))
-                    .filter(same -> same.id().equals(known.id()))
-                    .orElse(withoutCard.getOrDefault(known.id(), known));
+                    .filter(same -> same.id().equals(previousHolder.id()))
+                    .orElse(formerCardHolders.getOrDefault(previousHolder.id(), previousHolder));
             if (TypedText.areEquivalent(holder.details().card(), card)) {
                 User after =
                         UserChange.NONE.with(ProfileField.CARD, Optional.of("")).applyTo(holder);
                 changes.addEvents(List.of(LibraryEvent.Changed.updated(Cause.USER_CHANGED, holder, after)));
-                withoutCard.put(after.id(), after);
+                formerCardHolders.put(after.id(), after);
                 importedUsers.replace(key, holder, after);
             }
         }
@@ -128,9 +129,9 @@ final class UserImport {
     private User newUser(LibraryCommand.UserRow row) {
         Optional<OneTimeCode> code = Optional.of(row.codeHash())
                 .filter(hash -> !hash.isEmpty())
-                .map(hash -> CredentialRules.newCode(context, hash, codeDays));
-        String id = TypedText.clean(row.studentId());
-        var number = new UserId(context.state().lastIds().user() + 1 + changes.addedCount());
-        return new User(number, id, id, "", Role.STUDENT, context.now(), AccountDetails.NEW.with(code));
+                .map(hash -> CredentialRules.newCode(context, hash, codeValidityDays));
+        String studentId = TypedText.clean(row.studentId());
+        var userId = new UserId(context.state().lastIds().user() + 1 + changes.addedCount());
+        return new User(userId, studentId, studentId, "", Role.STUDENT, context.now(), AccountDetails.NEW.with(code));
     }
 }

@@ -33,9 +33,9 @@ final class UserRules {
 
     static Decision decide(RuleContext context, LibraryCommand.MessageSettingsCommand command) {
         return switch (command) {
-            case LibraryCommand.ChooseMessages choose -> chooseMessages(context, choose);
+            case LibraryCommand.ChooseMessages choose -> setMessagePreferences(context, choose);
             case LibraryCommand.Subscribe subscribe -> subscribe(context, subscribe);
-            case LibraryCommand.MarkAddress mark -> markAddress(context, mark);
+            case LibraryCommand.MarkAddress mark -> setBounceStatus(context, mark);
         };
     }
 
@@ -51,11 +51,11 @@ final class UserRules {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
         if (command.change().assignment().stream()
-                .flatMap(given -> given.branches().stream())
+                .flatMap(assignment -> assignment.branches().stream())
                 .anyMatch(each -> context.state().places().findBranch(each).isEmpty())) {
             return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
         }
-        UserChange change = withStoredNames(context, command.change());
+        UserChange change = withResolvedBranchNames(context, command.change());
         Optional<Outcome.Rejected> refusal =
                 context.state().user(command.user()).flatMap(user -> CredentialRules.check(context, user, change));
         if (refusal.isPresent()) {
@@ -71,7 +71,7 @@ final class UserRules {
                 command.user(),
                 Cause.USER_CHANGED,
                 before -> change.unlink()
-                        ? context.signedOut(applyChange(context, change, before))
+                        ? context.signOutEverywhere(applyChange(context, change, before))
                         : applyChange(context, change, before));
         List<LibraryEvent> events = new ArrayList<>(changed.events());
         changed.events().forEach(event -> events.addAll(expireOffersIfBlocked(context, event)));
@@ -83,15 +83,17 @@ final class UserRules {
      * was already blocked with its rights intact keeps them.
      */
     static User applyChange(RuleContext context, UserChange change, User before) {
-        User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS) ? withStoredNames(context, change) : change)
+        User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS)
+                        ? withResolvedBranchNames(context, change)
+                        : change)
                 .applyTo(before);
-        boolean isOldBlock =
+        boolean isLegacyBlock =
                 isBlockedStaff(before) && !before.details().access().rightsBlocked();
-        boolean blocksRights = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isOldBlock;
+        boolean blocksRights = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isLegacyBlock;
         AccountAccess access = countIdentifierChanges(context, before, after)
                 .withRightsBlocked(blocksRights)
                 .withEmailUntrusted(before.details().access().emailUntrusted() && haveSameEmail(before, after));
-        return CredentialRules.afterAccountChange(
+        return CredentialRules.revokeStaleCredentials(
                 context, before, after.with(after.details().with(access)));
     }
 
@@ -117,9 +119,10 @@ final class UserRules {
                 : access;
     }
 
-    private static UserChange withStoredNames(RuleContext context, UserChange change) {
+    private static UserChange withResolvedBranchNames(RuleContext context, UserChange change) {
         return change.withAssignment(change.assignment()
-                .map(given -> given.withBranchesRenamed(context.state().places()::branch)));
+                .map(assignment ->
+                        assignment.withBranchesRenamed(context.state().places()::resolveBranch)));
     }
 
     private static boolean isBlockedStaff(User user) {
@@ -137,9 +140,9 @@ final class UserRules {
 
     /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */
     private static List<LibraryEvent> expireOffersIfBlocked(RuleContext context, LibraryEvent event) {
-        User before =
-                (User) event.changed().flatMap(LibraryEvent.Changed::before).orElseThrow();
-        User after = (User) event.changed().orElseThrow().record();
+        User before = (User)
+                event.recordChange().flatMap(LibraryEvent.Changed::before).orElseThrow();
+        User after = (User) event.recordChange().orElseThrow().record();
         if (before.details().isBlocked() || !after.details().isBlocked()) {
             return List.of();
         }
@@ -155,17 +158,18 @@ final class UserRules {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        return updateUser(context, command.user(), Cause.SIGNED_OUT, context::signedOut);
+        return updateUser(context, command.user(), Cause.SIGNED_OUT, context::signOutEverywhere);
     }
 
-    private static Decision chooseMessages(RuleContext context, LibraryCommand.ChooseMessages command) {
+    private static Decision setMessagePreferences(RuleContext context, LibraryCommand.ChooseMessages command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         return updateUser(context, command.user(), Cause.MESSAGES_CHOSEN, before -> {
             SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
-            String known = before.details().profile().get(ProfileField.MESSAGES);
-            texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessagePreferences.merge(known, text));
+            String storedPreferences = before.details().profile().get(ProfileField.MESSAGES);
+            texts.computeIfPresent(
+                    ProfileField.MESSAGES, (field, text) -> MessagePreferences.merge(storedPreferences, text));
             User changed = applyChange(context, UserChange.NONE.with(texts), before);
             User after = command.pageLanguage()
                     .map(changed.details().profile()::withPageLanguage)
@@ -182,11 +186,11 @@ final class UserRules {
         });
     }
 
-    private static Decision markAddress(RuleContext context, LibraryCommand.MarkAddress command) {
+    private static Decision setBounceStatus(RuleContext context, LibraryCommand.MarkAddress command) {
         if (!context.actor().mayActFor(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        Optional<Instant> moment = command.bounces() ? Optional.of(context.now()) : Optional.empty();
+        Optional<Instant> bouncedAt = command.bounces() ? Optional.of(context.now()) : Optional.empty();
         Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
         return context.state()
                 .user(command.user())
@@ -196,7 +200,7 @@ final class UserRules {
                         context,
                         command.user(),
                         cause,
-                        before -> before.with(before.details().withBounce(moment))));
+                        before -> before.with(before.details().withBounce(bouncedAt))));
     }
 
     private static boolean changesBounce(LibraryCommand.MarkAddress command, Profile profile) {

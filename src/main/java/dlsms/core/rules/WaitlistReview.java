@@ -29,9 +29,9 @@ final class WaitlistReview {
 
     private final RuleContext context;
     private final Consumer<LibraryEvent> eventSink;
-    private final List<LibraryEvent> applied = new ArrayList<>();
-    private final List<Reservation> added = new ArrayList<>();
-    private final SortedSet<UserId> users = new TreeSet<>();
+    private final List<LibraryEvent> appliedEvents = new ArrayList<>();
+    private final List<Reservation> newReservations = new ArrayList<>();
+    private final SortedSet<UserId> usersToReview = new TreeSet<>();
 
     private WaitlistReview(RuleContext context, Consumer<LibraryEvent> eventSink) {
         this.context = context;
@@ -50,70 +50,74 @@ final class WaitlistReview {
             return List.of();
         }
         var review = new WaitlistReview(context, eventSink);
-        events.forEach(event -> event.changed().ifPresent(review::collect));
+        events.forEach(event -> event.recordChange().ifPresent(review::collect));
         // If two offers are mutually exclusive, the older entry keeps its offer.
-        review.users.forEach(user -> context.state().waitlistOf(user).reversed().forEach(review::review));
-        return review.applied;
+        review.usersToReview.forEach(
+                user -> context.state().waitlistOf(user).reversed().forEach(review::review));
+        return review.appliedEvents;
     }
 
     private void collect(LibraryEvent.Changed changed) {
         if (changed.record() instanceof BookingRules) {
             context.state().waitlist().all().stream()
                     .filter(entry -> entry.offer().isPresent())
-                    .forEach(entry -> users.add(entry.user()));
+                    .forEach(entry -> usersToReview.add(entry.user()));
         } else if (changed.record() instanceof Reservation after) {
             Reservation before = (Reservation) changed.before().orElse(after);
             if (before.status().isOpen() && !changed.before().equals(changed.after())) {
-                users.add(after.user());
-                after.party().guests().stream().filter(Guest::hasConfirmed).forEach(guest -> users.add(guest.user()));
+                usersToReview.add(after.user());
+                after.party().guests().stream()
+                        .filter(Guest::hasConfirmed)
+                        .forEach(guest -> usersToReview.add(guest.user()));
             }
             if (changed.before().isEmpty() && after.status().isOpen()) {
-                added.add(after);
+                newReservations.add(after);
             }
             if (after.status().isOpen()) {
                 collectOfferHolders(after.seat());
             }
-        } else if (changed.record() instanceof WaitlistEntry offered
-                && offered.offer().filter(Offer::held).isPresent()) {
-            SeatId seat = offered.offer().orElseThrow().seat();
+        } else if (changed.record() instanceof WaitlistEntry waitlistEntry
+                && waitlistEntry.offer().filter(Offer::held).isPresent()) {
+            SeatId seat = waitlistEntry.offer().orElseThrow().seat();
             if (context.state().offersOf(seat).size() > 1) {
                 collectOfferHolders(seat);
             }
         } else if (changed.record() instanceof Seat seat) {
             collectOfferHolders(seat.id());
         } else if (changed.cause() == Cause.USER_CHANGED && context.has(Behaviour.DISPLACED_REQUESTS)) {
-            users.add(((User) changed.record()).id());
+            usersToReview.add(((User) changed.record()).id());
         }
     }
 
     private void collectOfferHolders(SeatId seat) {
         if (context.has(Behaviour.DISPLACED_REQUESTS)) {
-            context.state().offersOf(seat).forEach(entry -> users.add(entry.user()));
+            context.state().offersOf(seat).forEach(entry -> usersToReview.add(entry.user()));
         }
     }
 
     private void review(WaitlistEntry entry) {
-        if (added.stream().anyMatch(made -> fulfils(made, entry))) {
-            end(entry, LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
+        if (newReservations.stream().anyMatch(reservation -> fulfils(reservation, entry))) {
+            applyAndPassOnOffer(entry, LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
         } else if (entry.offer().filter(offer -> isUnusable(entry, offer)).isPresent()) {
-            end(
+            applyAndPassOnOffer(
                     entry,
                     LibraryEvent.Changed.updated(
                             Cause.OFFER_WITHDRAWN, entry, OfferRules.requeue(context.state(), entry)));
         }
     }
 
-    private boolean fulfils(Reservation made, WaitlistEntry entry) {
-        Optional<Slot> wanted = entry.span()
+    private boolean fulfils(Reservation reservation, WaitlistEntry entry) {
+        Optional<Slot> wantedSlot = entry.requestedPeriod()
                 .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plusNanos(1_000))))
                 .filter(slot -> slot.end().isAfter(context.now()));
-        return made.user().equals(entry.user())
+        return reservation.user().equals(entry.user())
                 && entry.seat().isEmpty()
                 && (entry.notified().isEmpty() || entry.offer().isPresent())
-                && entry.isForPlaceOf(context.seatOf(made))
-                && entry.accepts(context.seatOf(made))
-                && wanted.filter(slot -> context.remainder(slot)
-                                .without(made.slot())
+                && entry.isForPlaceOf(context.seatOf(reservation))
+                && entry.accepts(context.seatOf(reservation))
+                && wantedSlot
+                        .filter(slot -> context.remainingSlot(slot)
+                                .without(reservation.slot())
                                 .findAny()
                                 .isEmpty())
                         .isPresent();
@@ -121,10 +125,10 @@ final class WaitlistReview {
 
     private boolean isUnusable(WaitlistEntry entry, Offer offer) {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
-        Slot remainder = context.remainder(offer.slot());
+        Slot remainder = context.remainingSlot(offer.slot());
         return offer.slot().end().isAfter(context.now())
                 && (isNoLongerAvailable(entry, seat, remainder)
-                        || !OfferChecks.canTake(context, seat, entry, remainder, new PartialDecision()));
+                        || !OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision()));
     }
 
     /**
@@ -136,23 +140,23 @@ final class WaitlistReview {
                 && (!entry.accepts(seat)
                         || BookingRuleChecks.checkGroup(context.asUser(entry.user())
                                         .forSlot(remainder)
-                                        .bindingRules(seat, entry.user()))
+                                        .enforcedRules(seat, entry.user()))
                                 .isPresent()
                         || context.state()
-                                .overlapping(
+                                .findOverlapping(
                                         seat.id(),
                                         OfferChecks.requiredSlot(context, seat, entry, remainder)
                                                 .intersection(remainder))
                                 .isPresent());
     }
 
-    private void end(WaitlistEntry entry, LibraryEvent event) {
+    private void applyAndPassOnOffer(WaitlistEntry entry, LibraryEvent event) {
         apply(event);
         OfferRules.passOnOffer(context, entry, new PartialDecision()).forEach(this::apply);
     }
 
     private void apply(LibraryEvent event) {
         eventSink.accept(event);
-        applied.add(event);
+        appliedEvents.add(event);
     }
 }

@@ -35,16 +35,16 @@ final class WaitlistRules {
                 new WaitlistId(context.state().lastIds().waitlist() + 1),
                 command.user(),
                 command.seat(),
-                seat.map(Seat::branch).orElseGet(() -> context.branch(command.branch())),
+                seat.map(Seat::branch).orElseGet(() -> context.resolveBranchName(command.branch())),
                 command.desired(),
                 command.end(),
                 context.now(),
                 Optional.empty(),
                 Optional.empty(),
-                command.seat().isPresent() || command.area().isEmpty() ? "" : context.area(command.area()));
+                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()));
         return checkJoin(context, command, seat)
                 .or(() -> checkAreaExists(context.state(), entry))
-                .or(() -> entry.span().flatMap(span -> checkSpan(context, entry, span)))
+                .or(() -> entry.requestedPeriod().flatMap(span -> checkSpan(context, entry, span)))
                 .map(Decision::of)
                 .orElseGet(() -> add(context, entry));
     }
@@ -112,7 +112,7 @@ final class WaitlistRules {
 
     private static Optional<Outcome> checkAreaExists(LibraryState state, WaitlistEntry entry) {
         return entry.area().isEmpty()
-                        || SpanOffers.seats(state, entry).findAny().isPresent()
+                        || SpanOffers.requestedSeats(state, entry).findAny().isPresent()
                 ? Optional.empty()
                 : Optional.of(Refusal.AREA_UNKNOWN.rejected());
     }
@@ -130,7 +130,7 @@ final class WaitlistRules {
         }
         return refusals.stream().anyMatch(Optional::isEmpty)
                 ? Optional.empty()
-                : refusals.getFirst().map(refused -> refused);
+                : refusals.getFirst().map(refusal -> refusal);
     }
 
     private Optional<Outcome> checkCapacity(LibraryState state, UserId user) {
@@ -153,9 +153,9 @@ final class WaitlistRules {
     /** Returns the user's oldest notified entry if it must be removed to make room for a new one. */
     private Optional<WaitlistEntry> entryToEvict(LibraryState state, UserId user) {
         List<WaitlistEntry> entries = state.waitlistOf(user);
-        boolean full = entries.size() >= policy.waitlistEntriesPerUserMax()
+        boolean isFull = entries.size() >= policy.waitlistEntriesPerUserMax()
                 || state.waitlistSize() >= policy.waitlistEntriesMax();
-        return full
+        return isFull
                 ? entries.stream().filter(entry -> entry.notified().isPresent()).findFirst()
                 : Optional.empty();
     }
@@ -188,13 +188,13 @@ final class WaitlistRules {
         String message = command.message().isBlank() ? OfferRules.DEFAULT_MESSAGE : command.message();
         return context.state()
                 .waitlist()
-                .oldest(seat.get())
+                .findOldest(seat.get())
                 .map(entry -> notifyWaiter(context, entry, seat.get(), message))
                 .orElseGet(() -> Decision.of(new Outcome.NobodyWaits()));
     }
 
     private static Decision notifyWaiter(RuleContext context, WaitlistEntry waiter, Seat seat, String message) {
-        WaitlistEntry entry = waiter.notifiedAt(context.now());
+        WaitlistEntry entry = waiter.withNotifiedAt(context.now());
         String studentId =
                 context.state().user(entry.user()).map(User::studentId).orElse("");
         return Decision.of(

@@ -18,31 +18,31 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class AccountTracker {
 
-    private final BitSet present = new BitSet(); // Guarded by this.
+    private final BitSet existingUsers = new BitSet(); // Guarded by this.
     private final BitSet endedByStaff = new BitSet(); // Guarded by this.
-    private final Set<UserId> used = ConcurrentHashMap.newKeySet();
+    private final Set<UserId> recentlyUsedAccounts = ConcurrentHashMap.newKeySet();
     private int lastUserNumber; // Guarded by this.
     private volatile boolean tracksUse;
     private volatile boolean needsReview;
 
     synchronized void load(LibraryState state) {
-        present.clear();
+        existingUsers.clear();
         endedByStaff.clear();
-        state.users().forEach(user -> record(user, true));
+        state.users().forEach(user -> updateFlags(user, true));
         lastUserNumber = state.lastIds().user();
     }
 
     void onChange(LibraryEvent.Changed change) {
         if (change.record() instanceof User user) {
             synchronized (this) {
-                record(user, change.after().isPresent());
+                updateFlags(user, change.after().isPresent());
                 lastUserNumber = Math.max(lastUserNumber, user.number());
             }
         }
     }
 
-    private void record(User user, boolean exists) {
-        present.set(user.number(), exists);
+    private void updateFlags(User user, boolean exists) {
+        existingUsers.set(user.number(), exists);
         endedByStaff.set(user.number(), user.lifecycle().endedByStaff());
     }
 
@@ -54,7 +54,7 @@ public final class AccountTracker {
 
     /** Returns whether an account with this number existed and has been removed. */
     public synchronized boolean isRemoved(UserId user) {
-        return user.value() >= 1 && user.value() <= lastUserNumber && !present.get(user.value());
+        return user.value() >= 1 && user.value() <= lastUserNumber && !existingUsers.get(user.value());
     }
 
     /** Returns whether staff have announced the end of the account. */
@@ -67,19 +67,21 @@ public final class AccountTracker {
         return needsReview;
     }
 
-    /** Records a use of the account for {@link #takeUsed}. Repeated uses are recorded once. */
+    /** Records a use of the account for {@link #drainUsedAccounts}. Repeated uses are recorded once. */
     public void recordUse(UserId user) {
         if (tracksUse) {
-            used.add(user);
+            recentlyUsedAccounts.add(user);
         }
     }
 
     /** Removes and returns at most {@code max} of the recently used accounts. */
-    public List<UserId> takeUsed(int max) {
-        var taken = new ArrayList<UserId>();
-        for (var each = used.iterator(); each.hasNext() && taken.size() < max; each.remove()) {
-            taken.add(each.next());
+    public List<UserId> drainUsedAccounts(int max) {
+        var userIds = new ArrayList<UserId>();
+        for (var iterator = recentlyUsedAccounts.iterator();
+                iterator.hasNext() && userIds.size() < max;
+                iterator.remove()) {
+            userIds.add(iterator.next());
         }
-        return taken;
+        return userIds;
     }
 }

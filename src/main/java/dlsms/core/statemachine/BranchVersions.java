@@ -31,88 +31,88 @@ final class BranchVersions {
 
     private long defaultVersion; // the version of all branches that are not in the map
     private final SortedMap<String, Long> versions = new TreeMap<>();
-    private long newest;
-    private long catalogue;
+    private long highestVersion;
+    private long catalogueVersion;
 
-    BranchVersions(long loadedAt) {
-        this.defaultVersion = loadedAt;
-        this.newest = loadedAt;
-        this.catalogue = loadedAt;
+    BranchVersions(long loadedIndex) {
+        this.defaultVersion = loadedIndex;
+        this.highestVersion = loadedIndex;
+        this.catalogueVersion = loadedIndex;
     }
 
     /** Returns the branch's version. An unknown branch has one too, which changes when the branch gets a seat. */
-    long of(String branch) {
+    long versionOf(String branch) {
         return versions.getOrDefault(branch, defaultVersion);
     }
 
     /** Returns the highest version of all branches. */
-    long newest() {
-        return newest;
+    long highestVersion() {
+        return highestVersion;
     }
 
     /** Returns the seat catalogue's version, which ignores reservations. */
-    long catalogue() {
-        return catalogue;
+    long catalogueVersion() {
+        return catalogueVersion;
     }
 
     /** @param before the state before {@code event} is applied */
-    void beforeEvent(long index, LibraryEvent event, LibraryState before) {
-        event.changed().ifPresent(changed -> {
-            changed.before().ifPresent(record -> raiseFor(index, record, before));
-            changed.after().ifPresent(record -> raiseFor(index, record, before));
+    void beforeEvent(long logIndex, LibraryEvent event, LibraryState before) {
+        event.recordChange().ifPresent(changed -> {
+            changed.before().ifPresent(record -> bumpVersionFor(logIndex, record, before));
+            changed.after().ifPresent(record -> bumpVersionFor(logIndex, record, before));
         });
-        List<Reservation> dropped = switch (event) {
+        List<Reservation> deletedReservations = switch (event) {
             case LibraryEvent.HistoryDropped history -> history.reservations();
             case NameRetentionEvent.NamesDropped names -> names.records();
             default -> List.of();
         };
-        if (!dropped.isEmpty()) {
+        if (!deletedReservations.isEmpty()) {
             // Reservations that were already evicted from memory are not shown, so deleting them changes no version.
             onEvicted(
-                    index,
-                    dropped.stream()
+                    logIndex,
+                    deletedReservations.stream()
                             .filter(each -> before.reservation(each.id()).isPresent())
                             .toList(),
                     before);
         }
     }
 
-    private void raiseFor(long index, StateRecord record, LibraryState state) {
+    private void bumpVersionFor(long logIndex, StateRecord record, LibraryState state) {
         switch (record) {
             case Seat seat -> {
-                raise(seat.branch(), index);
-                catalogue = index;
+                bumpVersion(seat.branch(), logIndex);
+                catalogueVersion = logIndex;
             }
-            case Reservation reservation -> raise(reservation.seat(), index, state);
+            case Reservation reservation -> bumpVersion(reservation.seat(), logIndex, state);
             case User user -> {}
-            case WaitlistEntry entry -> entry.offer().ifPresent(offer -> raise(offer.seat(), index, state));
+            case WaitlistEntry entry -> entry.offer().ifPresent(offer -> bumpVersion(offer.seat(), logIndex, state));
             case BookingRules rules -> {}
             case PlaceDetails details -> {}
             case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> {}
-            case OpeningHours hours -> raiseAll(index);
+            case OpeningHours hours -> bumpAllVersions(logIndex);
         }
     }
 
     /**
      * Raises the versions for reservations evicted from memory: queries about the past now show their seats as free.
      */
-    void onEvicted(long index, List<Reservation> reservations, LibraryState state) {
-        reservations.forEach(reservation -> raise(reservation.seat(), index, state));
+    void onEvicted(long logIndex, List<Reservation> reservations, LibraryState state) {
+        reservations.forEach(reservation -> bumpVersion(reservation.seat(), logIndex, state));
     }
 
-    private void raise(SeatId seat, long index, LibraryState state) {
-        state.seat(seat).ifPresent(known -> raise(known.branch(), index));
+    private void bumpVersion(SeatId seat, long logIndex, LibraryState state) {
+        state.seat(seat).ifPresent(known -> bumpVersion(known.branch(), logIndex));
     }
 
     // Raises all versions. Used for changes of opening hours, which are rare and may affect every branch.
-    private void raiseAll(long index) {
+    private void bumpAllVersions(long logIndex) {
         versions.clear();
-        defaultVersion = index;
-        newest = index;
+        defaultVersion = logIndex;
+        highestVersion = logIndex;
     }
 
-    private void raise(String branch, long index) {
-        versions.put(branch, index);
-        newest = index;
+    private void bumpVersion(String branch, long logIndex) {
+        versions.put(branch, logIndex);
+        highestVersion = logIndex;
     }
 }

@@ -31,47 +31,50 @@ public final class CalendarChanges {
     private static final long SEAT_KEY_BASE = 2L << 32;
     private static final long USER_KEY_BASE = 3L << 32;
 
-    private final Map<Long, Instant> times;
+    private final Map<Long, Instant> changeTimes;
     private final LibraryState state;
     private final Supplier<Instant> stateTime;
-    private Map<Long, Optional<Instant>> unwritten = new TreeMap<>();
+    private Map<Long, Optional<Instant>> unwrittenChanges = new TreeMap<>();
 
-    CalendarChanges(Map<Long, Instant> stored, LibraryState state, Supplier<Instant> stateTime) {
-        this.times = new TreeMap<>(stored);
+    CalendarChanges(Map<Long, Instant> storedTimes, LibraryState state, Supplier<Instant> stateTime) {
+        this.changeTimes = new TreeMap<>(storedTimes);
         this.state = state;
         this.stateTime = stateTime;
     }
 
     /** Returns when a seat's label, the name of its place or a text last changed. */
     public Instant changedAt(Seat seat) {
-        return latest(allChangedAt(), time(SEAT_KEY_BASE + seat.number()));
+        return latest(lastGlobalChangeTime(), changeTime(SEAT_KEY_BASE + seat.number()));
     }
 
     public Instant changedAt(Reservation reservation) {
         return latest(
-                allChangedAt(),
+                lastGlobalChangeTime(),
                 reservation.created(),
-                time(SEAT_KEY_BASE + reservation.seat().value()),
-                time(RESERVATION_KEY_BASE + reservation.number()));
+                changeTime(SEAT_KEY_BASE + reservation.seat().value()),
+                changeTime(RESERVATION_KEY_BASE + reservation.number()));
     }
 
     /** Like {@link #changedAt(Reservation)}, for an entry that shows the host's name. */
     public Instant changedAtWithHost(Reservation reservation) {
         return latest(
-                changedAt(reservation), time(USER_KEY_BASE + reservation.user().value()));
+                changedAt(reservation),
+                changeTime(USER_KEY_BASE + reservation.user().value()));
     }
 
     /** Below level 4 no times are stored, so every log entry counts as a change. */
-    private Instant allChangedAt() {
-        return state.has(Behaviour.CALENDAR_CHANGE_TIMES) ? time(StateChange.ALL_CALENDAR_ENTRIES) : stateTime.get();
+    private Instant lastGlobalChangeTime() {
+        return state.has(Behaviour.CALENDAR_CHANGE_TIMES)
+                ? changeTime(StateChange.ALL_CALENDAR_ENTRIES)
+                : stateTime.get();
     }
 
-    private Instant time(long key) {
-        return times.getOrDefault(key, Instant.EPOCH);
+    private Instant changeTime(long key) {
+        return changeTimes.getOrDefault(key, Instant.EPOCH);
     }
 
-    private static Instant latest(Instant... times) {
-        return Collections.max(List.of(times));
+    private static Instant latest(Instant... changeTimes) {
+        return Collections.max(List.of(changeTimes));
     }
 
     /** Must be called after the state has applied the event. */
@@ -79,13 +82,13 @@ public final class CalendarChanges {
         if (!state.has(Behaviour.CALENDAR_CHANGE_TIMES)) {
             return;
         }
-        if (event instanceof LibraryEvent.TimeSetBack(Instant _, Instant corrected)) {
-            List.copyOf(times.keySet()).forEach(this::remove); // times in the future would hide later changes
-            put(StateChange.ALL_CALENDAR_ENTRIES, corrected);
+        if (event instanceof LibraryEvent.TimeSetBack(Instant _, Instant correctedTime)) {
+            List.copyOf(changeTimes.keySet()).forEach(this::remove); // times in the future would hide later changes
+            put(StateChange.ALL_CALENDAR_ENTRIES, correctedTime);
         } else if (event instanceof LibraryEvent.LevelRaised) {
             put(StateChange.ALL_CALENDAR_ENTRIES, now);
         } else {
-            event.changed().ifPresent(change -> onChange(change, now));
+            event.recordChange().ifPresent(change -> onChange(change, now));
         }
     }
 
@@ -100,8 +103,8 @@ public final class CalendarChanges {
         }
     }
 
-    private void recordChange(long kind, LibraryEvent.Changed change, Instant now) {
-        long key = kind + change.record().number();
+    private void recordChange(long keyBase, LibraryEvent.Changed change, Instant now) {
+        long key = keyBase + change.record().number();
         if (change.after().isEmpty()) {
             remove(key);
         } else if (change.before().isPresent() && affectsCalendars(change)) {
@@ -109,26 +112,26 @@ public final class CalendarChanges {
         }
     }
 
-    void onEvicted(List<Reservation> past) {
-        past.forEach(reservation -> remove(RESERVATION_KEY_BASE + reservation.number()));
+    void onEvicted(List<Reservation> evictedReservations) {
+        evictedReservations.forEach(reservation -> remove(RESERVATION_KEY_BASE + reservation.number()));
     }
 
     private void put(long key, Instant time) {
-        times.put(key, time);
-        unwritten.put(key, Optional.of(time));
+        changeTimes.put(key, time);
+        unwrittenChanges.put(key, Optional.of(time));
     }
 
     private void remove(long key) {
-        if (times.remove(key) != null) {
-            unwritten.put(key, Optional.empty());
+        if (changeTimes.remove(key) != null) {
+            unwrittenChanges.put(key, Optional.empty());
         }
     }
 
     /** Returns the times that have changed since the last call, for {@link StateChange#calendarChanges}. */
-    Map<Long, Optional<Instant>> takeUnwritten() {
-        Map<Long, Optional<Instant>> taken = unwritten;
-        unwritten = new TreeMap<>();
-        return taken;
+    Map<Long, Optional<Instant>> drainUnwrittenChanges() {
+        Map<Long, Optional<Instant>> changes = unwrittenChanges;
+        unwrittenChanges = new TreeMap<>();
+        return changes;
     }
 
     private static boolean affectsCalendars(LibraryEvent.Changed change) {
@@ -156,7 +159,7 @@ public final class CalendarChanges {
                         place.name(),
                         place.translatedNames(),
                         place.library().getOrDefault(LibraryDetail.DEFAULT_LANGUAGE, ""));
-            case CustomTexts own -> List.of(own.texts());
+            case CustomTexts customTexts -> List.of(customTexts.texts());
             case StateRecord _ -> List.of();
         };
     }

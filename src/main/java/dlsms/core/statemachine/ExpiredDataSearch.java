@@ -36,15 +36,15 @@ public final class ExpiredDataSearch {
     private static final int SORT_BATCH_MAX = 50_000;
 
     private final HistoryReader history;
-    private final int perEntryMax;
+    private final int batchSizeMax;
     /** For each block of reservation numbers, a lower bound on the remaining reservations' end times. */
     private final SortedMap<Integer, Instant> earliestEnds = new TreeMap<>();
 
-    private int searchedUpTo;
+    private int lastSearchedNumber;
 
     public ExpiredDataSearch(LibraryMachine machine) {
         this.history = machine.history();
-        this.perEntryMax = machine.policy().droppedPerEntryMax();
+        this.batchSizeMax = machine.policy().droppedPerEntryMax();
     }
 
     /**
@@ -56,9 +56,9 @@ public final class ExpiredDataSearch {
     public record SearchInput(
             Instant now,
             Instant cutoff,
-            Timetable live,
+            Timetable timetable,
             int lastReservationNumber,
-            List<WaitlistId> waitlist,
+            List<WaitlistId> expiredEntryIds,
             List<UserId> users) {
 
         /** Takes the snapshot, or returns empty if names are kept forever. Must run on the main loop's thread. */
@@ -82,51 +82,55 @@ public final class ExpiredDataSearch {
     }
 
     /**
-     * Passes the deletion commands to {@code apply}, which must block until each command is applied.
+     * Passes the deletion commands to {@code commandSink}, which must block until each command is applied.
      *
      * @param waits the expired waiting times that are not in the totals yet, earliest first
      */
     public void run(
-            SearchInput input, List<NameRetentionCommand.Wait> waits, Consumer<NameRetentionCommand.DropNames> apply) {
+            SearchInput input,
+            List<NameRetentionCommand.Wait> waits,
+            Consumer<NameRetentionCommand.DropNames> commandSink) {
         // The log and the outbox must not be trimmed until the waiting times are in the totals.
-        Instant kept = Instant.EPOCH;
+        Instant unchangedCutoff = Instant.EPOCH;
         dropReservations(
                 input,
-                ids -> apply.accept(new NameRetentionCommand.DropNames(kept, ids, List.of(), List.of(), List.of())));
-        batches(input.waitlist())
-                .forEach(ids ->
-                        apply.accept(new NameRetentionCommand.DropNames(kept, List.of(), ids, List.of(), List.of())));
+                ids -> commandSink.accept(
+                        new NameRetentionCommand.DropNames(unchangedCutoff, ids, List.of(), List.of(), List.of())));
+        batches(input.expiredEntryIds())
+                .forEach(ids -> commandSink.accept(
+                        new NameRetentionCommand.DropNames(unchangedCutoff, List.of(), ids, List.of(), List.of())));
         batches(input.users())
-                .forEach(ids ->
-                        apply.accept(new NameRetentionCommand.DropNames(kept, List.of(), List.of(), ids, List.of())));
-        for (int from = 0; from + perEntryMax < waits.size(); ) {
-            Instant before = waits.get(from + perEntryMax).notifiedAt();
-            List<NameRetentionCommand.Wait> batch = waits.subList(from, from + perEntryMax);
-            apply.accept(new NameRetentionCommand.DropNames(before, List.of(), List.of(), List.of(), batch));
-            long counted = batch.stream()
-                    .filter(wait -> wait.notifiedAt().isBefore(before))
+                .forEach(ids -> commandSink.accept(
+                        new NameRetentionCommand.DropNames(unchangedCutoff, List.of(), List.of(), ids, List.of())));
+        for (int from = 0; from + batchSizeMax < waits.size(); ) {
+            Instant batchCutoff = waits.get(from + batchSizeMax).notifiedAt();
+            List<NameRetentionCommand.Wait> batch = waits.subList(from, from + batchSizeMax);
+            commandSink.accept(new NameRetentionCommand.DropNames(batchCutoff, List.of(), List.of(), List.of(), batch));
+            long processedCount = batch.stream()
+                    .filter(wait -> wait.notifiedAt().isBefore(batchCutoff))
                     .count();
-            from += counted == 0 ? perEntryMax : (int) counted;
+            from += processedCount == 0 ? batchSizeMax : (int) processedCount;
         }
         // The rules skip any waiting times that have already been counted.
         List<NameRetentionCommand.Wait> remainder =
-                waits.subList(Math.max(0, waits.size() - perEntryMax), waits.size());
-        var last = new NameRetentionCommand.DropNames(input.cutoff(), List.of(), List.of(), List.of(), remainder);
+                waits.subList(Math.max(0, waits.size() - batchSizeMax), waits.size());
+        var finalCommand =
+                new NameRetentionCommand.DropNames(input.cutoff(), List.of(), List.of(), List.of(), remainder);
         if (history.nameRetention().droppedBefore().isBefore(input.cutoff())) {
-            apply.accept(last);
+            commandSink.accept(finalCommand);
         }
         // Each command deletes only part of a long outbox, so repeat it until nothing old is left.
-        while (history.stored().hasEventsBefore(history.nameRetention().droppedBefore())) {
-            apply.accept(last);
+        while (history.storedHistory().hasEventsBefore(history.nameRetention().droppedBefore())) {
+            commandSink.accept(finalCommand);
         }
     }
 
     private void dropReservations(SearchInput input, Consumer<List<ReservationId>> drop) {
         SortedMap<Integer, Instant> liveEnds = new TreeMap<>();
         List<Reservation> expired = new ArrayList<>();
-        input.live()
+        input.timetable()
                 .seats()
-                .forEach(seat -> seat.endingAfter(Instant.MIN, Integer.MAX_VALUE)
+                .forEach(seat -> seat.reservationsEndingAfter(Instant.MIN, Integer.MAX_VALUE)
                         .forEach(live -> {
                             // A live reservation may still end early, but not before now.
                             liveEnds.merge(
@@ -140,9 +144,9 @@ public final class ExpiredDataSearch {
         for (int block : dueBlocks(input)) {
             earliestEnds.remove(block);
             Optional.ofNullable(liveEnds.get(block)).ifPresent(end -> earliestEnds.put(block, end));
-            var first = new ReservationId(block * IDS_PER_BLOCK);
-            for (Reservation past :
-                    history.stored().pastBetween(first, new ReservationId(first.value() + IDS_PER_BLOCK - 1))) {
+            var firstId = new ReservationId(block * IDS_PER_BLOCK);
+            for (Reservation past : history.storedHistory()
+                    .pastBetween(firstId, new ReservationId(firstId.value() + IDS_PER_BLOCK - 1))) {
                 if (ExpiredPersonalData.hasEndedBefore(input.cutoff(), past)) {
                     expired.add(past);
                 } else {
@@ -150,17 +154,18 @@ public final class ExpiredDataSearch {
                 }
             }
             if (expired.size() >= SORT_BATCH_MAX) {
-                dropByEnd(expired, drop);
+                dropInEndOrder(expired, drop);
             }
         }
-        dropByEnd(expired, drop);
+        dropInEndOrder(expired, drop);
     }
 
     private List<Integer> dueBlocks(SearchInput input) {
-        if (searchedUpTo < input.lastReservationNumber()) {
-            IntStream.rangeClosed((searchedUpTo + 1) / IDS_PER_BLOCK, input.lastReservationNumber() / IDS_PER_BLOCK)
+        if (lastSearchedNumber < input.lastReservationNumber()) {
+            IntStream.rangeClosed(
+                            (lastSearchedNumber + 1) / IDS_PER_BLOCK, input.lastReservationNumber() / IDS_PER_BLOCK)
                     .forEach(block -> earliestEnds.put(block, Instant.MIN));
-            searchedUpTo = input.lastReservationNumber();
+            lastSearchedNumber = input.lastReservationNumber();
         }
         return earliestEnds.entrySet().stream()
                 .filter(block -> block.getValue().isBefore(input.cutoff()))
@@ -168,14 +173,14 @@ public final class ExpiredDataSearch {
                 .toList();
     }
 
-    private void dropByEnd(List<Reservation> expired, Consumer<List<ReservationId>> drop) {
+    private void dropInEndOrder(List<Reservation> expired, Consumer<List<ReservationId>> drop) {
         expired.sort(Comparator.comparing(each -> each.slot().end()));
         batches(expired.stream().map(Reservation::id).toList()).forEach(drop);
         expired.clear();
     }
 
-    private <T> Stream<List<T>> batches(List<T> all) {
-        return all.stream().gather(Gatherers.windowFixed(perEntryMax));
+    private <T> Stream<List<T>> batches(List<T> items) {
+        return items.stream().gather(Gatherers.windowFixed(batchSizeMax));
     }
 
     private static Instant earlier(Instant one, Instant other) {

@@ -24,11 +24,11 @@ final class HashCheckpoints {
     /** Must be called after each applied entry. */
     void onApplied(AppliedState state) {
         if (state.position().index() % INTERVAL_ENTRIES == 0) {
-            SortedMap<Long, Long> next = including(state);
-            if (next.size() > CHECKPOINTS_MAX) {
-                next.remove(next.firstKey());
+            SortedMap<Long, Long> newCheckpoints = hashesWithCurrent(state);
+            if (newCheckpoints.size() > CHECKPOINTS_MAX) {
+                newCheckpoints.remove(newCheckpoints.firstKey());
             }
-            checkpoints = next;
+            checkpoints = newCheckpoints;
         }
     }
 
@@ -40,11 +40,11 @@ final class HashCheckpoints {
     /**
      * Returns the recorded hashes and the current one, by log index.
      *
-     * @param newest the current state
+     * @param currentState the current state
      */
-    SortedMap<Long, Long> including(AppliedState newest) {
+    SortedMap<Long, Long> hashesWithCurrent(AppliedState currentState) {
         SortedMap<Long, Long> hashes = new TreeMap<>(checkpoints);
-        hashes.put(newest.position().index(), newest.eventsHash());
+        hashes.put(currentState.position().index(), currentState.eventsHash());
         return hashes;
     }
 }

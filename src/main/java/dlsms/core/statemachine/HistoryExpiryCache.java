@@ -14,27 +14,27 @@ import java.util.function.Function;
  */
 final class HistoryExpiryCache {
 
-    private Retention of = Retention.FOREVER;
-    private Optional<Instant> due = Optional.empty();
+    private Retention cachedRetention = Retention.FOREVER;
+    private Optional<Instant> cachedExpiry = Optional.empty();
 
     /** Returns when the next reservation may be deleted, or empty if there is none or history is kept forever. */
-    Optional<Instant> of(LibraryState state, Function<ReservationId, Optional<Reservation>> past) {
+    Optional<Instant> nextExpiry(LibraryState state, Function<ReservationId, Optional<Reservation>> pastReservations) {
         Retention retention = state.retention();
         if (retention.isForever() || retention.oldestKept() > state.lastIds().reservation()) {
             return Optional.empty();
         }
-        if (due.isEmpty() || !retention.equals(of)) {
-            of = retention;
-            due = Optional.of(readDueTime(state, past));
+        if (cachedExpiry.isEmpty() || !retention.equals(cachedRetention)) {
+            cachedRetention = retention;
+            cachedExpiry = Optional.of(readDueTime(state, pastReservations));
         }
-        return due;
+        return cachedExpiry;
     }
 
-    private Instant readDueTime(LibraryState state, Function<ReservationId, Optional<Reservation>> past) {
-        var oldest = new ReservationId(of.oldestKept());
-        return state.reservation(oldest)
-                .or(() -> past.apply(oldest))
-                .map(of::expiryOf)
+    private Instant readDueTime(LibraryState state, Function<ReservationId, Optional<Reservation>> pastReservations) {
+        var oldestId = new ReservationId(cachedRetention.oldestKept());
+        return state.reservation(oldestId)
+                .or(() -> pastReservations.apply(oldestId))
+                .map(cachedRetention::expiryOf)
                 .orElse(Instant.EPOCH);
     }
 }

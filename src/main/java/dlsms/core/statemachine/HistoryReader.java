@@ -42,19 +42,21 @@ public final class HistoryReader {
     }
 
     /** Passes a branch's per-area totals for an inclusive date range to the consumer. Reads the disk in batches. */
-    public void forEachTotal(String branch, LocalDate first, LocalDate last, Consumer<DayTotals> consumer) {
-        for (LocalDate from = first; !from.isAfter(last); from = from.plusDays(DAYS_PER_READ)) {
+    public void forEachTotal(String branch, LocalDate firstDay, LocalDate lastDay, Consumer<DayTotals> consumer) {
+        for (LocalDate from = firstDay; !from.isAfter(lastDay); from = from.plusDays(DAYS_PER_READ)) {
             LocalDate until = from.plusDays(DAYS_PER_READ - 1L);
-            stored().totals(branch, from, until.isAfter(last) ? last : until).forEach(consumer);
+            storedHistory()
+                    .totals(branch, from, until.isAfter(lastDay) ? lastDay : until)
+                    .forEach(consumer);
         }
     }
 
     /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */
     public void purge() {
-        stored().purge();
+        storedHistory().purge();
     }
 
-    StoredHistory stored() {
+    StoredHistory storedHistory() {
         return records.history();
     }
 }

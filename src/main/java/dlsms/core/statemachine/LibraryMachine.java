@@ -49,26 +49,26 @@ public final class LibraryMachine implements StateMachine {
 
     private final LibraryRecords records;
     private final Policy policy;
-    private final OutageDetector outages;
+    private final OutageDetector outageDetector;
     private final int requestIdsMax;
     private final LibraryRules rules;
     private LibraryState state;
     private RequestDeduplicator deduplicator;
     private HistoryExpiryCache historyExpiry;
-    private AppliedState applied;
-    private LatestTimeReset setBack;
+    private AppliedState appliedState;
+    private LatestTimeReset latestTimeReset;
     private PendingWrite pendingWrite;
-    private BranchVersions versions;
-    private CalendarChanges calendars;
+    private BranchVersions branchVersions;
+    private CalendarChanges calendarChanges;
     private final HashCheckpoints hashCheckpoints = new HashCheckpoints();
     private final UserAccessCache userAccess = new UserAccessCache();
-    private final AccountTracker accounts = new AccountTracker();
-    private final PresenceTracker presence = new PresenceTracker();
+    private final AccountTracker accountTracker = new AccountTracker();
+    private final PresenceTracker presenceTracker = new PresenceTracker();
     private final HistoryReader history;
-    private volatile PublishedState published;
+    private volatile PublishedState publishedState;
     private volatile long picturesVersion; // only the main loop writes it
     private final AtomicReference<UpgradeHold> reportedUpgradeHold = new AtomicReference<>(UpgradeHold.NONE);
-    private final List<Runnable> onStateChanged = new CopyOnWriteArrayList<>();
+    private final List<Runnable> stateListeners = new CopyOnWriteArrayList<>();
 
     /**
      * Loads the state from the records.
@@ -79,18 +79,18 @@ public final class LibraryMachine implements StateMachine {
         this(records, policy, OutageDetector.DEFAULT);
     }
 
-    public LibraryMachine(LibraryRecords records, Policy policy, OutageDetector outages) {
-        this(records, policy, outages, RequestDeduplicator.REQUEST_IDS_MAX);
+    public LibraryMachine(LibraryRecords records, Policy policy, OutageDetector outageDetector) {
+        this(records, policy, outageDetector, RequestDeduplicator.REQUEST_IDS_MAX);
     }
 
-    LibraryMachine(LibraryRecords records, Policy policy, OutageDetector outages, int requestIdsMax) {
+    LibraryMachine(LibraryRecords records, Policy policy, OutageDetector outageDetector, int requestIdsMax) {
         this.records = records;
         this.policy = policy;
-        this.outages = outages;
+        this.outageDetector = outageDetector;
         this.requestIdsMax = requestIdsMax;
-        this.history =
-                new HistoryReader(records, () -> published.applied().retention().names());
-        this.rules = new LibraryRules(policy, this::findPast);
+        this.history = new HistoryReader(
+                records, () -> publishedState.appliedState().retention().names());
+        this.rules = new LibraryRules(policy, this::findPastReservation);
         reload();
     }
 
@@ -104,25 +104,25 @@ public final class LibraryMachine implements StateMachine {
         // Release the old request table first, so that the largest structure is not in memory twice. Readers keep the
         // old state until the new one is complete.
         deduplicator = new RequestDeduplicator(records, requestIdsMax);
-        var loaded = new LibraryState(policy);
-        AppliedState loadedApplied = records.load(loaded);
-        setBack = loadedApplied.setBack();
-        deduplicator.onTimeSetBack(setBack);
-        deduplicator.load(loadedApplied.stampMicros());
-        state = loaded;
-        applied = loadedApplied;
-        pendingWrite = new PendingWrite(applied.eventsHash());
+        var loadedState = new LibraryState(policy);
+        AppliedState loadedAppliedState = records.load(loadedState);
+        latestTimeReset = loadedAppliedState.setBack();
+        deduplicator.onTimeSetBack(latestTimeReset);
+        deduplicator.load(loadedAppliedState.stampMicros());
+        state = loadedState;
+        appliedState = loadedAppliedState;
+        pendingWrite = new PendingWrite(appliedState.eventsHash());
         historyExpiry = new HistoryExpiryCache();
-        versions = new BranchVersions(applied.position().index());
-        calendars = new CalendarChanges(records.calendarChanges(), state, this::now);
+        branchVersions = new BranchVersions(appliedState.position().index());
+        calendarChanges = new CalendarChanges(records.calendarChanges(), state, this::now);
         picturesVersion += 1;
         hashCheckpoints.clear();
         history.incrementVersion();
-        accounts.load(state);
+        accountTracker.load(state);
         userAccess.load(state.users());
-        presence.load(state);
+        presenceTracker.load(state);
         publish();
-        onStateChanged.forEach(Runnable::run);
+        stateListeners.forEach(Runnable::run);
     }
 
     /**
@@ -132,12 +132,12 @@ public final class LibraryMachine implements StateMachine {
      * @throws DiskException if the batch can't be written; the changes stay in memory until {@link #reload}
      */
     @Override
-    public List<AppliedProposal> apply(List<LogEntry> committed) {
-        if (committed.isEmpty()) {
+    public List<AppliedProposal> apply(List<LogEntry> committedEntries) {
+        if (committedEntries.isEmpty()) {
             return List.of();
         }
-        var answers = new ArrayList<AppliedProposal>(committed.size());
-        for (LogEntry entry : committed) {
+        var answers = new ArrayList<AppliedProposal>(committedEntries.size());
+        for (LogEntry entry : committedEntries) {
             answers.add(new AppliedProposal(entry.position(), apply(entry)));
         }
         boolean hasEvents = !pendingWrite.events().isEmpty();
@@ -145,25 +145,25 @@ public final class LibraryMachine implements StateMachine {
             write();
         } catch (DiskException e) {
             // The changes are in memory although the write failed, so readers must see the matching index.
-            published = published(published.nextDrop());
+            publishedState = buildPublishedState(publishedState.nextDrop());
             throw e;
         }
         publish();
         if (hasEvents) {
-            onStateChanged.forEach(Runnable::run);
+            stateListeners.forEach(Runnable::run);
         }
         return answers;
     }
 
     private CommandAnswer apply(LogEntry entry) {
         LogPosition position = entry.position();
-        if (position.index() != applied.position().index() + 1) {
-            throw new IllegalStateException("entry " + entry + " can't be applied after " + applied.position());
+        if (position.index() != appliedState.position().index() + 1) {
+            throw new IllegalStateException("entry " + entry + " can't be applied after " + appliedState.position());
         }
         // A new leader's clock may lag slightly. The state's time never goes backwards unless an operator resets it.
-        long stampMicros = Math.max(applied.stampMicros(), entry.stampMicros());
+        long stampMicros = Math.max(appliedState.stampMicros(), entry.stampMicros());
         Instant stamp = Micros.toInstant(stampMicros);
-        if (outages.isOutage(state, Micros.toInstant(applied.stampMicros()), stamp)) {
+        if (outageDetector.isOutage(state, Micros.toInstant(appliedState.stampMicros()), stamp)) {
             state.recordOutageEnd(stamp);
         }
         CommandAnswer answer = switch (entry.kind()) {
@@ -171,27 +171,27 @@ public final class LibraryMachine implements StateMachine {
             case COMMAND -> apply(entry, decode(entry), stampMicros);
         };
         adoptUpgradeHold(position.index());
-        applied = new AppliedState(
+        appliedState = new AppliedState(
                 position,
-                setBack.index() == position.index() ? setBack.stampMicros() : stampMicros,
+                latestTimeReset.index() == position.index() ? latestTimeReset.stampMicros() : stampMicros,
                 pendingWrite.eventsHash(),
                 state.lastIds(),
                 state.retention(),
                 state.level(),
                 state.upgradeHold(),
-                setBack,
+                latestTimeReset,
                 state.outageEnd(),
                 state.lastReservationBelowLevelThree());
-        hashCheckpoints.onApplied(applied);
+        hashCheckpoints.onApplied(appliedState);
         return answer;
     }
 
     // Adopts an upgrade hold reported by another node, but only once its log index is reached, so that earlier entries
     // have the same result on all nodes.
     private void adoptUpgradeHold(long index) {
-        UpgradeHold reported = reportedUpgradeHold.get();
-        if (reported.index() <= index) {
-            state.restore(reported);
+        UpgradeHold reportedHold = reportedUpgradeHold.get();
+        if (reportedHold.index() <= index) {
+            state.restore(reportedHold);
         }
     }
 
@@ -207,8 +207,8 @@ public final class LibraryMachine implements StateMachine {
         LogPosition position = entry.position();
         List<Reservation> evicted = state.evict(Micros.toInstant(stampMicros));
         pendingWrite.addEvicted(evicted);
-        calendars.onEvicted(evicted);
-        versions.onEvicted(position.index(), evicted, state);
+        calendarChanges.onEvicted(evicted);
+        branchVersions.onEvicted(position.index(), evicted, state);
         return request.requestId().isEmpty()
                 ? decide(request, position, stampMicros)
                 : deduplicator.applyOnce(
@@ -232,20 +232,20 @@ public final class LibraryMachine implements StateMachine {
         }
         deduplicator.onApplied(request.command(), stampMicros);
         pendingWrite.addDecision(position, stampMicros, actor, decision);
-        presence.onApplied(request.command(), stamp, state);
+        presenceTracker.onApplied(request.command(), stamp, state);
         return new CommandAnswer(decision.outcome(), position);
     }
 
     private void applyEvent(long index, Instant stamp, LibraryEvent event) {
-        versions.beforeEvent(index, event, state);
+        branchVersions.beforeEvent(index, event, state);
         state.apply(event);
-        event.changed().ifPresent(accounts::onChange);
-        event.changed().ifPresent(userAccess::onChange);
-        calendars.afterEvent(event, stamp);
+        event.recordChange().ifPresent(accountTracker::onChange);
+        event.recordChange().ifPresent(userAccess::onChange);
+        calendarChanges.afterEvent(event, stamp);
         UpgradeHold.of(index, event).ifPresent(state::restore);
         if (event instanceof LibraryEvent.TimeSetBack(Instant before, Instant now)) {
-            setBack = new LatestTimeReset(index, Micros.of(now));
-            deduplicator.onTimeSetBack(setBack);
+            latestTimeReset = new LatestTimeReset(index, Micros.of(now));
+            deduplicator.onTimeSetBack(latestTimeReset);
         } else if (event instanceof NameRetentionEvent) {
             history.incrementVersion();
         } else if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
@@ -254,30 +254,34 @@ public final class LibraryMachine implements StateMachine {
     }
 
     private void write() {
-        long keptFrom = deduplicator.oldestIndexOr(applied.position().index() + 1);
-        StateChange change =
-                pendingWrite.toStateChange(applied, calendars.takeUnwritten(), deduplicator.unwritten(), keptFrom);
+        long oldestRequestIndex =
+                deduplicator.oldestIndexOr(appliedState.position().index() + 1);
+        StateChange change = pendingWrite.toStateChange(
+                appliedState,
+                calendarChanges.drainUnwrittenChanges(),
+                deduplicator.unwrittenRequests(),
+                oldestRequestIndex);
         records.write(change);
         if (!change.pictures().isEmpty()) {
             picturesVersion += 1;
         }
         deduplicator.markWritten();
-        pendingWrite = new PendingWrite(applied.eventsHash());
+        pendingWrite = new PendingWrite(appliedState.eventsHash());
     }
 
     private void publish() {
-        accounts.publish(state);
-        state.loans().prepareOrders();
-        published = published(historyExpiry.of(state, this::findPast));
+        accountTracker.publish(state);
+        state.loans().precomputeDrawOrders();
+        publishedState = buildPublishedState(historyExpiry.nextExpiry(state, this::findPastReservation));
     }
 
-    private PublishedState published(Optional<Instant> nextDrop) {
+    private PublishedState buildPublishedState(Optional<Instant> nextHistoryDropAt) {
         return new PublishedState(
-                applied,
-                state.nextDue(),
-                state.draws().nextDue(),
-                outages.nextHeartbeat(state, Micros.toInstant(applied.stampMicros())),
-                nextDrop,
+                appliedState,
+                state.nextDeadline(),
+                state.draws().nextDueTime(),
+                outageDetector.nextHeartbeat(state, Micros.toInstant(appliedState.stampMicros())),
+                nextHistoryDropAt,
                 state.cluster(),
                 state.customTexts(),
                 state.defaultLanguage(),
@@ -292,7 +296,7 @@ public final class LibraryMachine implements StateMachine {
 
     @Override
     public long appliedIndex() {
-        return published.applied().position().index();
+        return publishedState.appliedState().position().index();
     }
 
     @Override
@@ -302,13 +306,13 @@ public final class LibraryMachine implements StateMachine {
 
     @Override
     public StateReport report() {
-        AppliedState now = published.applied();
+        AppliedState now = publishedState.appliedState();
         return new StateReport(
                 Level.NEWEST.number(),
                 now.level().number(),
                 now.position().index(),
                 upgradeHold().encode(),
-                hashCheckpoints.including(now));
+                hashCheckpoints.hashesWithCurrent(now));
     }
 
     @Override
@@ -318,17 +322,17 @@ public final class LibraryMachine implements StateMachine {
 
     /** Returns the cluster's level as of {@link #appliedIndex}. Thread-safe. */
     public Level level() {
-        return published.applied().level();
+        return publishedState.appliedState().level();
     }
 
     /** Returns the newest upgrade hold that this node has applied or received from other nodes. Thread-safe. */
     public UpgradeHold upgradeHold() {
-        return published.applied().upgradeHold().newer(reportedUpgradeHold.get());
+        return publishedState.appliedState().upgradeHold().newer(reportedUpgradeHold.get());
     }
 
     /** Thread-safe. */
-    public PresenceTracker presence() {
-        return presence;
+    public PresenceTracker presenceTracker() {
+        return presenceTracker;
     }
 
     /** Returns the state in memory. Only for queries on the main loop's thread. */
@@ -338,12 +342,12 @@ public final class LibraryMachine implements StateMachine {
 
     /** Returns the outcome of an earlier request, if its id is still remembered. Only for the main loop's thread. */
     public Optional<Outcome> outcomeOf(UserId user, String requestId) {
-        return deduplicator.answerTo(user, requestId).map(CommandAnswer::outcome);
+        return deduplicator.findAnswer(user, requestId).map(CommandAnswer::outcome);
     }
 
     /** Like {@link #outcomeOf(UserId, String)}, but only if the request had this input hash. */
     public Optional<Outcome> outcomeOf(UserId user, String requestId, String inputHash) {
-        return deduplicator.answerTo(user, requestId, inputHash).map(CommandAnswer::outcome);
+        return deduplicator.findAnswer(user, requestId, inputHash).map(CommandAnswer::outcome);
     }
 
     /**
@@ -352,90 +356,92 @@ public final class LibraryMachine implements StateMachine {
      * decrease after a {@link #reload}. Only for the main loop's thread.
      */
     public long version(String branch) {
-        return versions.of(branch);
+        return branchVersions.versionOf(branch);
     }
 
     /** Returns the highest version of all branches. Only for the main loop's thread. */
     public long version() {
-        return versions.newest();
+        return branchVersions.highestVersion();
     }
 
     /** Only for queries on the main loop's thread. */
     public CalendarChanges calendarChanges() {
-        return calendars;
+        return calendarChanges;
     }
 
     /** Returns the seat catalogue's version, which ignores reservations. Only for the main loop's thread. */
     public long catalogueVersion() {
-        return versions.catalogue();
+        return branchVersions.catalogueVersion();
     }
 
     /**
      * Registers a listener that runs on the main loop's thread whenever there are new events on disk, and after a
      * {@link #reload}. The listener must not block or throw. Thread-safe.
      */
-    public void onStateChanged(Runnable listener) {
-        onStateChanged.add(listener);
+    public void addStateListener(Runnable listener) {
+        stateListeners.add(listener);
     }
 
     /** Returns the state's current time, which is the newest applied time stamp. Thread-safe. */
     public Instant now() {
-        return Micros.toInstant(published.applied().stampMicros());
+        return Micros.toInstant(publishedState.appliedState().stampMicros());
     }
 
     /** Returns when the next {@code Tick} is due. Thread-safe. */
-    public Optional<Instant> nextDue() {
-        return published.nextDue();
+    public Optional<Instant> nextTickAt() {
+        return publishedState.nextDue();
     }
 
     /** Returns when the next {@code ServeDraw} is due. Thread-safe. */
-    public Optional<Instant> nextDraw() {
-        return published.nextDraw();
+    public Optional<Instant> nextDrawAt() {
+        return publishedState.nextDraw();
     }
 
     /** Returns when a {@code Tick} must show that the cluster is up; see {@link OutageDetector}. Thread-safe. */
-    public Optional<Instant> nextHeartbeat() {
-        return published.nextHeartbeat();
+    public Optional<Instant> nextHeartbeatAt() {
+        return publishedState.nextHeartbeat();
     }
 
     /** Returns when the latest outage ended, or the epoch if there has been none. Thread-safe. */
     public Instant outageEnd() {
-        return published.applied().outageEnd();
+        return publishedState.appliedState().outageEnd();
     }
 
     /** Returns when the next {@code DropHistory} is due, or empty if history is kept forever. Thread-safe. */
-    public Optional<Instant> nextDrop() {
-        return published.nextDrop();
+    public Optional<Instant> nextHistoryDropAt() {
+        return publishedState.nextDrop();
     }
 
     /** Returns the cluster's identity, or empty until its first command is applied. Thread-safe. */
     public Optional<Cluster> cluster() {
-        return published.cluster();
+        return publishedState.cluster();
     }
 
     /** Returns {@link LibraryState#customTexts} as of {@link #appliedIndex}. Thread-safe. */
     public List<CustomTexts> customTexts() {
-        return published.customTexts();
+        return publishedState.customTexts();
     }
 
     /** Returns {@link LibraryState#defaultLanguage} as of {@link #appliedIndex}. Thread-safe. */
     public String defaultLanguage() {
-        return published.defaultLanguage();
+        return publishedState.defaultLanguage();
     }
 
     /** Returns the number of queued messages. Thread-safe. */
     public int queuedMessageCount() {
-        return published.queuedMessages();
+        return publishedState.queuedMessageCount();
     }
 
     /** Returns the number of disabled webhooks. Thread-safe. */
     public long disabledWebhookCount() {
-        return published.webhooks().stream().filter(each -> !each.isEnabled()).count();
+        return publishedState.webhooks().stream()
+                .filter(each -> !each.isEnabled())
+                .count();
     }
 
     /** Returns the user's current rights, or empty if this node doesn't know the user yet. Thread-safe. */
     public Optional<Rights> rightsOf(UserId user) {
-        return user.value() <= published.applied().lastIds().user()
+        return user.value() <= publishedState.appliedState().lastIds().user()
                 ? Optional.of(userAccess.rightsOf(user))
                 : Optional.empty();
     }
@@ -446,8 +452,8 @@ public final class LibraryMachine implements StateMachine {
     }
 
     /** Thread-safe. */
-    public AccountTracker accounts() {
-        return accounts;
+    public AccountTracker accountTracker() {
+        return accountTracker;
     }
 
     /** Reads the content of a picture from disk. Thread-safe, but must not be called on the main loop. */
@@ -461,14 +467,14 @@ public final class LibraryMachine implements StateMachine {
     }
 
     /** Reads a past reservation from disk. Thread-safe, but must not be called on the main loop. */
-    public Optional<Reservation> past(ReservationId id) {
+    public Optional<Reservation> readPastReservation(ReservationId id) {
         return records.past(id);
     }
 
     /**
      * Reads up to {@code max} of a user's past reservations, highest number first. Must not be called on the main loop.
      */
-    public List<Reservation> pastOf(UserId user, int max) {
+    public List<Reservation> readPastReservationsOf(UserId user, int max) {
         return records.pastOf(user, max);
     }
 
@@ -492,11 +498,11 @@ public final class LibraryMachine implements StateMachine {
 
     /** Returns the rolling hash of all events applied up to {@link #appliedIndex}. Thread-safe. */
     public long eventsHash() {
-        return published.applied().eventsHash();
+        return publishedState.appliedState().eventsHash();
     }
 
     /** Finds a past reservation for the rules, even if the entry that ended it is not on disk yet. */
-    private Optional<Reservation> findPast(ReservationId id) {
+    private Optional<Reservation> findPastReservation(ReservationId id) {
         return id.value() < state.retention().oldestKept() ? Optional.empty() : pendingWrite.past(id, records);
     }
 }

@@ -38,8 +38,8 @@ final class LoanNotices {
             Step.KEY_LOST);
 
     private final OutboxEntry entry;
-    private final SortedMap<Integer, Changes<Application>> applications = new TreeMap<>();
-    private final SortedMap<Integer, Changes<Loan>> loans = new TreeMap<>();
+    private final SortedMap<Integer, RecordChanges<Application>> applications = new TreeMap<>();
+    private final SortedMap<Integer, RecordChanges<Loan>> loans = new TreeMap<>();
     private final SortedMap<Integer, PersonalNotice> notices = new TreeMap<>();
 
     private LoanNotices(OutboxEntry entry) {
@@ -52,18 +52,18 @@ final class LoanNotices {
      * @param first the record before the entry, or as it was added
      * @param eventIndex the position of the last change among the entry's events
      */
-    private record Changes<R>(R first, R last, List<Cause> causes, int eventIndex) {
+    private record RecordChanges<R>(R first, R last, List<Cause> causes, int eventIndex) {
 
-        static <R> Changes<R> of(Class<R> type, LibraryEvent.Changed changed, int event) {
-            return new Changes<>(
+        static <R> RecordChanges<R> of(Class<R> type, LibraryEvent.Changed changed, int event) {
+            return new RecordChanges<>(
                     type.cast(changed.before().orElse(changed.record())),
                     type.cast(changed.record()),
                     List.of(changed.cause()),
                     event);
         }
 
-        Changes<R> merge(Changes<R> next) {
-            return new Changes<>(
+        RecordChanges<R> merge(RecordChanges<R> next) {
+            return new RecordChanges<>(
                     first,
                     next.last,
                     Stream.concat(causes.stream(), next.causes.stream()).toList(),
@@ -77,39 +77,40 @@ final class LoanNotices {
 
     /** Returns the entry's notices, keyed by the position of their event, from 0. */
     static SortedMap<Integer, PersonalNotice> of(OutboxEntry entry) {
-        var found = new LoanNotices(entry);
+        var collector = new LoanNotices(entry);
         for (int event = 0; event < entry.events().size(); event++) {
             if (entry.events().get(event) instanceof LibraryEvent.Changed changed) {
-                found.collect(changed, event);
+                collector.collect(changed, event);
             }
         }
-        found.applications.values().forEach(found::notifyApplicant);
-        found.loans.values().forEach(found::notifyHolder);
-        return found.notices;
+        collector.applications.values().forEach(collector::notifyApplicant);
+        collector.loans.values().forEach(collector::notifyHolder);
+        return collector.notices;
     }
 
     private void collect(LibraryEvent.Changed changed, int event) {
         if (changed.record() instanceof Application application) {
-            applications.merge(application.number(), Changes.of(Application.class, changed, event), Changes::merge);
+            applications.merge(
+                    application.number(), RecordChanges.of(Application.class, changed, event), RecordChanges::merge);
         } else if (changed.record() instanceof Loan loan) {
-            loans.merge(loan.number(), Changes.of(Loan.class, changed, event), Changes::merge);
+            loans.merge(loan.number(), RecordChanges.of(Loan.class, changed, event), RecordChanges::merge);
         }
     }
 
     /** Creates the applicant's notice. It also covers the application's loan, which gets no notice of its own. */
-    private void notifyApplicant(Changes<Application> changes) {
+    private void notifyApplicant(RecordChanges<Application> changes) {
         Application.Award before = changes.first().award();
         Application after = changes.last();
         applicationStep(changes).ifPresent(step -> {
             Optional<Loan> loan = Optional.ofNullable(
                             loans.remove(Math.max(before.loan(), after.award().loan())))
-                    .map(Changes::last);
+                    .map(RecordChanges::last);
             int place = after.hasPlace() ? after.award().place() : before.place();
             addNotice(changes.eventIndex(), new LoanUpdate(step, Optional.of(after), loan, place));
         });
     }
 
-    private static Optional<Step> applicationStep(Changes<Application> changes) {
+    private static Optional<Step> applicationStep(RecordChanges<Application> changes) {
         return switch (changes.causes().getLast()) {
             case APPLIED,
                     WISHES_CHANGED,
@@ -139,14 +140,14 @@ final class LoanNotices {
         };
     }
 
-    private void notifyHolder(Changes<Loan> changes) {
+    private void notifyHolder(RecordChanges<Loan> changes) {
         Loan loan = changes.last();
         loanStep(changes)
                 .ifPresent(step -> addNotice(
                         changes.eventIndex(), new LoanUpdate(step, Optional.empty(), Optional.of(loan), loan.place())));
     }
 
-    private Optional<Step> loanStep(Changes<Loan> changes) {
+    private Optional<Step> loanStep(RecordChanges<Loan> changes) {
         Loan loan = changes.last();
         Cause cause = changes.causes().getLast();
         return switch (cause) {
@@ -163,7 +164,7 @@ final class LoanNotices {
     }
 
     /** Returns whether the holder ended the loan voluntarily. Staff must give a reason to end a loan forcibly. */
-    private boolean isGivenBack(Changes<Loan> ended) {
+    private boolean isGivenBack(RecordChanges<Loan> ended) {
         return entry.actor().user().equals(ended.last().user())
                 || entry.actor().reason().isBlank()
                 || ended.has(Cause.KEY_RETURNED);

@@ -37,18 +37,21 @@ public final class LogTail {
      */
     public List<Line> upTo(long lastIndex, int count) {
         var lines = new ArrayList<Line>();
-        long next = Math.max(1, lastIndex - count + 1);
-        while (next <= lastIndex) {
-            List<LogEntry> entries = log.read(new LogReadRequest(next, READ_BYTES_MAX));
+        long nextIndex = Math.max(1, lastIndex - count + 1);
+        while (nextIndex <= lastIndex) {
+            List<LogEntry> entries = log.read(new LogReadRequest(nextIndex, READ_BYTES_MAX));
             if (entries.isEmpty() && lines.isEmpty()) {
-                next += 1; // the log may begin later, because old entries are deleted
+                nextIndex += 1; // the log may begin later, because old entries are deleted
                 continue;
             }
             if (entries.isEmpty()) {
                 return lines;
             }
-            entries.stream().limit(lastIndex - next + 1).map(LogTail::describe).forEach(lines::add);
-            next = entries.getLast().index() + 1;
+            entries.stream()
+                    .limit(lastIndex - nextIndex + 1)
+                    .map(LogTail::describe)
+                    .forEach(lines::add);
+            nextIndex = entries.getLast().index() + 1;
         }
         return lines;
     }

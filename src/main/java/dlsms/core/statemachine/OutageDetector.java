@@ -19,18 +19,18 @@ public record OutageDetector(Duration gapMax) {
 
     private static final int TICKS_PER_GAP = 3;
 
-    /** @param previous the time stamp of the entry before the one stamped {@code now} */
-    boolean isOutage(LibraryState state, Instant previous, Instant now) {
-        return now.isAfter(previous.plus(gapMax))
+    /** @param previousStamp the time stamp of the entry before the one stamped {@code now} */
+    boolean isOutage(LibraryState state, Instant previousStamp, Instant now) {
+        return now.isAfter(previousStamp.plus(gapMax))
                 && state.availabilityNeededSince()
                         .filter(since -> now.isAfter(since.plus(gapMax)))
                         .isPresent();
     }
 
     /** Returns when the leader must log a tick to show that the cluster is up, unless another entry comes first. */
-    Optional<Instant> nextHeartbeat(LibraryState state, Instant previous) {
+    Optional<Instant> nextHeartbeat(LibraryState state, Instant previousStamp) {
         return state.availabilityNeededSince()
-                .map(since -> since.isAfter(previous) ? since : previous)
+                .map(since -> since.isAfter(previousStamp) ? since : previousStamp)
                 .map(since -> since.plus(gapMax.dividedBy(TICKS_PER_GAP)));
     }
 }

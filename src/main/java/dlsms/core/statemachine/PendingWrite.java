@@ -36,11 +36,11 @@ import java.util.zip.CRC32C;
 final class PendingWrite {
 
     private final List<StateChange.EntryEvents> events = new ArrayList<>();
-    private final List<Reservation> evicted = new ArrayList<>();
+    private final List<Reservation> evictedReservations = new ArrayList<>();
     private final List<LibraryEvent.MessagesChanged> messages = new ArrayList<>();
-    private final SortedMap<ReservationId, Reservation> past = new TreeMap<>();
-    private final SortedSet<ReservationId> deleted = new TreeSet<>();
-    private final SortedSet<ReservationId> rewritten = new TreeSet<>();
+    private final SortedMap<ReservationId, Reservation> pastReservations = new TreeMap<>();
+    private final SortedSet<ReservationId> deletedIds = new TreeSet<>();
+    private final SortedSet<ReservationId> rewrittenIds = new TreeSet<>();
     private final List<DayTotals> totals = new ArrayList<>();
     private final SortedMap<String, Optional<Picture.Content>> pictures = new TreeMap<>();
     private long eventsHash;
@@ -69,33 +69,33 @@ final class PendingWrite {
         events.add(entry);
         eventsHash = rollHash(eventsHash, entry.encoded());
         for (LibraryEvent event : outboxEvents) {
-            endedReservation(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
+            endedReservation(event).ifPresent(reservation -> pastReservations.put(reservation.id(), reservation));
             if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int next)) {
-                drop(dropped);
+                markDeleted(dropped);
             } else if (event instanceof NameRetentionEvent.NamesDropped dropped) {
-                drop(dropped.records());
+                markDeleted(dropped.records());
             } else if (event instanceof LibraryEvent.Changed changed
                     && changed.after().isEmpty()
                     && changed.record() instanceof Reservation removed) {
-                drop(List.of(removed));
+                markDeleted(List.of(removed));
             }
         }
     }
 
     // Reservations that this batch deletes must not be written to the history.
-    private void drop(List<Reservation> dropped) {
-        dropped.forEach(reservation -> deleted.add(reservation.id()));
-        evicted.removeIf(reservation -> deleted.contains(reservation.id()));
+    private void markDeleted(List<Reservation> dropped) {
+        dropped.forEach(reservation -> deletedIds.add(reservation.id()));
+        evictedReservations.removeIf(reservation -> deletedIds.contains(reservation.id()));
     }
 
     /** Stores the content of an uploaded picture, and deletes the content of pictures that are no longer used. */
-    void addUpload(Picture.Upload upload, Decision decision, Set<String> used) {
+    void addUpload(Picture.Upload upload, Decision decision, Set<String> usedHashes) {
         decision.events().stream()
-                .flatMap(event -> event.changed().flatMap(LibraryEvent.Changed::before).stream())
+                .flatMap(event -> event.recordChange().flatMap(LibraryEvent.Changed::before).stream())
                 .map(before -> pictureOf(before).file())
-                .filter(file -> file.exists() && !used.contains(file.hash()))
+                .filter(file -> file.exists() && !usedHashes.contains(file.hash()))
                 .forEach(file -> pictures.put(file.hash(), Optional.empty()));
-        if (used.contains(upload.file().hash())) {
+        if (usedHashes.contains(upload.file().hash())) {
             pictures.put(upload.file().hash(), Optional.of(upload.content()));
         }
     }
@@ -109,38 +109,49 @@ final class PendingWrite {
 
     /** Records reservations that move from the state to the history. */
     void addEvicted(List<Reservation> reservations) {
-        evicted.addAll(reservations);
-        reservations.forEach(reservation -> past.put(reservation.id(), reservation));
+        evictedReservations.addAll(reservations);
+        reservations.forEach(reservation -> pastReservations.put(reservation.id(), reservation));
     }
 
     /** Removes the room answers from a user's past reservations, whether they are on disk or in this batch. */
     void eraseRoomAnswers(UserId user, LibraryRecords records) {
-        records.pastWithRoomAnswer(user).forEach(stored -> past.putIfAbsent(stored.id(), stored));
-        for (Map.Entry<ReservationId, Reservation> each : past.entrySet()) {
+        records.readPastWithRoomAnswer(user).forEach(stored -> pastReservations.putIfAbsent(stored.id(), stored));
+        for (Map.Entry<ReservationId, Reservation> each : pastReservations.entrySet()) {
             if (each.getValue().user().equals(user) && each.getValue().hasRoomAnswer()) {
                 each.setValue(each.getValue().withoutRoomAnswer());
-                rewritten.add(each.getKey());
+                rewrittenIds.add(each.getKey());
             }
         }
     }
 
     /** Finds a past reservation as if this batch had already been written to disk. */
     Optional<Reservation> past(ReservationId id, LibraryRecords records) {
-        return deleted.contains(id)
+        return deletedIds.contains(id)
                 ? Optional.empty()
-                : Optional.ofNullable(past.get(id)).or(() -> records.past(id));
+                : Optional.ofNullable(pastReservations.get(id)).or(() -> records.past(id));
     }
 
     /** Returns the batch to write to disk. */
     StateChange toStateChange(
-            AppliedState applied,
+            AppliedState appliedState,
             Map<Long, Optional<Instant>> calendarChanges,
             List<RememberedRequest> requests,
-            long requestsKeptFrom) {
-        List<Reservation> toHistory = new ArrayList<>(evicted);
-        rewritten.stream().filter(id -> !deleted.contains(id)).map(past::get).forEach(toHistory::add);
+            long oldestRequestIndex) {
+        List<Reservation> historyRecords = new ArrayList<>(evictedReservations);
+        rewrittenIds.stream()
+                .filter(id -> !deletedIds.contains(id))
+                .map(pastReservations::get)
+                .forEach(historyRecords::add);
         return new StateChange(
-                applied, events, toHistory, messages, totals, pictures, calendarChanges, requests, requestsKeptFrom);
+                appliedState,
+                events,
+                historyRecords,
+                messages,
+                totals,
+                pictures,
+                calendarChanges,
+                requests,
+                oldestRequestIndex);
     }
 
     List<StateChange.EntryEvents> events() {
@@ -154,7 +165,7 @@ final class PendingWrite {
     // Returns the reservation if the event cancels it or marks it as a no-show. Completed reservations are excluded,
     // because they move to the history a day later.
     private static Optional<Reservation> endedReservation(LibraryEvent event) {
-        return event.changed()
+        return event.recordChange()
                 .map(LibraryEvent.Changed::record)
                 .filter(record -> record instanceof Reservation reservation
                         && !reservation.status().occupiesSeat())

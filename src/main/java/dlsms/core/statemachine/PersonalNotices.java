@@ -58,12 +58,12 @@ public final class PersonalNotices {
         return after(index, Optional.of(wantsOwnActions));
     }
 
-    /** @param forMessages empty to return only the notices shown on the website */
-    private Batch after(long index, Optional<Predicate<UserId>> forMessages) {
+    /** @param messageFilter empty to return only the notices shown on the website */
+    private Batch after(long index, Optional<Predicate<UserId>> messageFilter) {
         Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
-            notices.addAll(of(entry, forMessages));
+            notices.addAll(of(entry, messageFilter));
         }
         return new Batch(notices, batch.through(), batch.after() - index);
     }
@@ -71,34 +71,34 @@ public final class PersonalNotices {
     /**
      * Returns the notices of one log entry.
      *
-     * @param forMessages selects the users who want messages about their own actions; empty to return only the notices
-     *     shown on the website
+     * @param messageFilter selects the users who want messages about their own actions; empty to return only the
+     *     notices shown on the website
      */
-    public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> forMessages) {
+    public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> messageFilter) {
         List<PersonalNotice> notices = new ArrayList<>();
         Map<Integer, PersonalNotice> loanNotices = LoanNotices.of(entry);
         Set<WaitlistEntry> withdrawnOffers = immediatelyWithdrawnOffers(entry);
         for (int i = 0; i < entry.events().size(); i++) {
             var id = new NoticeId(entry.position().index(), i + 1);
             LibraryEvent event = entry.events().get(i);
-            notice(entry, event, id, withdrawnOffers)
-                    .or(() -> forMessages.flatMap(wantsOwnActions -> event.changed()
+            toNotice(entry, event, id, withdrawnOffers)
+                    .or(() -> messageFilter.flatMap(wantsOwnActions -> event.recordChange()
                             .flatMap(changed -> offerExpiredNotice(entry, changed, id)
                                     .or(() -> ownActionNotice(entry, changed, id, wantsOwnActions)))))
                     .ifPresent(notices::add);
             Optional.ofNullable(loanNotices.get(i))
-                    .filter(notice -> forMessages.isPresent()
+                    .filter(notice -> messageFilter.isPresent()
                             || notice.loan().orElseThrow().step().isShownOnPages())
                     .ifPresent(notices::add);
         }
-        notices.addAll(RoomNotices.of(entry, forMessages.orElse(user -> false)));
-        if (forMessages.isPresent() && !notices.isEmpty()) {
-            notices.replaceAll(new ReplacedReservations(entry)::addTo);
+        notices.addAll(RoomNotices.of(entry, messageFilter.orElse(user -> false)));
+        if (messageFilter.isPresent() && !notices.isEmpty()) {
+            notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
         }
         return notices;
     }
 
-    private static Optional<PersonalNotice> notice(
+    private static Optional<PersonalNotice> toNotice(
             OutboxEntry entry, LibraryEvent event, NoticeId id, Set<WaitlistEntry> withdrawnOffers) {
         return switch (event) {
             case LibraryEvent.WaiterNotified notified ->
@@ -107,14 +107,15 @@ public final class PersonalNotices {
                         : Optional.of(seatFreeNotice(entry, notified, id));
             case LibraryEvent.Changed changed
             when changed.record() instanceof Reservation reservation ->
-                kind(changed, reservation, !entry.actor().user().equals(reservation.user()))
+                reservationNoticeKind(
+                                changed, reservation, !entry.actor().user().equals(reservation.user()))
                         .map(kind -> reservationNotice(
                                 entry,
                                 reservation,
                                 followsDrawWin(entry, id) ? PersonalNotice.Kind.DRAW_WON : kind,
                                 id));
             case LibraryEvent.Changed changed
-            when changed.record() instanceof DrawEntry drawn -> drawNotice(entry, changed.cause(), drawn, id);
+            when changed.record() instanceof DrawEntry drawEntry -> drawNotice(entry, changed.cause(), drawEntry, id);
             case LibraryEvent.Changed changed
             when changed.cause() == Cause.NO_SHOW_COUNTED -> suspensionNotice(entry, changed, id);
             case LibraryEvent.Changed changed
@@ -151,22 +152,23 @@ public final class PersonalNotices {
                 && previous.cause() == Cause.DRAW_WON;
     }
 
-    private static Optional<PersonalNotice> drawNotice(OutboxEntry entry, Cause cause, DrawEntry drawn, NoticeId id) {
+    private static Optional<PersonalNotice> drawNotice(
+            OutboxEntry entry, Cause cause, DrawEntry drawEntry, NoticeId id) {
         return switch (cause) {
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED, DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON ->
                 Optional.of(new PersonalNotice(
                         id,
-                        drawn.user(),
+                        drawEntry.user(),
                         PersonalNotice.Kind.valueOf(cause.name()),
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawn, id) : Optional.empty(),
+                        cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawEntry, id) : Optional.empty(),
                         Optional.empty(),
                         cause == Cause.DRAW_STOPPED ? "" : entry.actor().reason(),
-                        Optional.of(drawn.criteria().slot()),
+                        Optional.of(drawEntry.criteria().slot()),
                         Optional.empty(),
-                        drawn.area().branch(),
+                        drawEntry.area().branch(),
                         Optional.empty()));
             default -> Optional.empty();
         };
@@ -177,7 +179,7 @@ public final class PersonalNotices {
         return entry.events().stream()
                 .skip(id.number())
                 .limit(1)
-                .flatMap(event -> event.changed().flatMap(LibraryEvent.Changed::after).stream())
+                .flatMap(event -> event.recordChange().flatMap(LibraryEvent.Changed::after).stream())
                 .filter(next -> next instanceof DrawEntry && next.number() == skipped.number())
                 .map(next -> ((DrawEntry) next).criteria().slot().start())
                 .findFirst();
@@ -201,7 +203,7 @@ public final class PersonalNotices {
     /** Returns the notice that a lent seat is closed. Relies on the seat's event preceding the events of its loans. */
     private static Optional<PersonalNotice> lentSeatClosedNotice(OutboxEntry entry, Loan loan, NoticeId id) {
         return entry.events().subList(0, id.number()).reversed().stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == Cause.SEAT_CHANGED)
                 .findFirst()
                 .map(changed -> {
@@ -223,7 +225,7 @@ public final class PersonalNotices {
 
     private static PersonalNotice reservationNotice(
             OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
-        boolean endedByTime = switch (kind) {
+        boolean isEndedByDeadline = switch (kind) {
             case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED -> true;
             default -> false;
         };
@@ -236,7 +238,7 @@ public final class PersonalNotices {
                 Optional.of(reservation.seat()),
                 Optional.empty(),
                 Optional.empty(),
-                endedByTime ? "" : entry.actor().reason(),
+                isEndedByDeadline ? "" : entry.actor().reason(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -262,14 +264,16 @@ public final class PersonalNotices {
             }
             default -> Optional.empty();
         };
-        return kind.map(found -> new PersonalNotice(
+        return kind.map(noticeKind -> new PersonalNotice(
                 id,
                 after.id(),
-                found,
+                noticeKind,
                 entry.stamp(),
                 Optional.empty(),
                 Optional.empty(),
-                found == PersonalNotice.Kind.ACCOUNT_ENDS ? after.lifecycle().expiresAt() : Optional.empty(),
+                noticeKind == PersonalNotice.Kind.ACCOUNT_ENDS
+                        ? after.lifecycle().expiresAt()
+                        : Optional.empty(),
                 Optional.empty(),
                 entry.actor().reason(),
                 Optional.empty(),
@@ -287,8 +291,8 @@ public final class PersonalNotices {
                                 && after.penalties(each.place()).pausedUntil().isEmpty());
     }
 
-    private static Optional<PersonalNotice.Kind> kind(
-            LibraryEvent.Changed changed, Reservation reservation, boolean byOthers) {
+    private static Optional<PersonalNotice.Kind> reservationNoticeKind(
+            LibraryEvent.Changed changed, Reservation reservation, boolean isByOtherUser) {
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
@@ -297,26 +301,30 @@ public final class PersonalNotices {
             case NO_SHOW_WITHDRAWN ->
                 reservation.isContinued() ? Optional.empty() : Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN);
             case UNDONE ->
-                byOthers && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
+                isByOtherUser && changed.before().isEmpty()
+                        ? Optional.of(PersonalNotice.Kind.RESERVED)
+                        : Optional.empty();
             case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
                 Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
             case GUEST_CONFIRMED ->
                 RoomNotices.isLastConfirmation(changed)
                         ? Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED)
                         : Optional.empty();
-            case RESERVED -> byOthers ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
+            case RESERVED -> isByOtherUser ? Optional.of(PersonalNotice.Kind.RESERVED) : Optional.empty();
             case PARTY_CHANGED ->
-                byOthers && changesPendingState(changed) ? Optional.of(PersonalNotice.Kind.CHANGED) : Optional.empty();
-            case CANCELLED -> byOthers ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
+                isByOtherUser && changesPendingState(changed)
+                        ? Optional.of(PersonalNotice.Kind.CHANGED)
+                        : Optional.empty();
+            case CANCELLED -> isByOtherUser ? Optional.of(PersonalNotice.Kind.CANCELLED) : Optional.empty();
             case EXTENDED, SHORTENED, ENDED -> {
                 PersonalNotice.Kind kind = reservation.status().occupiesSeat()
                         ? PersonalNotice.Kind.CHANGED
                         : PersonalNotice.Kind.CANCELLED;
-                yield byOthers ? Optional.of(kind) : Optional.empty();
+                yield isByOtherUser ? Optional.of(kind) : Optional.empty();
             }
             // A move produces two events. Use the new reservation's event, which has the new seat.
             case MOVED ->
-                byOthers && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.MOVED) : Optional.empty();
+                isByOtherUser && changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.MOVED) : Optional.empty();
             default -> Optional.empty();
         };
     }
@@ -394,7 +402,7 @@ public final class PersonalNotices {
         var after = (WaitlistEntry) changed.record();
         boolean losesOffer =
                 before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
-        if (!losesOffer || endsWait(entry, after)) {
+        if (!losesOffer || marksUnsatisfiable(entry, after)) {
             return Optional.empty();
         }
         return before.offer()
@@ -415,24 +423,24 @@ public final class PersonalNotices {
     /**
      * Returns whether the same log entry also marks the waitlist entry as unsatisfiable, which produces its own notice.
      */
-    private static boolean endsWait(OutboxEntry entry, WaitlistEntry waiting) {
+    private static boolean marksUnsatisfiable(OutboxEntry entry, WaitlistEntry waiting) {
         return entry.events().stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .anyMatch(changed -> changed.cause() == Cause.WAIT_HOPELESS
                         && changed.record().number() == waiting.number());
     }
 
     /** Returns the offers that one log entry both makes and withdraws. Their users need not be notified. */
     private static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
-        Set<WaitlistEntry> made = new LinkedHashSet<>();
+        Set<WaitlistEntry> newOffers = new LinkedHashSet<>();
         Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.WaiterNotified notified) {
-                made.add(notified.entry());
+                newOffers.add(notified.entry());
             } else if (event instanceof LibraryEvent.Changed changed
                     && changed.cause() == Cause.OFFER_WITHDRAWN
                     && changed.before().orElseThrow() instanceof WaitlistEntry offered
-                    && made.contains(offered)) {
+                    && newOffers.contains(offered)) {
                 withdrawn.add(offered);
             }
         }

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 public final class PresenceTracker {
 
     private final Map<Scope, Instant> screenLastSeen = new ConcurrentHashMap<>();
-    private volatile boolean isNeeded;
-    private volatile long suspendedAreas;
+    private volatile boolean isProofRuleSet;
+    private volatile long offlineAreaCount;
 
     PresenceTracker() {}
 
@@ -36,22 +36,22 @@ public final class PresenceTracker {
     }
 
     void load(LibraryState state) {
-        isNeeded = state.rules().isSet(BookingRule.PRESENCE);
-        suspendedAreas = state.places().areasWithScreensOffline().size();
+        isProofRuleSet = state.rules().isSet(BookingRule.PRESENCE);
+        offlineAreaCount = state.places().areasWithScreensOffline().size();
     }
 
     /** Returns whether the presence rule is set in any scope. */
-    public boolean isNeeded() {
-        return isNeeded;
+    public boolean isProofRuleSet() {
+        return isProofRuleSet;
     }
 
     /** Returns the number of areas that need no code because their screens are offline. */
-    public long suspendedAreas() {
-        return suspendedAreas;
+    public long offlineAreaCount() {
+        return offlineAreaCount;
     }
 
     /** Returns when a screen for the area, or for its whole branch, last fetched a code. */
-    public Optional<Instant> lastSeen(Scope place) {
+    public Optional<Instant> screenLastSeen(Scope place) {
         return Stream.of(place, new Scope(place.branch(), ""))
                 .map(screenLastSeen::get)
                 .filter(Objects::nonNull)

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The part of the state that other threads may read, as of the last applied entry. */
 record PublishedState(
-        AppliedState applied,
+        AppliedState appliedState,
         Optional<Instant> nextDue,
         Optional<Instant> nextDraw,
         Optional<Instant> nextHeartbeat,
@@ -18,5 +18,5 @@ record PublishedState(
         Optional<Cluster> cluster,
         List<CustomTexts> customTexts,
         String defaultLanguage,
-        int queuedMessages,
+        int queuedMessageCount,
         List<Webhook> webhooks) {}

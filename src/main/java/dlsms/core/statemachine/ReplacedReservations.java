@@ -14,21 +14,21 @@ import java.util.Map;
  */
 final class ReplacedReservations {
 
-    private final Map<ReservationId, ReservationId> bySuccessor = new HashMap<>();
+    private final Map<ReservationId, ReservationId> oldIdByNewId = new HashMap<>();
 
     ReplacedReservations(OutboxEntry entry) {
         Map<ReservationId, ReservationId> latestByOrigin = new HashMap<>();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Reservation reservation) {
-                ReservationId previous = latestByOrigin.put(reservation.stayId(), reservation.id());
-                if (previous != null && changed.before().isEmpty()) {
-                    bySuccessor.put(reservation.id(), previous);
+                ReservationId previousId = latestByOrigin.put(reservation.stayId(), reservation.id());
+                if (previousId != null && changed.before().isEmpty()) {
+                    oldIdByNewId.put(reservation.id(), previousId);
                 }
             }
         }
     }
 
-    PersonalNotice addTo(PersonalNotice notice) {
-        return notice.replacing(notice.reservation().map(Reservation::id).map(bySuccessor::get));
+    PersonalNotice addReplacedId(PersonalNotice notice) {
+        return notice.withReplaced(notice.reservation().map(Reservation::id).map(oldIdByNewId::get));
     }
 }

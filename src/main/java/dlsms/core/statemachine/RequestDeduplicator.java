@@ -37,21 +37,21 @@ final class RequestDeduplicator {
     private static final int COMMAND_HASH_BYTES = 16;
 
     private final LibraryRecords records;
-    private final int max;
+    private final int requestIdsMax;
     private final RequestTable table = new RequestTable();
     private final MessageDigest sha256 = Sha256.digest();
 
     // The requests that have been applied but not yet written to disk, by log index.
-    private final SortedMap<Long, RememberedRequest> unwritten = new TreeMap<>();
+    private final SortedMap<Long, RememberedRequest> unwrittenRequests = new TreeMap<>();
 
-    RequestDeduplicator(LibraryRecords records, int max) {
+    RequestDeduplicator(LibraryRecords records, int requestIdsMax) {
         this.records = records;
-        this.max = max;
+        this.requestIdsMax = requestIdsMax;
     }
 
     /** Records that the state's time was set back. Existing requests' time stamps are capped at the new time. */
-    void onTimeSetBack(LatestTimeReset setBack) {
-        table.onTimeSetBack(setBack);
+    void onTimeSetBack(LatestTimeReset timeReset) {
+        table.onTimeSetBack(timeReset);
     }
 
     /** Loads the remembered requests from disk, except those that have expired by {@code nowMicros}. */
@@ -69,22 +69,22 @@ final class RequestDeduplicator {
     CommandAnswer applyOnce(
             Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<CommandAnswer> apply) {
         table.expire(stampMicros, RETENTION_SECONDS);
-        int actor = request.actor().user().value();
-        int hash = hash(actor, request.requestId());
+        int actorId = request.actor().user().value();
+        int hash = hash(actorId, request.requestId());
         byte[] commandHash = commandHash(encoded, request);
-        Optional<RememberedRequest> first = find(hash, actor, request.requestId());
-        if (first.isPresent()) {
-            RememberedRequest before = first.get();
-            return hasCommand(before, commandHash) || hasInput(before, request.inputHash())
-                    ? CommandAnswer.decode(before.answer())
+        Optional<RememberedRequest> firstAttempt = find(hash, actorId, request.requestId());
+        if (firstAttempt.isPresent()) {
+            RememberedRequest original = firstAttempt.get();
+            return matchesCommandHash(original, commandHash) || matchesInputHash(original, request.inputHash())
+                    ? CommandAnswer.decode(original.answer())
                     : new CommandAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
         }
-        if (table.size() >= max) {
-            return new CommandAnswer(Refusal.limitReached("requestIdsMax", max), position);
+        if (table.size() >= requestIdsMax) {
+            return new CommandAnswer(Refusal.limitReached("requestIdsMax", requestIdsMax), position);
         }
         CommandAnswer answer = apply.get();
         var user = request.actor().user();
-        unwritten.put(
+        unwrittenRequests.put(
                 position.index(),
                 new RememberedRequest(
                         user, request.requestId(), hash, commandHash, answer.encoded(), position, stampMicros));
@@ -103,53 +103,53 @@ final class RequestDeduplicator {
     }
 
     /** Returns the stored answer for this user and request id, if it has not expired. */
-    Optional<CommandAnswer> answerTo(UserId user, String requestId) {
+    Optional<CommandAnswer> findAnswer(UserId user, String requestId) {
         return find(hash(user.value(), requestId), user.value(), requestId)
                 .map(request -> CommandAnswer.decode(request.answer()));
     }
 
-    /** Like {@link #answerTo(UserId, String)}, but only if the request had this input hash. */
-    Optional<CommandAnswer> answerTo(UserId user, String requestId, String inputHash) {
+    /** Like {@link #findAnswer(UserId, String)}, but only if the request had this input hash. */
+    Optional<CommandAnswer> findAnswer(UserId user, String requestId, String inputHash) {
         return find(hash(user.value(), requestId), user.value(), requestId)
-                .filter(request -> hasInput(request, inputHash))
+                .filter(request -> matchesInputHash(request, inputHash))
                 .map(request -> CommandAnswer.decode(request.answer()));
     }
 
-    private static boolean hasCommand(RememberedRequest request, byte[] commandHash) {
+    private static boolean matchesCommandHash(RememberedRequest request, byte[] commandHash) {
         return Arrays.equals(request.commandHash(), 0, COMMAND_HASH_BYTES, commandHash, 0, COMMAND_HASH_BYTES);
     }
 
-    private static boolean hasInput(RememberedRequest request, String inputHash) {
-        byte[] stored = request.commandHash();
+    private static boolean matchesInputHash(RememberedRequest request, String inputHash) {
+        byte[] storedHash = request.commandHash();
         return !inputHash.isEmpty()
-                && inputHash.equals(HexFormat.of().formatHex(stored, COMMAND_HASH_BYTES, stored.length));
+                && inputHash.equals(HexFormat.of().formatHex(storedHash, COMMAND_HASH_BYTES, storedHash.length));
     }
 
-    private Optional<RememberedRequest> find(int hash, int actor, String requestId) {
-        OptionalLong found = table.find(hash, index -> matches(requestAt(index), actor, requestId));
-        return found.isPresent() ? Optional.of(requestAt(found.getAsLong())) : Optional.empty();
+    private Optional<RememberedRequest> find(int hash, int actorId, String requestId) {
+        OptionalLong logIndex = table.find(hash, index -> matches(requestAt(index), actorId, requestId));
+        return logIndex.isPresent() ? Optional.of(requestAt(logIndex.getAsLong())) : Optional.empty();
     }
 
-    private static boolean matches(RememberedRequest request, int actor, String requestId) {
-        return request.actor().value() == actor && request.requestId().equals(requestId);
+    private static boolean matches(RememberedRequest request, int actorId, String requestId) {
+        return request.actor().value() == actorId && request.requestId().equals(requestId);
     }
 
     private RememberedRequest requestAt(long index) {
-        RememberedRequest request = unwritten.get(index);
+        RememberedRequest request = unwrittenRequests.get(index);
         return request != null
                 ? request
-                : records.request(index)
+                : records.readRequest(index)
                         .orElseThrow(() -> new IllegalStateException("request of entry " + index + " is not on disk"));
     }
 
     /** Returns the requests that have not been written to disk yet. */
-    List<RememberedRequest> unwritten() {
-        return List.copyOf(unwritten.values());
+    List<RememberedRequest> unwrittenRequests() {
+        return List.copyOf(unwrittenRequests.values());
     }
 
-    /** Marks the requests returned by {@link #unwritten} as written to disk. */
+    /** Marks the requests returned by {@link #unwrittenRequests} as written to disk. */
     void markWritten() {
-        unwritten.clear();
+        unwrittenRequests.clear();
     }
 
     /** Returns the index of the oldest remembered request, or {@code fallback} if there is none. */
@@ -158,8 +158,8 @@ final class RequestDeduplicator {
     }
 
     // Uses SHA-256 so that callers cannot choose colliding ids, which would make every lookup slow.
-    private int hash(int actor, String requestId) {
-        sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(actor).array());
+    private int hash(int actorId, String requestId) {
+        sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(actorId).array());
         return ByteBuffer.wrap(sha256.digest(requestId.getBytes(StandardCharsets.UTF_8)))
                 .getInt();
     }

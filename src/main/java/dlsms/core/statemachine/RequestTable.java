@@ -20,12 +20,12 @@ final class RequestTable {
 
     // The queue, as three ring buffers whose size is a power of two. Only the low 32 bits of a log index are stored.
     private int[] hashes = new int[SLOTS_MIN];
-    private int[] indexes = new int[SLOTS_MIN];
-    private int[] seconds = new int[SLOTS_MIN];
+    private int[] logIndexes = new int[SLOTS_MIN];
+    private int[] stampSeconds = new int[SLOTS_MIN];
     private int head;
     private int size;
     private long newestIndex;
-    private LatestTimeReset setBack = LatestTimeReset.NEVER;
+    private LatestTimeReset latestTimeReset = LatestTimeReset.NEVER;
 
     // The hash table, with linear probing and twice the ring's size. Each element is a ring slot plus 1, or 0 if empty.
     private int[] buckets = new int[2 * SLOTS_MIN];
@@ -36,12 +36,12 @@ final class RequestTable {
 
     /** Returns the log index of the oldest request, or empty if the table is empty. */
     OptionalLong oldestIndex() {
-        return size == 0 ? OptionalLong.empty() : OptionalLong.of(index(head));
+        return size == 0 ? OptionalLong.empty() : OptionalLong.of(logIndexAt(head));
     }
 
     /** Caps existing requests' time stamps at the new time, so that they are not retained for too long. */
-    void onTimeSetBack(LatestTimeReset newest) {
-        setBack = newest;
+    void onTimeSetBack(LatestTimeReset timeReset) {
+        latestTimeReset = timeReset;
     }
 
     /** Adds a request. Indexes must increase, and stamps must not decrease except after {@link #onTimeSetBack}. */
@@ -51,8 +51,8 @@ final class RequestTable {
         }
         int slot = (head + size) & (hashes.length - 1);
         hashes[slot] = hash;
-        indexes[slot] = (int) index;
-        seconds[slot] = (int) second(stampMicros);
+        logIndexes[slot] = (int) index;
+        stampSeconds[slot] = (int) toSeconds(stampMicros);
         size += 1;
         newestIndex = index;
         addToTable(slot);
@@ -60,10 +60,10 @@ final class RequestTable {
 
     /** Returns the log index of the request that has this hash and whose index satisfies {@code matches}. */
     OptionalLong find(int hash, LongPredicate matches) {
-        for (int bucket = homeBucket(hash); buckets[bucket] != 0; bucket = next(bucket)) {
+        for (int bucket = homeBucket(hash); buckets[bucket] != 0; bucket = nextBucket(bucket)) {
             int slot = buckets[bucket] - 1;
-            if (hashes[slot] == hash && matches.test(index(slot))) {
-                return OptionalLong.of(index(slot));
+            if (hashes[slot] == hash && matches.test(logIndexAt(slot))) {
+                return OptionalLong.of(logIndexAt(slot));
             }
         }
         return OptionalLong.empty();
@@ -74,31 +74,33 @@ final class RequestTable {
      * seconds.
      */
     void expire(long nowMicros, long retentionSeconds) {
-        while (size > 0 && second(nowMicros) - headSecond() >= retentionSeconds) {
+        while (size > 0 && toSeconds(nowMicros) - oldestStampSeconds() >= retentionSeconds) {
             removeFromTable(head);
             head = (head + 1) & (hashes.length - 1);
             size -= 1;
         }
     }
 
-    private long headSecond() {
-        long second = Integer.toUnsignedLong(seconds[head]);
-        return index(head) <= setBack.index() ? Math.min(second, second(setBack.stampMicros())) : second;
+    private long oldestStampSeconds() {
+        long second = Integer.toUnsignedLong(stampSeconds[head]);
+        return logIndexAt(head) <= latestTimeReset.index()
+                ? Math.min(second, toSeconds(latestTimeReset.stampMicros()))
+                : second;
     }
 
-    private static long second(long micros) {
+    private static long toSeconds(long micros) {
         return Math.clamp(Math.floorDiv(micros, 1_000_000L), 0, UNSIGNED_INT_MAX);
     }
 
     // Restores a full log index from its low 32 bits, as every entry is within 2^32 entries of the newest.
-    private long index(int slot) {
-        return newestIndex - Integer.toUnsignedLong((int) newestIndex - indexes[slot]);
+    private long logIndexAt(int slot) {
+        return newestIndex - Integer.toUnsignedLong((int) newestIndex - logIndexes[slot]);
     }
 
     private void addToTable(int slot) {
         int bucket = homeBucket(hashes[slot]);
         while (buckets[bucket] != 0) {
-            bucket = next(bucket);
+            bucket = nextBucket(bucket);
         }
         buckets[bucket] = slot + 1;
     }
@@ -106,10 +108,10 @@ final class RequestTable {
     private void removeFromTable(int slot) {
         int hole = homeBucket(hashes[slot]);
         while (buckets[hole] != slot + 1) {
-            hole = next(hole);
+            hole = nextBucket(hole);
         }
         // Backward-shift deletion: move each following element into the hole if its probe sequence passes the hole.
-        for (int bucket = next(hole); buckets[bucket] != 0; bucket = next(bucket)) {
+        for (int bucket = nextBucket(hole); buckets[bucket] != 0; bucket = nextBucket(bucket)) {
             int distanceFromHome = (bucket - homeBucket(hashes[buckets[bucket] - 1])) & (buckets.length - 1);
             int distanceFromHole = (bucket - hole) & (buckets.length - 1);
             if (distanceFromHome >= distanceFromHole) {
@@ -124,14 +126,14 @@ final class RequestTable {
         return hash & (buckets.length - 1);
     }
 
-    private int next(int bucket) {
+    private int nextBucket(int bucket) {
         return (bucket + 1) & (buckets.length - 1);
     }
 
     private void grow() {
         hashes = growRing(hashes);
-        indexes = growRing(indexes);
-        seconds = growRing(seconds);
+        logIndexes = growRing(logIndexes);
+        stampSeconds = growRing(stampSeconds);
         head = 0;
         buckets = new int[2 * hashes.length];
         for (int slot = 0; slot < size; slot++) {
@@ -140,8 +142,8 @@ final class RequestTable {
     }
 
     private int[] growRing(int[] ring) {
-        int[] larger = Arrays.copyOfRange(ring, head, head + 2 * ring.length);
-        System.arraycopy(ring, 0, larger, ring.length - head, head);
-        return larger;
+        int[] newRing = Arrays.copyOfRange(ring, head, head + 2 * ring.length);
+        System.arraycopy(ring, 0, newRing, ring.length - head, head);
+        return newRing;
     }
 }

@@ -30,20 +30,20 @@ final class RoomNotices {
 
     /** @param wantsOwnActions selects the guests who want messages about their own answers */
     static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> wantsOwnActions) {
-        List<LibraryEvent.Changed> rooms = new ArrayList<>();
+        List<LibraryEvent.Changed> roomChanges = new ArrayList<>();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.Changed changed && concernsParty(changed)) {
-                rooms.add(changed);
+                roomChanges.add(changed);
             }
         }
         // This order keeps the ids stable. Notices that older releases also create come first, and notices that depend
         // on user preferences come last.
-        var derived = new RoomNotices(entry);
-        rooms.forEach(derived::addInvitations);
-        rooms.forEach(derived::addChanges);
-        rooms.forEach(derived::addApprovalRequest);
-        rooms.forEach(changed -> derived.addOwnAnswer(changed, wantsOwnActions));
-        return derived.notices;
+        var collector = new RoomNotices(entry);
+        roomChanges.forEach(collector::addInvitations);
+        roomChanges.forEach(collector::addChanges);
+        roomChanges.forEach(collector::addApprovalRequest);
+        roomChanges.forEach(changed -> collector.addOwnAnswer(changed, wantsOwnActions));
+        return collector.notices;
     }
 
     private static boolean concernsParty(LibraryEvent.Changed changed) {
@@ -53,20 +53,21 @@ final class RoomNotices {
 
     private void addInvitations(LibraryEvent.Changed changed) {
         var after = (Reservation) changed.record();
-        List<UserId> now = expectedGuests(after);
+        List<UserId> currentGuests = expectedGuests(after);
         switch (changed.cause()) {
-            case RESERVED -> invite(isFirstOfSeries(after) ? now : List.of(), after);
+            case RESERVED -> invite(isFirstOfSeries(after) ? currentGuests : List.of(), after);
             case MOVED, UNDONE -> {
                 if (changed.before().isEmpty()) {
-                    add(now, Kind.MEETING_MOVED, after);
+                    addNotices(currentGuests, Kind.MEETING_MOVED, after);
                 }
             }
-            case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> add(now, Kind.MEETING_CANCELLED, after);
+            case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED ->
+                addNotices(currentGuests, Kind.MEETING_CANCELLED, after);
             case PARTY_CHANGED -> {
                 var old = (Reservation) changed.before().orElseThrow();
                 List<UserId> before = expectedGuests(old);
-                invite(without(now, before), after);
-                add(without(before, now), Kind.MEETING_CANCELLED, after);
+                invite(without(currentGuests, before), after);
+                addNotices(without(before, currentGuests), Kind.MEETING_CANCELLED, after);
                 // A guest whom the host now names by another identifier has to confirm again.
                 invite(
                         old.party().confirmedGuests().stream()
@@ -83,15 +84,15 @@ final class RoomNotices {
     }
 
     private void invite(List<UserId> guests, Reservation room) {
-        String host = isByHost(room) ? entry.actor().name() : "";
-        guests.forEach(guest -> notices.add(newNotice(guest, Kind.INVITED, room).withReason(host)));
+        String hostName = isByHost(room) ? entry.actor().name() : "";
+        guests.forEach(guest -> notices.add(newNotice(guest, Kind.INVITED, room).withReason(hostName)));
     }
 
     private void addChanges(LibraryEvent.Changed changed) {
         var after = (Reservation) changed.record();
         switch (changed.cause()) {
             case RESERVED, MOVED, UNDONE, CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED -> {}
-            case GIVEN_AGAIN, TIME_ZONE_CHANGED -> add(expectedGuests(after), Kind.MEETING_CHANGED, after);
+            case GIVEN_AGAIN, TIME_ZONE_CHANGED -> addNotices(expectedGuests(after), Kind.MEETING_CHANGED, after);
             default ->
                 changed.before()
                         .map(Reservation.class::cast)
@@ -102,13 +103,13 @@ final class RoomNotices {
 
     private void addChanges(Reservation before, Reservation after) {
         if (!after.status().occupiesSeat()) {
-            add(expectedGuests(after), Kind.MEETING_CANCELLED, after);
+            addNotices(expectedGuests(after), Kind.MEETING_CANCELLED, after);
         } else if (!after.slot().equals(before.slot())) {
             boolean isCheckOut = !after.status().isOpen() && isByHost(after);
-            add(isCheckOut ? List.of() : expectedGuests(after), Kind.MEETING_CHANGED, after);
+            addNotices(isCheckOut ? List.of() : expectedGuests(after), Kind.MEETING_CHANGED, after);
         } else if (after.status() == Reservation.Status.CONFIRMED
                 && !hasSamePendingSteps(before.party(), after.party())) {
-            add(
+            addNotices(
                     without(
                             after.party().confirmedGuests(),
                             List.of(entry.actor().user())),
@@ -124,13 +125,13 @@ final class RoomNotices {
 
     private void addApprovalRequest(LibraryEvent.Changed changed) {
         var room = (Reservation) changed.record();
-        if (changed.before().isEmpty() && room.awaitsApproval() && !isRequested(room)) {
+        if (changed.before().isEmpty() && room.awaitsApproval() && !hasApprovalRequest(room)) {
             notices.add(newNotice(Actor.SYSTEM.user(), Kind.APPROVAL_REQUESTED, room));
         }
     }
 
     /** A series needs one request per room, because its rooms may be in different branches. */
-    private boolean isRequested(Reservation room) {
+    private boolean hasApprovalRequest(Reservation room) {
         return notices.stream()
                 .filter(PersonalNotice::isForStaff)
                 .map(notice -> notice.reservation().orElseThrow())
@@ -142,14 +143,16 @@ final class RoomNotices {
             return;
         }
         var after = (Reservation) changed.record();
-        List<UserId> now = after.party().confirmedGuests();
+        List<UserId> currentGuests = after.party().confirmedGuests();
         List<UserId> before =
                 ((Reservation) changed.before().orElseThrow()).party().confirmedGuests();
-        add(without(now, before).stream().filter(wantsOwnActions).toList(), Kind.OWN_ACCEPTED, after);
-        add(without(before, now).stream().filter(wantsOwnActions).toList(), Kind.OWN_DECLINED, after);
+        addNotices(
+                without(currentGuests, before).stream().filter(wantsOwnActions).toList(), Kind.OWN_ACCEPTED, after);
+        addNotices(
+                without(before, currentGuests).stream().filter(wantsOwnActions).toList(), Kind.OWN_DECLINED, after);
     }
 
-    private void add(List<UserId> users, Kind kind, Reservation room) {
+    private void addNotices(List<UserId> users, Kind kind, Reservation room) {
         users.forEach(user -> notices.add(newNotice(user, kind, room)));
     }
 
@@ -174,11 +177,11 @@ final class RoomNotices {
     }
 
     /** Returns whether a guest's confirmation was the last one that the reservation needed. */
-    static boolean isLastConfirmation(LibraryEvent.Changed confirmed) {
-        return ((Reservation) confirmed.before().orElseThrow())
+    static boolean isLastConfirmation(LibraryEvent.Changed confirmation) {
+        return ((Reservation) confirmation.before().orElseThrow())
                         .party()
                         .confirmBy()
                         .isPresent()
-                && ((Reservation) confirmed.record()).party().confirmBy().isEmpty();
+                && ((Reservation) confirmation.record()).party().confirmBy().isEmpty();
     }
 }

@@ -29,53 +29,53 @@ public final class UserAccessCache {
     /** The rights of all users who have any, by user number. Copy-on-write, because changes are rare. */
     private volatile Map<Integer, Rights> rightsByUser = Map.of();
 
-    private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
+    private volatile Map<Integer, Instant> signOutTimesByUser = new ConcurrentHashMap<>();
     private volatile Map<Integer, EndedSessions> endedSessions = new ConcurrentHashMap<>();
 
-    private volatile Map<Integer, RevokedSessions> revoked = new ConcurrentHashMap<>();
+    private volatile Map<Integer, RevokedSessions> revokedSessions = new ConcurrentHashMap<>();
 
-    private volatile Set<Integer> blockedOrErased = ConcurrentHashMap.newKeySet();
+    private volatile Set<Integer> blockedOrErasedUsers = ConcurrentHashMap.newKeySet();
 
     /** The privileged users who sign in with a password. */
     private volatile Set<Integer> staffWithPassword = Set.of();
 
     private volatile Set<Integer> ownActionSubscribers = Set.of();
 
-    private volatile Set<Integer> staff = Set.of();
+    private volatile Set<Integer> staffUserNumbers = Set.of();
 
     UserAccessCache() {}
 
     void load(Collection<User> users) {
-        var known = new HashMap<Integer, Rights>();
+        var loadedRights = new HashMap<Integer, Rights>();
         var signOutTimes = new ConcurrentHashMap<Integer, Instant>();
         var ended = new ConcurrentHashMap<Integer, EndedSessions>();
-        var revokedNow = new ConcurrentHashMap<Integer, RevokedSessions>();
+        var loadedRevocations = new ConcurrentHashMap<Integer, RevokedSessions>();
         for (User user : users) {
             if (!user.rights().isNone()) {
-                known.put(user.number(), user.rights());
+                loadedRights.put(user.number(), user.rights());
             }
             user.details().signedOutTime().ifPresent(moment -> signOutTimes.put(user.number(), moment));
             ended.compute(user.number(), (_, _) -> endedOrNull(user));
-            revokedNow.compute(user.number(), (_, _) -> revokedOrNull(user));
+            loadedRevocations.compute(user.number(), (_, _) -> revokedOrNull(user));
         }
-        rightsByUser = known;
-        signedOut = signOutTimes;
+        rightsByUser = loadedRights;
+        signOutTimesByUser = signOutTimes;
         endedSessions = ended;
-        revoked = revokedNow;
-        blockedOrErased = users.stream()
+        revokedSessions = loadedRevocations;
+        blockedOrErasedUsers = users.stream()
                 .filter(UserAccessCache::isBlockedOrErased)
                 .map(User::number)
                 .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
-        staffWithPassword = numbers(users, User::isStaffWithPassword);
-        ownActionSubscribers = numbers(users, UserAccessCache::wantsOwnActions);
-        staff = numbers(users, UserAccessCache::isStaffPerson);
+        staffWithPassword = userNumbersMatching(users, User::isStaffWithPassword);
+        ownActionSubscribers = userNumbersMatching(users, UserAccessCache::wantsOwnActionMessages);
+        staffUserNumbers = userNumbersMatching(users, UserAccessCache::isStaffPerson);
     }
 
     private static boolean isStaffPerson(User user) {
         return user.isPrivileged() && !MachineAccountIds.isProgram(user.studentId());
     }
 
-    private static Set<Integer> numbers(Collection<User> users, Predicate<User> filter) {
+    private static Set<Integer> userNumbersMatching(Collection<User> users, Predicate<User> filter) {
         return users.stream().filter(filter).map(User::number).collect(Collectors.toSet());
     }
 
@@ -89,7 +89,7 @@ public final class UserAccessCache {
         return sessions.equals(RevokedSessions.NONE) ? null : sessions;
     }
 
-    private static boolean wantsOwnActions(User user) {
+    private static boolean wantsOwnActionMessages(User user) {
         return !MessagePreferences.channelsFor(user, MessagePreferences.Group.RESERVATIONS)
                 .isEmpty();
     }
@@ -99,26 +99,26 @@ public final class UserAccessCache {
             boolean exists = change.after().isPresent();
             // Publish the sign-out first, so that no thread sees the new rights with the old sessions.
             if (exists) {
-                user.details().signedOutTime().ifPresent(moment -> signedOut.put(user.number(), moment));
+                user.details().signedOutTime().ifPresent(moment -> signOutTimesByUser.put(user.number(), moment));
             } else {
-                signedOut.remove(user.number());
+                signOutTimesByUser.remove(user.number());
             }
             endedSessions.compute(user.number(), (_, _) -> exists ? endedOrNull(user) : null);
-            revoked.compute(user.number(), (_, _) -> exists ? revokedOrNull(user) : null);
+            revokedSessions.compute(user.number(), (_, _) -> exists ? revokedOrNull(user) : null);
             staffWithPassword = withMembership(staffWithPassword, user, exists && user.isStaffWithPassword());
             if (exists && isBlockedOrErased(user)) {
-                blockedOrErased.add(user.number());
+                blockedOrErasedUsers.add(user.number());
             } else {
-                blockedOrErased.remove(user.number());
+                blockedOrErasedUsers.remove(user.number());
             }
-            ownActionSubscribers = withMembership(ownActionSubscribers, user, exists && wantsOwnActions(user));
-            staff = withMembership(staff, user, exists && isStaffPerson(user));
+            ownActionSubscribers = withMembership(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
+            staffUserNumbers = withMembership(staffUserNumbers, user, exists && isStaffPerson(user));
             Rights rights = exists ? user.rights() : Rights.NONE;
             if (!rights.equals(rightsOf(user.id()))) {
-                var changed = new HashMap<>(rightsByUser);
-                changed.put(user.number(), rights);
-                changed.remove(user.number(), Rights.NONE);
-                rightsByUser = changed;
+                var copy = new HashMap<>(rightsByUser);
+                copy.put(user.number(), rights);
+                copy.remove(user.number(), Rights.NONE);
+                rightsByUser = copy;
             }
         }
     }
@@ -127,12 +127,12 @@ public final class UserAccessCache {
         if (before.contains(user.number()) == isMember) {
             return before;
         }
-        var changed = new HashSet<>(before);
-        changed.remove(user.number());
+        var copy = new HashSet<>(before);
+        copy.remove(user.number());
         if (isMember) {
-            changed.add(user.number());
+            copy.add(user.number());
         }
-        return changed;
+        return copy;
     }
 
     Rights rightsOf(UserId user) {
@@ -140,17 +140,17 @@ public final class UserAccessCache {
     }
 
     /** Returns whether the user is privileged and signs in with a password; see {@link User#isStaffWithPassword}. */
-    public boolean hasPassword(UserId user) {
+    public boolean isStaffWithPassword(UserId user) {
         return staffWithPassword.contains(user.value());
     }
 
     /** Returns whether the user wants messages that confirm their own reservations. */
-    public boolean wantsOwnActions(UserId user) {
+    public boolean wantsOwnActionMessages(UserId user) {
         return ownActionSubscribers.contains(user.value());
     }
 
     public boolean isBlockedOrErased(UserId user) {
-        return blockedOrErased.contains(user.value());
+        return blockedOrErasedUsers.contains(user.value());
     }
 
     private static boolean isBlockedOrErased(User user) {
@@ -158,7 +158,7 @@ public final class UserAccessCache {
     }
 
     public RevokedSessions revokedSessions(UserId user) {
-        return revoked.getOrDefault(user.value(), RevokedSessions.NONE);
+        return revokedSessions.getOrDefault(user.value(), RevokedSessions.NONE);
     }
 
     public EndedSessions endedSessions(UserId user) {
@@ -166,12 +166,12 @@ public final class UserAccessCache {
     }
 
     /** Returns when the user last signed out on all devices, or empty if this node has no record of that. */
-    public Optional<Instant> signedOut(UserId user) {
-        return Optional.ofNullable(signedOut.get(user.value()));
+    public Optional<Instant> lastSignOutTime(UserId user) {
+        return Optional.ofNullable(signOutTimesByUser.get(user.value()));
     }
 
     /** Returns whether any person has a role other than student. Programs don't count. */
     public boolean hasStaff() {
-        return !staff.isEmpty();
+        return !staffUserNumbers.isEmpty();
     }
 }

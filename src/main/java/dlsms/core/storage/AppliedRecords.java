@@ -23,8 +23,9 @@ public final class AppliedRecords {
     }
 
     /** Returns {@link AppliedState#NONE} if there is no record. */
-    static AppliedState decode(Optional<byte[]> found) {
-        return found.map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
+    static AppliedState decode(Optional<byte[]> storedRecord) {
+        return storedRecord
+                .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
                 .map(AppliedRecords::decode)
                 .orElse(AppliedState.NONE);
     }
@@ -65,30 +66,31 @@ public final class AppliedRecords {
                 : Frame.wrap(MetaKey.APPLIED, record.toByteArray());
     }
 
-    static byte[] encodeFramed(AppliedState applied) {
-        return encodeFramed(encode(applied));
+    static byte[] encodeFramed(AppliedState appliedState) {
+        return encodeFramed(encode(appliedState));
     }
 
-    static AppliedRecord encode(AppliedState applied) {
+    static AppliedRecord encode(AppliedState appliedState) {
         return AppliedRecord.newBuilder()
-                .setIndex(applied.position().index())
-                .setTerm(applied.position().term())
-                .setStamp(applied.stampMicros())
-                .setEventsHash(applied.eventsHash())
-                .setLastUserId(applied.lastIds().user())
-                .setLastSeatId(applied.lastIds().seat())
-                .setLastReservationId(applied.lastIds().reservation())
-                .setLastWaitlistId(applied.lastIds().waitlist())
-                .setRetentionDays(applied.retention().days())
-                .setNextKeptReservationId(applied.retention().oldestKept())
-                .setKeepNamesDays(applied.retention().names().days())
-                .setNamesDroppedBefore(Micros.of(applied.retention().names().droppedBefore()))
-                .setLevel(applied.level().number())
-                .setUpgradeHold(applied.upgradeHold().encode())
-                .setSetBackIndex(applied.setBack().index())
-                .setSetBackStamp(applied.setBack().stampMicros())
-                .setOutageEnd(Micros.of(applied.outageEnd()))
-                .setLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree())
+                .setIndex(appliedState.position().index())
+                .setTerm(appliedState.position().term())
+                .setStamp(appliedState.stampMicros())
+                .setEventsHash(appliedState.eventsHash())
+                .setLastUserId(appliedState.lastIds().user())
+                .setLastSeatId(appliedState.lastIds().seat())
+                .setLastReservationId(appliedState.lastIds().reservation())
+                .setLastWaitlistId(appliedState.lastIds().waitlist())
+                .setRetentionDays(appliedState.retention().days())
+                .setNextKeptReservationId(appliedState.retention().oldestKept())
+                .setKeepNamesDays(appliedState.retention().names().days())
+                .setNamesDroppedBefore(
+                        Micros.of(appliedState.retention().names().droppedBefore()))
+                .setLevel(appliedState.level().number())
+                .setUpgradeHold(appliedState.upgradeHold().encode())
+                .setSetBackIndex(appliedState.setBack().index())
+                .setSetBackStamp(appliedState.setBack().stampMicros())
+                .setOutageEnd(Micros.of(appliedState.outageEnd()))
+                .setLastReservationBelowLevelThree(appliedState.lastReservationBelowLevelThree())
                 .build();
     }
 }

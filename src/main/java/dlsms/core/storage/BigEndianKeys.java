@@ -17,7 +17,7 @@ public final class BigEndianKeys {
     }
 
     /** @throws CorruptDataException if the key is not 8 bytes long */
-    static long index(ColumnFamily family, byte[] key) {
+    static long decodeIndex(ColumnFamily family, byte[] key) {
         if (key.length != Long.BYTES) {
             throw new CorruptDataException(family.label() + " has a key of " + key.length + " bytes, expected 8");
         }

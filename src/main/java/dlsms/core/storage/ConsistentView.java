@@ -18,12 +18,12 @@ import java.util.function.Consumer;
 public final class ConsistentView implements AutoCloseable {
 
     private final ReadView view;
-    private final AppliedState applied;
+    private final AppliedState appliedState;
     private final Optional<String> clusterId;
 
     private ConsistentView(ReadView view) {
         this.view = view;
-        this.applied = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED));
+        this.appliedState = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED));
         this.clusterId = view.get(ColumnFamily.META, MetaKey.CLUSTER)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
                 .map(ClusterRecord::getClusterId);
@@ -35,10 +35,10 @@ public final class ConsistentView implements AutoCloseable {
      * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} views are open
      */
     public static ConsistentView open(RocksDatabase database) {
-        return database.reportingCorruption(() -> openNow(database));
+        return database.readOrReportCorruption(() -> openView(database));
     }
 
-    private static ConsistentView openNow(RocksDatabase database) {
+    private static ConsistentView openView(RocksDatabase database) {
         ReadView view = ReadView.open(database);
         try {
             return new ConsistentView(view);
@@ -50,7 +50,7 @@ public final class ConsistentView implements AutoCloseable {
 
     /** Returns how far the state had applied the log when the view was opened. */
     public AppliedState applied() {
-        return applied;
+        return appliedState;
     }
 
     /** Returns the cluster's id; empty if the cluster is not founded yet. */
@@ -69,7 +69,7 @@ public final class ConsistentView implements AutoCloseable {
                     kind.family(),
                     kind.prefix(),
                     chunkSize,
-                    (key, record) -> withoutHash(kind.read(key, record)),
+                    (key, record) -> withoutSecrets(kind.read(key, record)),
                     consumer);
             if (kind == RecordKind.RESERVATION) {
                 // Read only the records keyed by user; the entries keyed by id just point to them.
@@ -79,7 +79,7 @@ public final class ConsistentView implements AutoCloseable {
         }
     }
 
-    private static StateRecord withoutHash(StateRecord record) {
+    private static StateRecord withoutSecrets(StateRecord record) {
         return record instanceof User user ? user.withoutSecrets() : record;
     }
 
@@ -92,28 +92,29 @@ public final class ConsistentView implements AutoCloseable {
         if (chunkSize < 1) {
             throw new IllegalArgumentException("chunks of " + chunkSize);
         }
-        Optional<byte[]> from = Optional.of(prefix);
-        while (from.isPresent()) {
-            byte[] begin = from.get();
-            var found = new ArrayList<StateRecord>();
-            from = view.withCursor(family, cursor -> fill(found, chunkSize, cursor.seek(begin), prefix, reader));
-            if (!found.isEmpty()) {
-                consumer.accept(List.copyOf(found));
+        Optional<byte[]> nextKey = Optional.of(prefix);
+        while (nextKey.isPresent()) {
+            byte[] startKey = nextKey.get();
+            var chunk = new ArrayList<StateRecord>();
+            nextKey = view.withCursor(
+                    family, cursor -> fillChunk(chunk, chunkSize, cursor.seek(startKey), prefix, reader));
+            if (!chunk.isEmpty()) {
+                consumer.accept(List.copyOf(chunk));
             }
         }
     }
 
     /** Fills one list of records, and returns the key at which the next list begins; empty at the end. */
-    private static Optional<byte[]> fill(
-            List<StateRecord> found,
+    private static Optional<byte[]> fillChunk(
+            List<StateRecord> chunk,
             int chunkSize,
             Cursor cursor,
             byte[] prefix,
             BiFunction<byte[], byte[], StateRecord> reader) {
-        for (; cursor.isValidWithin(prefix); cursor.next()) {
+        for (; cursor.isAtKeyWithPrefix(prefix); cursor.next()) {
             byte[] key = cursor.key();
-            found.add(reader.apply(key, cursor.value()));
-            if (found.size() == chunkSize) {
+            chunk.add(reader.apply(key, cursor.value()));
+            if (chunk.size() == chunkSize) {
                 return Optional.of(Arrays.copyOf(key, key.length + 1)); // the smallest key after this one
             }
         }

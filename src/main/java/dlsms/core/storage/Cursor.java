@@ -66,7 +66,7 @@ public final class Cursor implements AutoCloseable {
         }
     }
 
-    boolean isValidWithin(byte[] prefix) {
+    boolean isAtKeyWithPrefix(byte[] prefix) {
         if (!isValid()) {
             return false;
         }

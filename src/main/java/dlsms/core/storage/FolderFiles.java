@@ -22,26 +22,26 @@ public final class FolderFiles {
     private FolderFiles() {}
 
     /** Tests whether the disk accepts writes, by syncing a small file and deleting it. */
-    static void tryWrite(Path folder) {
+    static void checkWritable(Path folder) {
         delete(writeTemporary(folder.resolve("probe"), "probe\n"));
     }
 
     /** Durably writes a new version of {@code file} under a temporary name. {@link #move} then replaces the file. */
     public static Path writeTemporary(Path file, String text) {
-        Path prepared = file.resolveSibling(file.getFileName() + ".new");
+        Path tempFile = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Files.writeString(prepared, text, StandardCharsets.US_ASCII);
-            sync(prepared, StandardOpenOption.WRITE);
-            return prepared;
+            Files.writeString(tempFile, text, StandardCharsets.US_ASCII);
+            sync(tempFile, StandardOpenOption.WRITE);
+            return tempFile;
         } catch (IOException e) {
-            throw new DiskException(prepared + " can't be written: " + e, e);
+            throw new DiskException(tempFile + " can't be written: " + e, e);
         }
     }
 
-    /** Replaces {@code file} by {@code prepared}. This is durable only after {@link #syncFolder}. */
-    public static void move(Path prepared, Path file) {
+    /** Replaces {@code file} by {@code tempFile}. This is durable only after {@link #syncFolder}. */
+    public static void move(Path tempFile, Path file) {
         try {
-            Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new DiskException(file + " can't be replaced: " + e, e);
         }
@@ -70,11 +70,11 @@ public final class FolderFiles {
         if (Files.notExists(folder)) {
             return;
         }
-        Path renamed = folder.resolveSibling(DISCARDED_PREFIX + folder.getFileName());
-        delete(renamed);
-        move(folder, renamed);
+        Path renamedFolder = folder.resolveSibling(DISCARDED_PREFIX + folder.getFileName());
+        delete(renamedFolder);
+        move(folder, renamedFolder);
         syncFolder(folder.toAbsolutePath().getParent());
-        delete(renamed);
+        delete(renamedFolder);
     }
 
     /** Deletes a folder with its contents. Does nothing if it doesn't exist. */

@@ -27,9 +27,9 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
 
     /** @throws WrongDataFolderException if the folder belongs to another node */
     void requireOwner(NodeId self, Path dataDir) {
-        owner.filter(found -> !found.equals(self.value())).ifPresent(found -> {
+        owner.filter(actualOwner -> !actualOwner.equals(self.value())).ifPresent(actualOwner -> {
             throw new WrongDataFolderException(
-                    "data folder " + dataDir + " belongs to node " + found + ", not to node " + self);
+                    "data folder " + dataDir + " belongs to node " + actualOwner + ", not to node " + self);
         });
     }
 
@@ -39,7 +39,7 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
      *
      * @throws WrongDataFolderException if the disk id differs
      */
-    void requireDisk(long expected, Path dataDir) {
+    void requireDiskId(long expected, Path dataDir) {
         if (!isComplete() || disk.get() != expected) {
             throw new WrongDataFolderException("data folder " + dataDir + " is not the one that this node began with: "
                     + "its disk number is " + disk.map(Object::toString).orElse("missing") + ", expected " + expected);

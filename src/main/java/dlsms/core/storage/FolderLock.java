@@ -48,7 +48,7 @@ public final class FolderLock implements AutoCloseable {
         try {
             return Files.createDirectories(folder).toRealPath();
         } catch (IOException e) {
-            throw FolderOwner.explain(folder, unwritable(folder, e));
+            throw FolderOwner.explain(folder, notWritableException(folder, e));
         }
     }
 
@@ -62,11 +62,11 @@ public final class FolderLock implements AutoCloseable {
             }
             return channel;
         } catch (IOException e) {
-            throw unwritable(folder, e);
+            throw notWritableException(folder, e);
         }
     }
 
-    private static DiskException unwritable(Path folder, IOException e) {
+    private static DiskException notWritableException(Path folder, IOException e) {
         return new DiskException("data folder " + folder + " can't be written: " + e, e);
     }
 

@@ -28,7 +28,7 @@ public final class FolderOwner {
 
     /** Creates the folder and its missing parents. New folders inherit the owner of the nearest existing ancestor. */
     public static void createWithInheritedOwner(Path folder, FolderCreator creator) throws IOException {
-        Path ancestor = nearestExisting(folder);
+        Path ancestor = nearestExistingPath(folder);
         creator.create();
         for (Path created = folder.toAbsolutePath(); !created.equals(ancestor); created = created.getParent()) {
             copyOwner(created, ancestor);
@@ -64,16 +64,16 @@ public final class FolderOwner {
         if (!ROOT.equals(PROCESS_USER)) {
             return;
         }
-        PosixFileAttributes target = view(reference).readAttributes();
-        PosixFileAttributes current = view(file).readAttributes();
+        PosixFileAttributes target = attributeView(reference).readAttributes();
+        PosixFileAttributes current = attributeView(file).readAttributes();
         // If root owns the folder, as with some mounted disks, the node's files keep their owner.
         if (ROOT.equals(current.owner().getName()) && !target.owner().equals(current.owner())) {
-            view(file).setGroup(target.group());
-            view(file).setOwner(target.owner());
+            attributeView(file).setGroup(target.group());
+            attributeView(file).setOwner(target.owner());
         }
     }
 
-    private static PosixFileAttributeView view(Path file) throws IOException {
+    private static PosixFileAttributeView attributeView(Path file) throws IOException {
         var view = Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
         if (view == null) {
             throw new IOException(file + " is on a file system without owners");
@@ -88,30 +88,30 @@ public final class FolderOwner {
     public static RuntimeException explain(Path dataDir, RuntimeException failure) {
         return failure instanceof DiskException
                 ? describeOwnerProblem(dataDir)
-                        .<RuntimeException>map(why -> new DiskException(why, failure))
+                        .<RuntimeException>map(reason -> new DiskException(reason, failure))
                         .orElse(failure)
                 : failure;
     }
 
     /** Describes the first file that is unusable because another user owns it, and how to fix that. */
     private static Optional<String> describeOwnerProblem(Path dataDir) {
-        Path ancestor = nearestExisting(dataDir);
-        var search = new ForeignFileFinder();
+        Path ancestor = nearestExistingPath(dataDir);
+        var finder = new ForeignFileFinder();
         try {
             int depth = ancestor.equals(dataDir.toAbsolutePath()) ? Integer.MAX_VALUE : 0;
-            Files.walkFileTree(ancestor, Set.of(), depth, search);
+            Files.walkFileTree(ancestor, Set.of(), depth, finder);
         } catch (IOException e) {
             return Optional.empty(); // the disk itself is failing
         }
-        return search.found.map(
-                found -> "data folder " + dataDir + " can't be used: " + found + ", and this process runs as "
+        return finder.problem.map(
+                problem -> "data folder " + dataDir + " can't be used: " + problem + ", and this process runs as "
                         + PROCESS_USER + " (as root: chown -R " + PROCESS_USER + ": " + dataDir + ")");
     }
 
     /** Finds the first file that belongs to another user and that this process can't read and write. */
     private static final class ForeignFileFinder extends SimpleFileVisitor<Path> {
 
-        private Optional<String> found = Optional.empty();
+        private Optional<String> problem = Optional.empty();
 
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
@@ -124,7 +124,7 @@ public final class FolderOwner {
         }
 
         @Override
-        public FileVisitResult visitFileFailed(Path file, IOException why) throws IOException {
+        public FileVisitResult visitFileFailed(Path file, IOException reason) throws IOException {
             return inspect(file);
         }
 
@@ -132,17 +132,17 @@ public final class FolderOwner {
             if (Files.isSymbolicLink(file) || Files.isReadable(file) && Files.isWritable(file)) {
                 return FileVisitResult.CONTINUE;
             }
-            String owner = view(file).readAttributes().owner().getName();
+            String owner = attributeView(file).readAttributes().owner().getName();
             if (owner.equals(PROCESS_USER)) {
                 return FileVisitResult.CONTINUE;
             }
-            found = Optional.of(file + " belongs to " + owner);
+            problem = Optional.of(file + " belongs to " + owner);
             return FileVisitResult.TERMINATE;
         }
     }
 
     /** Returns the folder, or its nearest existing parent. */
-    private static Path nearestExisting(Path folder) {
+    private static Path nearestExistingPath(Path folder) {
         Path ancestor = folder.toAbsolutePath();
         while (Files.notExists(ancestor) && ancestor.getParent() != null) {
             ancestor = ancestor.getParent();

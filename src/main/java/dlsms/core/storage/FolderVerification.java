@@ -83,7 +83,7 @@ public final class FolderVerification {
         }
         var findings = new VerificationFindings();
         List<String> leftovers = FolderLock.withLock(dataDir, () -> verifyFolder(dataDir, findings, commandCheck));
-        return findings.report(leftovers);
+        return findings.toReport(leftovers);
     }
 
     private static List<String> verifyFolder(
@@ -91,20 +91,21 @@ public final class FolderVerification {
         try {
             LiveFolder folders = LiveFolder.inspect(dataDir);
             verifyDatabase(folders.live(), findings, commandCheck);
-            return folders.leftovers();
+            return folders.listLeftovers();
         } catch (CorruptDataException e) {
             findings.addProblem("folder", dataDir.toString(), e.getMessage());
             return List.of();
         }
     }
 
-    private static void verifyDatabase(Path live, VerificationFindings findings, Consumer<byte[]> commandCheck) {
+    private static void verifyDatabase(
+            Path databasePath, VerificationFindings findings, Consumer<byte[]> commandCheck) {
         Path infoLogFolder = createInfoLogFolder();
-        try (RocksFolder folder = RocksFolder.readOnly(live, infoLogFolder)) {
+        try (RocksFolder folder = RocksFolder.readOnly(databasePath, infoLogFolder)) {
             try {
                 folder.verifyChecksums();
             } catch (CorruptDataException e) {
-                findings.addProblem("tables", live.toString(), e.getMessage());
+                findings.addProblem("tables", databasePath.toString(), e.getMessage());
             }
             new MetaVerification(folder, findings).verify();
             new LogVerification(folder, findings, commandCheck).verify();

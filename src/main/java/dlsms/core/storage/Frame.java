@@ -48,7 +48,7 @@ public final class Frame {
 
     /** @throws CorruptDataException if the record isn't what was written under this key */
     public static <M> M unwrap(ColumnFamily family, byte[] key, byte[] record, Parser<M> parser) {
-        ByteBuffer payload = verifiedPayload(family, key, record);
+        ByteBuffer payload = verifyAndGetPayload(family, key, record);
         try {
             return parser.parseFrom(record, payload.position(), payload.remaining());
         } catch (InvalidProtocolBufferException e) {
@@ -61,7 +61,7 @@ public final class Frame {
      *
      * @throws CorruptDataException if the record isn't what was written under this key
      */
-    static ByteBuffer verifiedPayload(ColumnFamily family, byte[] key, byte[] record) {
+    static ByteBuffer verifyAndGetPayload(ColumnFamily family, byte[] key, byte[] record) {
         if (record.length < HEADER_BYTES) {
             throw new CorruptDataException(
                     describe(family, key) + " has " + record.length + " bytes, at least " + HEADER_BYTES + " expected");

@@ -63,11 +63,11 @@ final class JournalCheck {
             boolean isFullBlock = true;
             while (isFullBlock) {
                 block.clear();
-                isFullBlock = fill(channel);
+                isFullBlock = readBlock(channel);
                 block.flip();
-                boolean ended = checkBlock(isFullBlock);
+                boolean hasLastRecord = checkBlock(isFullBlock);
                 blockOffset += block.limit();
-                if (ended) {
+                if (hasLastRecord) {
                     checkNothingFollows(channel);
                     return;
                 }
@@ -76,7 +76,7 @@ final class JournalCheck {
     }
 
     /** Reads the next block. Returns false if it is shorter than a full block, which only the last one may be. */
-    private boolean fill(FileChannel channel) throws IOException {
+    private boolean readBlock(FileChannel channel) throws IOException {
         while (block.hasRemaining()) {
             if (channel.read(block) < 0) {
                 return false;
@@ -94,22 +94,22 @@ final class JournalCheck {
         while (offset + HEADER_BYTES <= block.limit()) {
             int length = Short.toUnsignedInt(block.getShort(offset + 4));
             if (length == 0 && block.get(offset + TYPE_OFFSET) == 0) {
-                checkZero(offset);
+                checkZeroPadding(offset);
                 return true;
             }
             if (offset + HEADER_BYTES + length > block.limit()) {
                 checkTornWrite(offset, isFullBlock);
                 return true;
             }
-            if (!isRecord(offset, length)) {
-                throw damaged(offset, "the checksum does not match");
+            if (!isValidRecord(offset, length)) {
+                throw corruptionAt(offset, "the checksum does not match");
             }
             offset += HEADER_BYTES + length;
         }
         return false;
     }
 
-    private boolean isRecord(int offset, int length) {
+    private boolean isValidRecord(int offset, int length) {
         int type = block.get(offset + TYPE_OFFSET);
         return type >= TYPE_MIN && type <= TYPE_MAX && checksum(offset, length) == block.getInt(offset);
     }
@@ -117,37 +117,37 @@ final class JournalCheck {
     private int checksum(int offset, int length) {
         var crc = new CRC32C();
         crc.update(block.array(), offset + TYPE_OFFSET, 1 + length);
-        return masked(crc);
+        return maskChecksum(crc);
     }
 
-    private static int masked(CRC32C crc) {
+    private static int maskChecksum(CRC32C crc) {
         int value = (int) crc.getValue();
         return ((value >>> 15) | (value << 17)) + 0xa282ead8;
     }
 
     private void checkTornWrite(int offset, boolean isFullBlock) {
         if (isFullBlock) {
-            throw damaged(offset, "a record leads over the block's end");
+            throw corruptionAt(offset, "a record leads over the block's end");
         }
-        for (int next = offset + 1; next + HEADER_BYTES <= block.limit(); next++) {
-            int length = Short.toUnsignedInt(block.getShort(next + 4));
-            if (next + HEADER_BYTES + length <= block.limit() && isRecord(next, length)) {
-                throw damaged(offset, "a record leads over the file's end, but another one follows it");
+        for (int candidateOffset = offset + 1; candidateOffset + HEADER_BYTES <= block.limit(); candidateOffset++) {
+            int length = Short.toUnsignedInt(block.getShort(candidateOffset + 4));
+            if (candidateOffset + HEADER_BYTES + length <= block.limit() && isValidRecord(candidateOffset, length)) {
+                throw corruptionAt(offset, "a record leads over the file's end, but another one follows it");
             }
         }
         var crc = new CRC32C();
-        for (int last = offset + TYPE_OFFSET; last < block.limit(); last++) {
-            crc.update(block.get(last));
-            if (masked(crc) == block.getInt(offset)) {
-                throw damaged(offset, "a record leads over the file's end, but is whole but for its length");
+        for (int endOffset = offset + TYPE_OFFSET; endOffset < block.limit(); endOffset++) {
+            crc.update(block.get(endOffset));
+            if (maskChecksum(crc) == block.getInt(offset)) {
+                throw corruptionAt(offset, "a record leads over the file's end, but is whole but for its length");
             }
         }
     }
 
-    private void checkZero(int from) {
+    private void checkZeroPadding(int from) {
         for (int offset = from; offset < block.limit(); offset++) {
             if (block.get(offset) != 0) {
-                throw damaged(from, "zeros stand where a record should");
+                throw corruptionAt(from, "zeros stand where a record should");
             }
         }
     }
@@ -156,14 +156,14 @@ final class JournalCheck {
         boolean isFullBlock = true;
         while (isFullBlock) {
             block.clear();
-            isFullBlock = fill(channel);
+            isFullBlock = readBlock(channel);
             block.flip();
-            checkZero(0);
+            checkZeroPadding(0);
             blockOffset += block.limit();
         }
     }
 
-    private CorruptDataException damaged(int offset, String detail) {
+    private CorruptDataException corruptionAt(int offset, String detail) {
         return new CorruptDataException(file + " is damaged at byte " + (blockOffset + offset) + ": " + detail);
     }
 }

@@ -33,7 +33,7 @@ public interface LibraryRecords {
     }
 
     /** Returns the request that the entry at {@code index} applied. */
-    Optional<RememberedRequest> request(long index);
+    Optional<RememberedRequest> readRequest(long index);
 
     /** Writes a change atomically. */
     void write(StateChange change);
@@ -45,7 +45,7 @@ public interface LibraryRecords {
     List<Reservation> pastOf(UserId user, int max);
 
     /** Returns a user's past reservations that have a room answer, without reading the others. */
-    List<Reservation> pastWithRoomAnswer(UserId user);
+    List<Reservation> readPastWithRoomAnswer(UserId user);
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastReservationsUpTo(ReservationId last, int max);

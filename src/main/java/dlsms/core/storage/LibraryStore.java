@@ -42,7 +42,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     public static final long OUTBOX_BYTES_MAX = 256L << 20;
 
     private final RocksDatabase database;
-    private final PastRecords past;
+    private final PastRecords pastRecords;
     private final TotalsRecords totals;
     private final OutboxWriter outbox;
     private final TrimmedFamily requests;
@@ -56,7 +56,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     LibraryStore(RocksDatabase database, OutboxLimits outboxLimits) {
         this.database = database;
-        this.past = new PastRecords(database);
+        this.pastRecords = new PastRecords(database);
         this.totals = new TotalsRecords(database);
         this.outbox = new OutboxWriter(database, outboxLimits);
         this.requests = new TrimmedFamily(database, ColumnFamily.REQUESTS);
@@ -74,14 +74,14 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
             throw new CorruptDataException("the state contradicts itself: " + e.getMessage(), e);
         }
         MessageRecords.load(database, state.messages());
-        AppliedState applied = database.withFolder(AppliedRecords::read);
-        state.restore(applied.lastIds());
-        state.restore(applied.retention());
-        state.restore(applied.level());
-        state.restore(applied.upgradeHold());
-        state.recordOutageEnd(applied.outageEnd());
-        state.restoreLastReservationBelowLevelThree(applied.lastReservationBelowLevelThree());
-        return applied;
+        AppliedState appliedState = database.withFolder(AppliedRecords::read);
+        state.restore(appliedState.lastIds());
+        state.restore(appliedState.retention());
+        state.restore(appliedState.level());
+        state.restore(appliedState.upgradeHold());
+        state.recordOutageEnd(appliedState.outageEnd());
+        state.restoreLastReservationBelowLevelThree(appliedState.lastReservationBelowLevelThree());
+        return appliedState;
     }
 
     @Override
@@ -97,7 +97,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     private void forEachRecord(RecordKind<?, ?> kind, Consumer<StateRecord> consumer) {
         try (Cursor cursor = database.cursor(kind.family()).seek(kind.prefix())) {
-            while (cursor.isValidWithin(kind.prefix())) {
+            while (cursor.isAtKeyWithPrefix(kind.prefix())) {
                 consumer.accept(kind.read(cursor.key(), cursor.value()));
                 cursor.next();
             }
@@ -105,7 +105,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public Optional<RememberedRequest> request(long index) {
+    public Optional<RememberedRequest> readRequest(long index) {
         byte[] key = BigEndianKeys.ofIndex(index);
         return database.get(ColumnFamily.REQUESTS, key)
                 .map(record -> Frame.unwrap(ColumnFamily.REQUESTS, key, record, RequestRecord.parser()))
@@ -117,7 +117,8 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         RocksBatch batch = database.batch();
         change.events().forEach(entry -> put(batch, entry));
         change.messages().forEach(event -> MessageRecords.put(batch, event));
-        change.evicted().forEach(reservation -> past.move(batch, ReservationCodec.encode(reservation)));
+        change.evictedReservations()
+                .forEach(reservation -> pastRecords.moveToHistory(batch, ReservationCodec.encode(reservation)));
         change.requests().forEach(request -> put(batch, request));
         change.pictures()
                 .forEach((hash, content) -> content.ifPresentOrElse(
@@ -128,30 +129,30 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         if (!change.totals().isEmpty()) {
             totals.add(batch, change.totals());
         }
-        Instant droppedBefore = change.applied().retention().names().droppedBefore();
-        outbox.dropBefore(batch, Micros.of(droppedBefore));
+        Instant retentionCutoff = change.applied().retention().names().droppedBefore();
+        outbox.dropBefore(batch, Micros.of(retentionCutoff));
         outbox.write(batch, change.events(), change.applied().position().index());
-        requests.trim(batch, change.requestsKeptFrom(), droppedBefore);
+        requests.trim(batch, change.requestsKeptFrom(), retentionCutoff);
         database.write(batch);
     }
 
     // Writes the records that the events changed. This runs on every node for every reservation, so it reuses the
     // encodings made for the outbox.
     private void put(RocksBatch batch, StateChange.EntryEvents entry) {
-        for (int at = 0; at < entry.events().size(); at++) {
-            put(batch, entry.events().get(at), entry.record().getEvents(at));
+        for (int i = 0; i < entry.events().size(); i++) {
+            put(batch, entry.events().get(i), entry.record().getEvents(i));
         }
     }
 
     private void put(RocksBatch batch, LibraryEvent event, Event encoded) {
-        event.changed().ifPresent(changed -> put(batch, changed, encoded));
+        event.recordChange().ifPresent(changed -> put(batch, changed, encoded));
         switch (event) {
             case LibraryEvent.ClusterInitialized(Cluster cluster) ->
                 batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // including its secret
             case LibraryEvent.HistoryDropped(List<Reservation> dropped, int next) ->
-                dropped.forEach(reservation -> past.drop(batch, reservation));
+                dropped.forEach(reservation -> pastRecords.delete(batch, reservation));
             case NameRetentionEvent.NamesDropped dropped -> {
-                dropped.records().forEach(reservation -> past.drop(batch, reservation));
+                dropped.records().forEach(reservation -> pastRecords.delete(batch, reservation));
                 dropped.waitlist()
                         .forEach(id -> batch.delete(ColumnFamily.WAITLIST, RecordKind.WAITLIST_ENTRY.key(id.value())));
             }
@@ -172,7 +173,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         byte[] key = RecordKind.of(record).key(record.number());
         if (changed.after().isEmpty()) {
             if (record instanceof Reservation deleted) {
-                past.drop(batch, deleted);
+                pastRecords.delete(batch, deleted);
             } else {
                 batch.delete(family, key);
             }
@@ -182,7 +183,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
             case User user -> batch.put(family, key, UserCodec.encode(user)); // including the password hash
             case Reservation ended
             when !ended.status().occupiesSeat() ->
-                past.move(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
+                pastRecords.moveToHistory(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
             default -> batch.put(family, key, ChangeCodec.recordAfter(encoded));
         }
     }
@@ -194,28 +195,28 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     @Override
     public Optional<Reservation> past(ReservationId id) {
-        return database.reportingCorruption(() -> past.find(id));
+        return database.readOrReportCorruption(() -> pastRecords.find(id));
     }
 
     @Override
     public List<Reservation> pastOf(UserId user, int max) {
-        return database.reportingCorruption(() -> past.findByUser(user, max));
+        return database.readOrReportCorruption(() -> pastRecords.findByUser(user, max));
     }
 
     @Override
-    public List<Reservation> pastWithRoomAnswer(UserId user) {
-        return database.reportingCorruption(() -> past.withRoomAnswer(user));
+    public List<Reservation> readPastWithRoomAnswer(UserId user) {
+        return database.readOrReportCorruption(() -> pastRecords.findWithRoomAnswer(user));
     }
 
     @Override
     public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
-        return database.reportingCorruption(() -> past.upTo(last, max));
+        return database.readOrReportCorruption(() -> pastRecords.findUpTo(last, max));
     }
 
     @Override
     public Optional<Picture.Content> picture(String hash) {
         byte[] key = MetaKey.picture(hash);
-        return database.reportingCorruption(() -> database.get(ColumnFamily.META, key)
+        return database.readOrReportCorruption(() -> database.get(ColumnFamily.META, key)
                 .map(record -> Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser()))
                 .map(PictureCodec::decode));
     }
@@ -232,12 +233,12 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     @Override
     public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
-        return database.reportingCorruption(() -> past.between(first, last));
+        return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last));
     }
 
     @Override
     public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
-        return database.reportingCorruption(() -> totals.find(branch, first, last));
+        return database.readOrReportCorruption(() -> totals.find(branch, first, last));
     }
 
     @Override

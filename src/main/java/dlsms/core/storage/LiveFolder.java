@@ -50,7 +50,7 @@ public final class LiveFolder {
             return generationOf(name);
         } catch (NoSuchFileException e) {
             if (generation > 0) {
-                throw new CorruptDataException(pointer + " is gone, which named " + name(generation), e);
+                throw new CorruptDataException(pointer + " is gone, which named " + folderName(generation), e);
             }
             return 0;
         } catch (IOException e) {
@@ -80,7 +80,7 @@ public final class LiveFolder {
     }
 
     /** Returns the names of leftover databases and temporary files. */
-    List<String> leftovers() {
+    List<String> listLeftovers() {
         return FolderFiles.list(dataDir).stream()
                 .map(file -> file.getFileName().toString())
                 .filter(name -> generationOf(name) >= 0 && generationOf(name) != generation
@@ -106,15 +106,15 @@ public final class LiveFolder {
 
     /** Returns the path of the live database. */
     public Path live() {
-        return dataDir.resolve(name(generation));
+        return dataDir.resolve(folderName(generation));
     }
 
     /** Returns the path of the staged database, which may later become live. */
     public Path staged() {
-        return dataDir.resolve(name(generation + 1));
+        return dataDir.resolve(folderName(generation + 1));
     }
 
-    private static String name(long number) {
+    private static String folderName(long number) {
         return number == 0 ? BASE_NAME : BASE_NAME + "-" + number;
     }
 
@@ -127,17 +127,17 @@ public final class LiveFolder {
         return matcher.group(1) == null ? 0 : Long.parseLong(matcher.group(1));
     }
 
-    /** Writes the new pointer file for {@link #commit}, without switching yet. */
-    Path prepare() {
+    /** Writes the new pointer file for {@link #commitSwitch}, without switching yet. */
+    Path prepareSwitch() {
         FolderOwner.restoreOwnership(
                 dataDir); // if a tool is killed after the switch, it must leave no files owned by root
         FolderFiles.syncFolder(staged());
-        return FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), name(generation + 1) + "\n");
+        return FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), folderName(generation + 1) + "\n");
     }
 
     /** Switches to the staged database, atomically. */
-    void commit(Path prepared) {
-        FolderFiles.move(prepared, dataDir.resolve(POINTER_FILE));
+    void commitSwitch(Path tempPointerFile) {
+        FolderFiles.move(tempPointerFile, dataDir.resolve(POINTER_FILE));
         // Increment before the sync. Otherwise, if the sync failed, the new live database would still count as staged.
         generation += 1;
         FolderFiles.syncFolder(dataDir);
@@ -145,7 +145,7 @@ public final class LiveFolder {
 
     /** Makes the staged database live. The old database is kept until {@link #deleteLeftovers}. */
     public void switchOver() {
-        commit(prepare());
+        commitSwitch(prepareSwitch());
     }
 
     /**
@@ -157,8 +157,9 @@ public final class LiveFolder {
     void resolveAndSync() {
         generation = readPointer();
         if (generation > 0) {
-            Path prepared = FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), name(generation) + "\n");
-            FolderFiles.move(prepared, dataDir.resolve(POINTER_FILE));
+            Path tempPointerFile =
+                    FolderFiles.writeTemporary(dataDir.resolve(POINTER_FILE), folderName(generation) + "\n");
+            FolderFiles.move(tempPointerFile, dataDir.resolve(POINTER_FILE));
             FolderFiles.syncFolder(dataDir);
         }
     }
@@ -174,9 +175,10 @@ public final class LiveFolder {
     public void deleteLeftovers() {
         for (Path file : FolderFiles.list(dataDir)) {
             String name = file.getFileName().toString();
-            long found = generationOf(name);
-            boolean old = found >= 0 && found != generation && found != generation + 1;
-            if (old) {
+            long fileGeneration = generationOf(name);
+            boolean isObsolete =
+                    fileGeneration >= 0 && fileGeneration != generation && fileGeneration != generation + 1;
+            if (isObsolete) {
                 FolderFiles.discard(file);
             } else if (name.endsWith(".new") || name.startsWith(FolderFiles.DISCARDED_PREFIX)) {
                 FolderFiles.delete(file);

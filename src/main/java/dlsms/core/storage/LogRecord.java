@@ -17,11 +17,11 @@ final class LogRecord {
     private LogRecord() {}
 
     static void put(RocksBatch batch, LogEntry entry) {
-        int bytes = FIXED_BYTES + entry.command().length;
+        int payloadBytes = FIXED_BYTES + entry.command().length;
         batch.put(
                 ColumnFamily.LOG,
                 BigEndianKeys.ofIndex(entry.index()),
-                bytes,
+                payloadBytes,
                 payload -> payload.put((byte) entry.kind().ordinal())
                         .putLong(entry.term())
                         .putLong(entry.stampMicros())
@@ -31,8 +31,8 @@ final class LogRecord {
 
     /** @throws CorruptDataException if the bytes are not the entry at this index */
     static LogEntry decode(byte[] key, byte[] record) {
-        long index = BigEndianKeys.index(ColumnFamily.LOG, key);
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.LOG, key, record);
+        long index = BigEndianKeys.decodeIndex(ColumnFamily.LOG, key);
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.LOG, key, record);
         if (payload.remaining() < FIXED_BYTES) {
             throw new CorruptDataException("log entry " + index + " is too short: " + record.length + " bytes");
         }
@@ -42,9 +42,9 @@ final class LogRecord {
         }
         var position = new LogPosition(payload.getLong(), index);
         long stampMicros = payload.getLong();
-        long chain = payload.getLong();
+        long chainHash = payload.getLong();
         byte[] command = new byte[payload.remaining()];
         payload.get(command);
-        return new LogEntry(position, KINDS[kind], stampMicros, command, chain);
+        return new LogEntry(position, KINDS[kind], stampMicros, command, chainHash);
     }
 }

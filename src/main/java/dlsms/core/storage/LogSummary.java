@@ -18,10 +18,10 @@ import java.util.Optional;
  *
  * @param base position before the oldest entry
  * @param lastIndex index of the newest entry, or of the base if the log is empty
- * @param terms the position of the first entry of each term in the log, in order
+ * @param termStarts the position of the first entry of each term in the log, in order
  * @param memberships the newest membership at or before the base and all later ones, in order
  */
-record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<MembershipAt> memberships) {
+record LogSummary(LogBase base, long lastIndex, List<LogPosition> termStarts, List<MembershipAt> memberships) {
 
     static final LogSummary EMPTY = new LogSummary(LogBase.NONE, 0, List.of(), List.of());
 
@@ -35,13 +35,15 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         if (index <= base.index()) {
             return base.position().term();
         }
-        if (!terms.isEmpty() && index >= terms.getLast().index()) {
-            return terms.getLast().term(); // fast path: each append asks for the last entry's term
+        if (!termStarts.isEmpty() && index >= termStarts.getLast().index()) {
+            return termStarts.getLast().term(); // fast path: each append asks for the last entry's term
         }
-        int at = Collections.binarySearch(
-                terms, new LogPosition(0, index), Comparator.comparingLong(LogPosition::index));
-        int run = at >= 0 ? at : -at - 2;
-        return run < 0 ? base.position().term() : terms.get(run).term();
+        int position = Collections.binarySearch(
+                termStarts, new LogPosition(0, index), Comparator.comparingLong(LogPosition::index));
+        int termStart = position >= 0 ? position : -position - 2;
+        return termStart < 0
+                ? base.position().term()
+                : termStarts.get(termStart).term();
     }
 
     /**
@@ -54,12 +56,12 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         if (entries.isEmpty()) {
             return this;
         }
-        long first = entries.getFirst().index();
-        if (first <= base.index() || first > lastIndex + 1) {
+        long firstIndex = entries.getFirst().index();
+        if (firstIndex <= base.index() || firstIndex > lastIndex + 1) {
             throw new IllegalArgumentException(
                     entries.getFirst() + " is no continuation of the log from " + base.index() + " to " + lastIndex);
         }
-        return truncatedFrom(first).extendedBy(entries);
+        return truncatedFrom(firstIndex).extendedBy(entries);
     }
 
     private LogSummary truncatedFrom(long index) {
@@ -69,13 +71,15 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         return new LogSummary(
                 base,
                 index - 1,
-                terms.stream().filter(run -> run.index() < index).toList(),
+                termStarts.stream()
+                        .filter(termStart -> termStart.index() < index)
+                        .toList(),
                 memberships.stream().filter(each -> each.index() < index).toList());
     }
 
     private LogSummary extendedBy(List<LogEntry> entries) {
         var newTerms = new ArrayList<LogPosition>();
-        var changed = new ArrayList<MembershipAt>();
+        var newMemberships = new ArrayList<MembershipAt>();
         long index = lastIndex;
         long term = termAt(lastIndex);
         for (LogEntry entry : entries) {
@@ -86,41 +90,43 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
                 newTerms.add(entry.position());
             }
             if (entry.kind() == LogEntry.Kind.MEMBERS) {
-                changed.add(new MembershipAt(entry.index(), Membership.decode(entry.command())));
+                newMemberships.add(new MembershipAt(entry.index(), Membership.decode(entry.command())));
             }
             index = entry.index();
             term = entry.term();
         }
-        return new LogSummary(base, index, concat(terms, newTerms), concat(memberships, changed));
+        return new LogSummary(base, index, concat(termStarts, newTerms), concat(memberships, newMemberships));
     }
 
     // Concatenates two lists. Returns {@code old} itself if nothing is added, as in most appends, so that callers can
     // skip comparing the lists.
-    private static <T> List<T> concat(List<T> old, List<T> more) {
-        if (more.isEmpty()) {
+    private static <T> List<T> concat(List<T> old, List<T> additions) {
+        if (additions.isEmpty()) {
             return old;
         }
         var all = new ArrayList<>(old);
-        all.addAll(more);
+        all.addAll(additions);
         return List.copyOf(all);
     }
 
     /** Returns the summary without the entries up to and including {@code newBase}, which is in the log. */
     LogSummary compactedTo(LogBase newBase) {
-        var remaining = new ArrayList<LogPosition>();
+        var remainingTerms = new ArrayList<LogPosition>();
         if (newBase.index() < lastIndex) {
-            remaining.add(new LogPosition(termAt(newBase.index() + 1), newBase.index() + 1));
+            remainingTerms.add(new LogPosition(termAt(newBase.index() + 1), newBase.index() + 1));
         }
-        terms.stream().filter(run -> run.index() > newBase.index() + 1).forEach(remaining::add);
-        return new LogSummary(newBase, lastIndex, List.copyOf(remaining), membershipsFrom(newBase.index()));
+        termStarts.stream()
+                .filter(termStart -> termStart.index() > newBase.index() + 1)
+                .forEach(remainingTerms::add);
+        return new LogSummary(newBase, lastIndex, List.copyOf(remainingTerms), membershipsFrom(newBase.index()));
     }
 
     private List<MembershipAt> membershipsFrom(long index) {
-        int newest = 0;
-        for (int at = 0; at < memberships.size(); at++) {
-            newest = memberships.get(at).index() <= index ? at : newest;
+        int newestPosition = 0;
+        for (int position = 0; position < memberships.size(); position++) {
+            newestPosition = memberships.get(position).index() <= index ? position : newestPosition;
         }
-        return memberships.subList(newest, memberships.size());
+        return memberships.subList(newestPosition, memberships.size());
     }
 
     /** Returns the summary with {@code founders} as the members before the first entry. */
@@ -128,27 +134,27 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         var all = new ArrayList<MembershipAt>();
         all.add(new MembershipAt(0, founders));
         all.addAll(memberships);
-        return new LogSummary(base, lastIndex, terms, List.copyOf(all));
+        return new LogSummary(base, lastIndex, termStarts, List.copyOf(all));
     }
 
     /** @throws CorruptDataException if the parts are inconsistent */
     void validate() {
-        LogPosition before = LogPosition.NONE;
-        for (LogPosition run : terms) {
-            if (run.term() <= before.term() || run.index() <= before.index()) {
-                throw new CorruptDataException("term " + run.term() + " begins at index " + run.index() + ", but term "
-                        + before.term() + " at index " + before.index());
+        LogPosition previous = LogPosition.NONE;
+        for (LogPosition termStart : termStarts) {
+            if (termStart.term() <= previous.term() || termStart.index() <= previous.index()) {
+                throw new CorruptDataException("term " + termStart.term() + " begins at index " + termStart.index()
+                        + ", but term " + previous.term() + " at index " + previous.index());
             }
-            before = run;
+            previous = termStart;
         }
-        boolean isConsistent = terms.isEmpty()
+        boolean isConsistent = termStarts.isEmpty()
                 ? lastIndex == base.index()
-                : terms.getFirst().index() == base.index() + 1
-                        && terms.getFirst().term() >= base.position().term()
-                        && before.index() <= lastIndex;
+                : termStarts.getFirst().index() == base.index() + 1
+                        && termStarts.getFirst().term() >= base.position().term()
+                        && previous.index() <= lastIndex;
         if (!isConsistent) {
             throw new CorruptDataException("the log goes from " + base.index() + " to " + lastIndex
-                    + ", which does not fit its terms " + terms);
+                    + ", which does not fit its terms " + termStarts);
         }
         if (!memberships.isEmpty() && memberships.getLast().index() > lastIndex) {
             throw new CorruptDataException("members changed at entry "

@@ -31,18 +31,21 @@ final class LogSummaryRecords {
             if (!cursor.isValid()) {
                 return base.index();
             }
-            long first = BigEndianKeys.index(ColumnFamily.LOG, cursor.key());
-            if (first != base.index() + 1) {
-                throw new CorruptDataException("the log begins at entry " + first + ", expected " + (base.index() + 1));
+            long firstIndex = BigEndianKeys.decodeIndex(ColumnFamily.LOG, cursor.key());
+            if (firstIndex != base.index() + 1) {
+                throw new CorruptDataException(
+                        "the log begins at entry " + firstIndex + ", expected " + (base.index() + 1));
             }
-            return cursor.seekToLast().isValid() ? BigEndianKeys.index(ColumnFamily.LOG, cursor.key()) : base.index();
+            return cursor.seekToLast().isValid()
+                    ? BigEndianKeys.decodeIndex(ColumnFamily.LOG, cursor.key())
+                    : base.index();
         }
     }
 
     private static List<LogPosition> readTerms(RocksFolder database) {
         var terms = new ArrayList<LogPosition>();
         try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.TERMS)) {
-            while (cursor.isValidWithin(MetaKey.TERMS)) {
+            while (cursor.isAtKeyWithPrefix(MetaKey.TERMS)) {
                 byte[] key = cursor.key();
                 terms.add(new LogPosition(
                         MetaKey.number(MetaKey.TERMS, key), MetaRecords.decodeNumber(key, cursor.value())));
@@ -55,7 +58,7 @@ final class LogSummaryRecords {
     private static List<MembershipAt> readMemberships(RocksFolder database) {
         var memberships = new ArrayList<MembershipAt>();
         try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.MEMBERS)) {
-            while (cursor.isValidWithin(MetaKey.MEMBERS)) {
+            while (cursor.isAtKeyWithPrefix(MetaKey.MEMBERS)) {
                 byte[] key = cursor.key();
                 long index = MetaKey.number(MetaKey.MEMBERS, key);
                 memberships.add(new MembershipAt(index, decode(key, cursor.value())));
@@ -66,7 +69,7 @@ final class LogSummaryRecords {
     }
 
     static Membership decode(byte[] key, byte[] record) {
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, key, record);
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.META, key, record);
         byte[] text = new byte[payload.remaining()];
         payload.get(text);
         try {
@@ -81,10 +84,10 @@ final class LogSummaryRecords {
         if (!after.base().equals(before.base())) {
             batch.put(ColumnFamily.META, MetaKey.BASE, MetaRecords.encode(after.base()));
         }
-        if (after.terms() != before.terms()) {
-            difference(before.terms(), after.terms())
-                    .forEach(run -> batch.delete(ColumnFamily.META, MetaKey.term(run.term())));
-            difference(after.terms(), before.terms()).forEach(run -> putTerm(batch, run));
+        if (after.termStarts() != before.termStarts()) {
+            difference(before.termStarts(), after.termStarts())
+                    .forEach(termStart -> batch.delete(ColumnFamily.META, MetaKey.term(termStart.term())));
+            difference(after.termStarts(), before.termStarts()).forEach(termStart -> putTerm(batch, termStart));
         }
         if (after.memberships() != before.memberships()) {
             difference(before.memberships(), after.memberships())
@@ -95,13 +98,13 @@ final class LogSummaryRecords {
 
     /** Returns the elements that are in {@code from} but not in {@code to}. */
     private static <T> List<T> difference(List<T> from, List<T> to) {
-        var kept = new HashSet<>(to);
-        return from.stream().filter(each -> !kept.contains(each)).toList();
+        var excluded = new HashSet<>(to);
+        return from.stream().filter(each -> !excluded.contains(each)).toList();
     }
 
-    private static void putTerm(RocksBatch batch, LogPosition run) {
-        byte[] key = MetaKey.term(run.term());
-        batch.put(ColumnFamily.META, key, MetaRecords.encodeNumber(key, run.index()));
+    private static void putTerm(RocksBatch batch, LogPosition termStart) {
+        byte[] key = MetaKey.term(termStart.term());
+        batch.put(ColumnFamily.META, key, MetaRecords.encodeNumber(key, termStart.index()));
     }
 
     private static void putMembership(RocksBatch batch, MembershipAt members) {

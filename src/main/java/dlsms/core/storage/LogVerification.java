@@ -18,12 +18,12 @@ final class LogVerification {
     private final RocksFolder folder;
     private final VerificationFindings findings;
     private final Consumer<byte[]> commandCheck;
-    private final List<LogPosition> terms = new ArrayList<>();
+    private final List<LogPosition> termStarts = new ArrayList<>();
     private final List<MembershipAt> memberships = new ArrayList<>();
 
     // The position and hash of the previous entry; empty if that entry was unreadable.
     private Optional<LogBase> previousEntry;
-    private long index;
+    private long lastIndex;
     private long lastTerm;
 
     /** @param commandCheck throws if it can't decode a command */
@@ -31,14 +31,14 @@ final class LogVerification {
         this.commandCheck = commandCheck;
         this.folder = folder;
         this.findings = findings;
-        LogBase base = base();
+        LogBase base = readBase();
         this.previousEntry = Optional.of(base);
-        this.index = base.index();
+        this.lastIndex = base.index();
         this.lastTerm = base.position().term();
     }
 
     // Reads the log's base. An unreadable base is ignored here, because {@link MetaVerification} reports it.
-    private LogBase base() {
+    private LogBase readBase() {
         try {
             return folder.get(ColumnFamily.META, MetaKey.BASE)
                     .map(MetaRecords::decodeBase)
@@ -60,7 +60,7 @@ final class LogVerification {
         } catch (CorruptDataException e) {
             findings.addProblem(ColumnFamily.LOG.label(), "", e.getMessage());
         }
-        findings.setCount("log.last", index);
+        findings.setCount("log.last", lastIndex);
         verify(this::verifySummary, "outline");
         verify(this::verifyHardState, "hard-state");
         verify(() -> verifyApplied(base), "applied");
@@ -75,34 +75,35 @@ final class LogVerification {
     }
 
     private void verifyEntry(byte[] key, byte[] record) {
-        long found = BigEndianKeys.index(ColumnFamily.LOG, key);
-        long expected = index + 1;
-        Optional<LogBase> previous = found == expected ? previousEntry : Optional.empty();
-        index = found;
+        long actualIndex = BigEndianKeys.decodeIndex(ColumnFamily.LOG, key);
+        long expectedIndex = lastIndex + 1;
+        Optional<LogBase> previous = actualIndex == expectedIndex ? previousEntry : Optional.empty();
+        lastIndex = actualIndex;
         previousEntry = Optional.empty();
         LogEntry entry = LogRecord.decode(key, record);
         previousEntry = Optional.of(new LogBase(entry.position(), entry.chain()));
-        remember(entry);
-        if (found != expected) {
-            throw new CorruptDataException("log entries " + expected + " to " + (found - 1) + " are missing");
+        trackTermAndMembers(entry);
+        if (actualIndex != expectedIndex) {
+            throw new CorruptDataException(
+                    "log entries " + expectedIndex + " to " + (actualIndex - 1) + " are missing");
         }
         if (entry.term() < lastTerm) {
             throw new CorruptDataException(
-                    "log entry " + found + " is of term " + entry.term() + ", after " + lastTerm);
+                    "log entry " + actualIndex + " is of term " + entry.term() + ", after " + lastTerm);
         }
         lastTerm = entry.term();
         if (previous.filter(base -> !entry.follows(base.chain())).isPresent()) {
             throw new CorruptDataException(
-                    "log entry " + found + " does not follow the entry before it: the rolling hash differs");
+                    "log entry " + actualIndex + " does not follow the entry before it: the rolling hash differs");
         }
         if (entry.kind() == LogEntry.Kind.COMMAND) {
             commandCheck.accept(entry.command());
         }
     }
 
-    private void remember(LogEntry entry) {
-        if (terms.isEmpty() || terms.getLast().term() != entry.term()) {
-            terms.add(entry.position());
+    private void trackTermAndMembers(LogEntry entry) {
+        if (termStarts.isEmpty() || termStarts.getLast().term() != entry.term()) {
+            termStarts.add(entry.position());
         }
         if (entry.kind() == LogEntry.Kind.MEMBERS) {
             memberships.add(new MembershipAt(entry.index(), Membership.decode(entry.command())));
@@ -112,14 +113,14 @@ final class LogVerification {
     /** Compares the summary of the log with the entries themselves. */
     private void verifySummary() {
         LogSummary summary = LogSummaryRecords.read(folder);
-        if (!summary.terms().equals(terms)) {
+        if (!summary.termStarts().equals(termStarts)) {
             throw new CorruptDataException(
-                    "the terms are said to begin at " + summary.terms() + ", but begin at " + terms);
+                    "the terms are said to begin at " + summary.termStarts() + ", but begin at " + termStarts);
         }
-        List<MembershipAt> recorded = summary.memberships().stream()
+        List<MembershipAt> storedMemberships = summary.memberships().stream()
                 .filter(each -> each.index() > summary.base().index())
                 .toList();
-        if (!recorded.equals(memberships)) {
+        if (!storedMemberships.equals(memberships)) {
             throw new CorruptDataException("the members are not those of their entries");
         }
     }
@@ -135,15 +136,15 @@ final class LogVerification {
     }
 
     private void verifyApplied(LogBase base) {
-        LogPosition applied = AppliedRecords.read(folder).position();
-        if (applied.index() > index || applied.index() < base.index()) {
-            throw new CorruptDataException("the state has applied entry " + applied.index() + ", but the log goes from "
-                    + base.index() + " to " + index);
+        LogPosition appliedPosition = AppliedRecords.read(folder).position();
+        if (appliedPosition.index() > lastIndex || appliedPosition.index() < base.index()) {
+            throw new CorruptDataException("the state has applied entry " + appliedPosition.index()
+                    + ", but the log goes from " + base.index() + " to " + lastIndex);
         }
-        LogSummary summary = new LogSummary(base, index, terms, List.of());
-        if (applied.term() != summary.termAt(applied.index())) {
-            throw new CorruptDataException("the state has applied entry " + applied + ", but that is of term "
-                    + summary.termAt(applied.index()));
+        LogSummary summary = new LogSummary(base, lastIndex, termStarts, List.of());
+        if (appliedPosition.term() != summary.termAt(appliedPosition.index())) {
+            throw new CorruptDataException("the state has applied entry " + appliedPosition + ", but that is of term "
+                    + summary.termAt(appliedPosition.index()));
         }
     }
 }

@@ -27,7 +27,7 @@ public final class MessageRecords {
     }
 
     private static byte[] key(Announcement announcement) {
-        return (new String(MetaKey.ANNOUNCEMENTS, StandardCharsets.US_ASCII) + announcement.key())
+        return (new String(MetaKey.ANNOUNCEMENTS, StandardCharsets.US_ASCII) + announcement.storageKey())
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
@@ -37,14 +37,14 @@ public final class MessageRecords {
 
     static void load(RocksDatabase database, MessageQueue queue) {
         try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.MESSAGES)) {
-            while (cursor.isValidWithin(MetaKey.MESSAGES)) {
-                queue.restore(MessageCodec.decode(message(cursor.key(), cursor.value())));
+            while (cursor.isAtKeyWithPrefix(MetaKey.MESSAGES)) {
+                queue.restore(MessageCodec.decode(parseMessage(cursor.key(), cursor.value())));
                 cursor.next();
             }
         }
         try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.ANNOUNCEMENTS)) {
-            while (cursor.isValidWithin(MetaKey.ANNOUNCEMENTS)) {
-                queue.restore(MessageCodec.decode(announcement(cursor.key(), cursor.value())));
+            while (cursor.isAtKeyWithPrefix(MetaKey.ANNOUNCEMENTS)) {
+                queue.restore(MessageCodec.decode(parseAnnouncement(cursor.key(), cursor.value())));
                 cursor.next();
             }
         }
@@ -53,16 +53,16 @@ public final class MessageRecords {
                 .map(MessageCodec::decode)
                 .ifPresent(queue::restore);
         database.get(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS)
-                .map(MessageRecords::progress)
+                .map(MessageRecords::parseProgress)
                 .map(MessageCodec::decode)
                 .ifPresent(queue::restore);
     }
 
-    static MessageRecord message(byte[] key, byte[] record) {
+    static MessageRecord parseMessage(byte[] key, byte[] record) {
         return Frame.unwrap(ColumnFamily.META, key, record, MessageRecord.parser());
     }
 
-    static AnnouncementRecord announcement(byte[] key, byte[] record) {
+    static AnnouncementRecord parseAnnouncement(byte[] key, byte[] record) {
         return Frame.unwrap(ColumnFamily.META, key, record, AnnouncementRecord.parser());
     }
 
@@ -70,7 +70,7 @@ public final class MessageRecords {
         return Frame.unwrap(ColumnFamily.META, MetaKey.WEBHOOKS, record, WebhookRecords.parser());
     }
 
-    static MessageProgressRecord progress(byte[] record) {
+    static MessageProgressRecord parseProgress(byte[] record) {
         return Frame.unwrap(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS, record, MessageProgressRecord.parser());
     }
 }

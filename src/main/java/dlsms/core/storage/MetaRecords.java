@@ -25,7 +25,7 @@ public final class MetaRecords {
     }
 
     public static HardState decodeHardState(byte[] record) {
-        ByteBuffer payload = open(MetaKey.HARD_STATE, record, Long.BYTES);
+        ByteBuffer payload = readPayload(MetaKey.HARD_STATE, record, Long.BYTES);
         long term = payload.getLong();
         String vote = StandardCharsets.US_ASCII.decode(payload).toString();
         return new HardState(term, vote.isEmpty() ? Optional.empty() : Optional.of(new NodeId(vote)));
@@ -42,7 +42,7 @@ public final class MetaRecords {
     }
 
     static LogBase decodeBase(byte[] record) {
-        ByteBuffer payload = open(MetaKey.BASE, record, 3 * Long.BYTES);
+        ByteBuffer payload = readPayload(MetaKey.BASE, record, 3 * Long.BYTES);
         return new LogBase(new LogPosition(payload.getLong(), payload.getLong()), payload.getLong());
     }
 
@@ -51,7 +51,7 @@ public final class MetaRecords {
     }
 
     static long decodeNumber(byte[] key, byte[] record) {
-        return open(key, record, Long.BYTES).getLong();
+        return readPayload(key, record, Long.BYTES).getLong();
     }
 
     static byte[] encodeText(byte[] key, String text) {
@@ -59,11 +59,11 @@ public final class MetaRecords {
     }
 
     static String decodeText(byte[] key, byte[] record) {
-        return StandardCharsets.US_ASCII.decode(open(key, record, 0)).toString();
+        return StandardCharsets.US_ASCII.decode(readPayload(key, record, 0)).toString();
     }
 
-    private static ByteBuffer open(byte[] key, byte[] record, int bytesMin) {
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, key, record);
+    private static ByteBuffer readPayload(byte[] key, byte[] record, int bytesMin) {
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.META, key, record);
         if (payload.remaining() < bytesMin) {
             throw new CorruptDataException(new String(key, StandardCharsets.US_ASCII) + " has " + payload.remaining()
                     + " bytes, at least " + bytesMin + " expected");

@@ -32,13 +32,13 @@ final class MetaVerification {
         } catch (CorruptDataException e) {
             findings.addProblem(ColumnFamily.META.label(), "", e.getMessage());
         }
-        require(MetaKey.IDENTITY, "whose folder this is");
+        requireRecord(MetaKey.IDENTITY, "whose folder this is");
     }
 
-    private void require(byte[] key, String what) {
+    private void requireRecord(byte[] key, String description) {
         findings.runCheck(ColumnFamily.META, key, () -> {
             if (folder.get(ColumnFamily.META, key).isEmpty()) {
-                throw new CorruptDataException(what + " is not said");
+                throw new CorruptDataException(description + " is not said");
             }
         });
     }
@@ -71,26 +71,28 @@ final class MetaVerification {
         } else if (matches(MetaKey.IDENTITY, key)) {
             MetaRecords.decodeText(key, record);
         } else if (matches(MetaKey.MESSAGE_PROGRESS, key)) {
-            MessageCodec.decode(MessageRecords.progress(record));
+            MessageCodec.decode(MessageRecords.parseProgress(record));
         } else if (MetaKey.startsWith(MetaKey.PICTURES, key)) {
             Frame.unwrap(ColumnFamily.META, key, record, PictureContent.parser());
             findings.increment("pictures");
         } else if (matches(MetaKey.WEBHOOKS, key)) {
             MessageCodec.decode(MessageRecords.webhooks(record));
         } else if (MetaKey.startsWith(MetaKey.MESSAGES, key)) {
-            MessageCodec.decode(MessageRecords.message(key, record));
+            MessageCodec.decode(MessageRecords.parseMessage(key, record));
         } else if (MetaKey.startsWith(MetaKey.ANNOUNCEMENTS, key)) {
-            MessageCodec.decode(MessageRecords.announcement(key, record));
+            MessageCodec.decode(MessageRecords.parseAnnouncement(key, record));
         } else {
-            RecordKind.inMeta(key).orElseThrow(() -> unknown(key)).read(key, record);
+            RecordKind.findByMetaKey(key)
+                    .orElseThrow(() -> unknownKeyException(key))
+                    .read(key, record);
         }
     }
 
-    private static CorruptDataException unknown(byte[] key) {
+    private static CorruptDataException unknownKeyException(byte[] key) {
         return new CorruptDataException("a record that nobody knows: " + new String(key, StandardCharsets.US_ASCII));
     }
 
-    private static boolean matches(byte[] known, byte[] key) {
-        return Arrays.equals(known, key);
+    private static boolean matches(byte[] expectedKey, byte[] key) {
+        return Arrays.equals(expectedKey, key);
     }
 }

@@ -16,30 +16,33 @@ import java.util.Optional;
 public record NodeMetadata(
         Optional<String> owner, long disk, HardState hardState, LogBase base, MembershipAt membership) {
 
-    static NodeMetadata from(RocksFolder live, SnapshotMeta meta) {
-        HardState stored = live.get(ColumnFamily.META, MetaKey.HARD_STATE)
+    static NodeMetadata from(RocksFolder liveFolder, SnapshotMeta meta) {
+        HardState storedHardState = liveFolder
+                .get(ColumnFamily.META, MetaKey.HARD_STATE)
                 .map(MetaRecords::decodeHardState)
                 .orElse(HardState.INITIAL);
         return new NodeMetadata(
-                live.get(ColumnFamily.META, MetaKey.IDENTITY)
+                liveFolder
+                        .get(ColumnFamily.META, MetaKey.IDENTITY)
                         .map(record -> MetaRecords.decodeText(MetaKey.IDENTITY, record)),
-                live.get(ColumnFamily.META, MetaKey.DISK)
+                liveFolder
+                        .get(ColumnFamily.META, MetaKey.DISK)
                         .map(record -> MetaRecords.decodeNumber(MetaKey.DISK, record))
                         .orElseGet(RocksDatabase::newDiskId),
-                withTermAtLeast(stored, meta.base().position().term()),
+                withTermAtLeast(storedHardState, meta.base().position().term()),
                 meta.base(),
                 meta.membership());
     }
 
     // Raises the stored term to at least {@code term}, because a node refuses to start if its log has a later term than
     // its hard state. This is safe, because the node has not voted in the later term.
-    private static HardState withTermAtLeast(HardState stored, long term) {
-        return stored.term() >= term ? stored : new HardState(term, Optional.empty());
+    private static HardState withTermAtLeast(HardState storedHardState, long term) {
+        return storedHardState.term() >= term ? storedHardState : new HardState(term, Optional.empty());
     }
 
     /** Writes the records. When this method returns, they and everything written before are durable. */
-    public void writeTo(RocksFolder staged) {
-        RocksBatch batch = staged.batch();
+    public void writeTo(RocksFolder stagedFolder) {
+        RocksBatch batch = stagedFolder.batch();
         owner.ifPresent(
                 name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.encodeText(MetaKey.IDENTITY, name)));
         batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.encodeNumber(MetaKey.DISK, disk));
@@ -50,6 +53,6 @@ public record NodeMetadata(
             byte[] key = MetaKey.members(membership.index());
             batch.put(ColumnFamily.META, key, Frame.wrap(key, members.encode()));
         }
-        staged.writeSynced(batch);
+        stagedFolder.writeSynced(batch);
     }
 }

@@ -50,7 +50,7 @@ public final class Outbox {
         if (index < 0 || entriesMax < 1) {
             throw new IllegalArgumentException("at most " + entriesMax + " entries after " + index);
         }
-        return database.reportingCorruption(
+        return database.readOrReportCorruption(
                 () -> database.withFolder(folder -> read(folder, index, entriesMax, bytesMax)));
     }
 
@@ -58,14 +58,14 @@ public final class Outbox {
         // The main loop keeps writing, so the order matters. Read the applied index before opening the cursor, so that
         // the cursor has all events up to it. Read the extent afterwards, because the cursor may still see events that
         // have been deleted since.
-        long applied = AppliedRecords.read(folder).position().index();
+        long appliedIndex = AppliedRecords.read(folder).position().index();
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS)) {
             long after = Math.max(index, OutboxExtent.read(folder).completeAfter());
             var entries = new ArrayList<OutboxEntry>();
             long bytes = 0;
             for (cursor.seek(BigEndianKeys.ofIndex(after + 1)); cursor.isValid(); cursor.next()) {
                 byte[] key = cursor.key();
-                if (BigEndianKeys.index(ColumnFamily.EVENTS, key) > applied) {
+                if (BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, key) > appliedIndex) {
                     break;
                 }
                 byte[] record = cursor.value();
@@ -78,7 +78,7 @@ public final class Outbox {
                 }
                 entries.add(decode(key, record));
             }
-            return new Batch(List.copyOf(entries), after, applied);
+            return new Batch(List.copyOf(entries), after, appliedIndex);
         }
     }
 
@@ -89,7 +89,7 @@ public final class Outbox {
      * @throws CorruptDataException if a record can't be read
      */
     public List<OutboxEntry> backwardsFrom(long index, long bytesMax) {
-        return database.reportingCorruption(
+        return database.readOrReportCorruption(
                 () -> database.withFolder(folder -> readBackwards(folder, index, bytesMax)));
     }
 
@@ -115,16 +115,16 @@ public final class Outbox {
 
     /** Returns the index after which the outbox is complete. */
     public long completeAfter() {
-        return extent().completeAfter();
+        return readExtent().completeAfter();
     }
 
     /** Returns the size of the outbox as of the latest write. */
     public Size size() {
-        OutboxExtent extent = extent();
+        OutboxExtent extent = readExtent();
         return new Size(extent.entries(), extent.bytes());
     }
 
-    private OutboxExtent extent() {
-        return database.reportingCorruption(() -> database.withFolder(OutboxExtent::read));
+    private OutboxExtent readExtent() {
+        return database.readOrReportCorruption(() -> database.withFolder(OutboxExtent::read));
     }
 }

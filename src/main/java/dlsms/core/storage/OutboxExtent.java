@@ -24,9 +24,11 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
         var total = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).seekToFirst()) {
             for (; cursor.isValid(); cursor.next()) {
-                long before = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) - 1;
+                long previousIndex = BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, cursor.key()) - 1;
                 total = new OutboxExtent(
-                        Math.min(total.completeAfter, before), total.entries + 1, total.bytes + cursor.value().length);
+                        Math.min(total.completeAfter, previousIndex),
+                        total.entries + 1,
+                        total.bytes + cursor.value().length);
             }
         }
         return total;
@@ -60,8 +62,8 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
     }
 
     /** Returns the extent after entries were added. */
-    OutboxExtent plus(int moreEntries, long moreBytes) {
-        return new OutboxExtent(completeAfter, entries + moreEntries, bytes + moreBytes);
+    OutboxExtent plus(int addedEntries, long addedBytes) {
+        return new OutboxExtent(completeAfter, entries + addedEntries, bytes + addedBytes);
     }
 
     /** Returns the extent after the oldest entry was deleted. */
@@ -69,7 +71,7 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
         return new OutboxExtent(completeAfter, entries - 1, bytes - record.length);
     }
 
-    OutboxExtent completeAfter(long index) {
+    OutboxExtent withCompleteAfter(long index) {
         return new OutboxExtent(index, entries, bytes);
     }
 }

@@ -17,7 +17,7 @@ final class OutboxWriter {
     private OutboxExtent extent = new OutboxExtent(0, 0, 0);
 
     // Whether the extent is stored on disk. The record is missing in new folders and in folders that predate it.
-    private boolean extentStored;
+    private boolean isExtentStored;
     private long trimmedBeforeMicros; // no entry in the outbox has an earlier time stamp
 
     OutboxWriter(RocksDatabase database, OutboxLimits limits) {
@@ -29,7 +29,7 @@ final class OutboxWriter {
     private void reload() {
         trimmedBeforeMicros = 0;
         extent = database.withFolder(OutboxExtent::read);
-        extentStored = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
+        isExtentStored = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
     }
 
     /**
@@ -40,22 +40,22 @@ final class OutboxWriter {
         if (stampMicros <= trimmedBeforeMicros) {
             return;
         }
-        long last = extent.completeAfter();
-        int found = 0;
-        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(last + 1))) {
-            for (; found < EXPIRED_ENTRIES_PER_WRITE_MAX && cursor.isValid(); cursor.next()) {
+        long lastIndex = extent.completeAfter();
+        int expiredCount = 0;
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(lastIndex + 1))) {
+            for (; expiredCount < EXPIRED_ENTRIES_PER_WRITE_MAX && cursor.isValid(); cursor.next()) {
                 EventsRecord entry =
                         Frame.unwrap(ColumnFamily.EVENTS, cursor.key(), cursor.value(), EventsRecord.parser());
                 if (entry.getStamp() >= stampMicros) {
                     break;
                 }
-                last = entry.getIndex();
-                found += 1;
+                lastIndex = entry.getIndex();
+                expiredCount += 1;
             }
         }
-        if (found > 0) {
-            deleteOldest(batch, last, Long.MAX_VALUE);
-            extentStored = false;
+        if (expiredCount > 0) {
+            deleteOldest(batch, lastIndex, Long.MAX_VALUE);
+            isExtentStored = false;
         } else {
             trimmedBeforeMicros = stampMicros;
         }
@@ -78,9 +78,9 @@ final class OutboxWriter {
                     payload -> payload.put(encoded));
         }
         extent = extent.plus(events.size(), addedBytes);
-        if (!extentStored || !extent.equals(before)) {
+        if (!isExtentStored || !extent.equals(before)) {
             batch.put(ColumnFamily.META, MetaKey.OUTBOX, extent.encode());
-            extentStored = true;
+            isExtentStored = true;
         }
     }
 
@@ -94,21 +94,24 @@ final class OutboxWriter {
         }
     }
 
-    /** Deletes events up to {@code lastExpiredIndex}, then continues until at most {@code bytesLeft} bytes remain. */
-    private void deleteOldest(RocksBatch batch, long lastExpiredIndex, long bytesLeft) {
-        long from = extent.completeAfter() + 1;
-        long last = Math.max(extent.completeAfter(), lastExpiredIndex);
-        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(from))) {
+    /**
+     * Deletes events up to {@code lastExpiredIndex}, then continues until at most {@code remainingBytesMax} bytes
+     * remain.
+     */
+    private void deleteOldest(RocksBatch batch, long lastExpiredIndex, long remainingBytesMax) {
+        long firstIndex = extent.completeAfter() + 1;
+        long lastIndex = Math.max(extent.completeAfter(), lastExpiredIndex);
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seek(BigEndianKeys.ofIndex(firstIndex))) {
             for (; cursor.isValid(); cursor.next()) {
-                long index = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key());
-                if (index > lastExpiredIndex && extent.bytes() <= bytesLeft) {
+                long index = BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, cursor.key());
+                if (index > lastExpiredIndex && extent.bytes() <= remainingBytesMax) {
                     break;
                 }
                 extent = extent.without(cursor.value());
-                last = Math.max(last, index);
+                lastIndex = Math.max(lastIndex, index);
             }
         }
-        batch.deleteRange(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(from), BigEndianKeys.ofIndex(last + 1));
-        extent = extent.completeAfter(last);
+        batch.deleteRange(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(firstIndex), BigEndianKeys.ofIndex(lastIndex + 1));
+        extent = extent.withCompleteAfter(lastIndex);
     }
 }

@@ -35,7 +35,7 @@ final class PastRecords {
     }
 
     /** Moves a live reservation to the history. */
-    void move(RocksBatch batch, ReservationRecord reservation) {
+    void moveToHistory(RocksBatch batch, ReservationRecord reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.getId()));
         var id = new ReservationId(reservation.getId());
         var user = new UserId(reservation.getUserId());
@@ -48,7 +48,7 @@ final class PastRecords {
     }
 
     /** Deletes a reservation, whether live or past. */
-    void drop(RocksBatch batch, Reservation reservation) {
+    void delete(RocksBatch batch, Reservation reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
         batch.delete(ColumnFamily.PAST, userKey(reservation.user(), reservation.id()));
         batch.delete(ColumnFamily.PAST, idKey(reservation.id()));
@@ -65,39 +65,39 @@ final class PastRecords {
         ReservationId id = idOf(idKey);
         UserId user = userOf(idKey, record);
         byte[] userKey = userKey(user, id);
-        Optional<byte[]> found = database.get(ColumnFamily.PAST, userKey);
+        Optional<byte[]> result = database.get(ColumnFamily.PAST, userKey);
         // The reservation may have been deleted between the two reads.
-        if (found.isEmpty() && database.get(ColumnFamily.PAST, idKey).isPresent()) {
+        if (result.isEmpty() && database.get(ColumnFamily.PAST, idKey).isPresent()) {
             throw new CorruptDataException(
                     "past reservation " + id + " of user " + user + " is missing, though its number is there");
         }
-        return found.map(bytes -> decode(userKey, bytes));
+        return result.map(bytes -> decode(userKey, bytes));
     }
 
-    List<Reservation> withRoomAnswer(UserId user) {
-        var found = new ArrayList<Reservation>();
+    List<Reservation> findWithRoomAnswer(UserId user) {
+        var result = new ArrayList<Reservation>();
         byte[] prefix = prefix(HAS_ROOM_ANSWER, user);
         byte[] end = key(HAS_ROOM_ANSWER, user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(prefix); cursor.isValid(); cursor.next()) {
                 var id = new ReservationId(ByteBuffer.wrap(cursor.key()).getInt(prefix.length));
-                find(id).filter(Reservation::hasRoomAnswer).ifPresent(found::add);
+                find(id).filter(Reservation::hasRoomAnswer).ifPresent(result::add);
             }
         }
-        return found;
+        return result;
     }
 
     List<Reservation> findByUser(UserId user, int max) {
-        var found = new ArrayList<Reservation>();
+        var result = new ArrayList<Reservation>();
         byte[] prefix = prefix(BY_USER, user);
-        byte[] newest = userKey(user, new ReservationId(Integer.MAX_VALUE));
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(newest)) {
-            while (found.size() < max && cursor.isValidWithin(prefix)) {
-                found.add(decode(cursor.key(), cursor.value()));
+        byte[] highestKey = userKey(user, new ReservationId(Integer.MAX_VALUE));
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(highestKey)) {
+            while (result.size() < max && cursor.isAtKeyWithPrefix(prefix)) {
+                result.add(decode(cursor.key(), cursor.value()));
                 cursor.previous();
             }
         }
-        return found;
+        return result;
     }
 
     /**
@@ -105,29 +105,29 @@ final class PastRecords {
      *
      * @param last the highest id to return
      */
-    List<Reservation> upTo(ReservationId last, int max) {
-        var found = new ArrayList<Reservation>();
+    List<Reservation> findUpTo(ReservationId last, int max) {
+        var result = new ArrayList<Reservation>();
         byte[] prefix = {BY_ID};
         try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(idKey(last))) {
-            while (found.size() < max && cursor.isValidWithin(prefix)) {
-                find(cursor.key(), cursor.value()).ifPresent(found::add);
+            while (result.size() < max && cursor.isAtKeyWithPrefix(prefix)) {
+                find(cursor.key(), cursor.value()).ifPresent(result::add);
                 cursor.previous();
             }
         }
-        return found;
+        return result;
     }
 
     /** Returns the reservations of all users in a range of ids, both bounds included. */
-    List<Reservation> between(ReservationId first, ReservationId last) {
-        var found = new ArrayList<Reservation>();
+    List<Reservation> findBetween(ReservationId first, ReservationId last) {
+        var result = new ArrayList<Reservation>();
         byte[] lastKey = idKey(last);
         byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(idKey(first)); cursor.isValid(); cursor.next()) {
-                find(cursor.key(), cursor.value()).ifPresent(found::add);
+                find(cursor.key(), cursor.value()).ifPresent(result::add);
             }
         }
-        return found;
+        return result;
     }
 
     static Reservation decode(byte[] key, byte[] record) {
@@ -136,7 +136,7 @@ final class PastRecords {
 
     /** Decodes the user from an entry of the id index. */
     static UserId userOf(byte[] idKey, byte[] record) {
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.PAST, idKey, record);
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.PAST, idKey, record);
         if (payload.remaining() != Integer.BYTES) {
             throw new CorruptDataException("a past number leads to " + payload.remaining() + " bytes, expected 4");
         }

@@ -17,7 +17,7 @@ final class ReadView implements AutoCloseable {
     private ReadView(RocksDatabase database, RocksFolder folder) {
         this.database = database;
         this.folder = folder;
-        this.snapshot = folder.pin();
+        this.snapshot = folder.openSnapshot();
     }
 
     /**
@@ -27,7 +27,7 @@ final class ReadView implements AutoCloseable {
      */
     static ReadView open(RocksDatabase database) {
         return database.withFolder(folder -> {
-            if (folder.pinCount() >= RocksSnapshots.READERS_MAX) {
+            if (folder.openSnapshotCount() >= RocksSnapshots.READERS_MAX) {
                 throw new IllegalStateException(RocksSnapshots.READERS_MAX + " snapshots are being read already");
             }
             return new ReadView(database, folder);
@@ -35,30 +35,30 @@ final class ReadView implements AutoCloseable {
     }
 
     Optional<byte[]> get(ColumnFamily family, byte[] key) {
-        return withOpenFolder(current -> current.get(family, key, snapshot));
+        return withOpenFolder(currentFolder -> currentFolder.get(family, key, snapshot));
     }
 
     /** Runs {@code query}, which must be quick, with a cursor over the column family. */
     <R> R withCursor(ColumnFamily family, Function<Cursor, R> query) {
-        return withOpenFolder(current -> {
-            try (Cursor cursor = current.cursor(family, snapshot)) {
+        return withOpenFolder(currentFolder -> {
+            try (Cursor cursor = currentFolder.cursor(family, snapshot)) {
                 return query.apply(cursor);
             }
         });
     }
 
     private <R> R withOpenFolder(Function<RocksFolder, R> query) {
-        return database.reportingCorruption(() -> database.withFolder(current -> {
-            if (current != folder) {
+        return database.readOrReportCorruption(() -> database.withFolder(currentFolder -> {
+            if (currentFolder != folder) {
                 throw new IllegalStateException("the database was opened anew: the moment that was read is gone");
             }
-            return query.apply(current);
+            return query.apply(currentFolder);
         }));
     }
 
     /** Releases the snapshot. Closing twice has no effect. */
     @Override
     public void close() {
-        database.release(folder, snapshot);
+        database.releaseSnapshot(folder, snapshot);
     }
 }

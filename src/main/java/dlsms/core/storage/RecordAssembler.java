@@ -13,7 +13,7 @@ import java.util.Optional;
 public final class RecordAssembler {
 
     private final Destination destination;
-    private Optional<SnapshotChunk.Part> partial;
+    private Optional<SnapshotChunk.Part> incompleteRecord;
 
     /** The destination of complete records. */
     public interface Destination {
@@ -21,42 +21,43 @@ public final class RecordAssembler {
     }
 
     /** Creates an assembler that writes each record to its original column family and key. */
-    RecordAssembler(RocksFolder staged) {
-        this(staged, RocksBatch::put);
+    RecordAssembler(RocksFolder stagedFolder) {
+        this(stagedFolder, RocksBatch::put);
     }
 
-    public RecordAssembler(RocksFolder staged, Destination destination) {
+    public RecordAssembler(RocksFolder stagedFolder, Destination destination) {
         this.destination = destination;
-        this.partial = staged.get(ColumnFamily.META, MetaKey.STAGING_PART).map(RecordAssembler::decode);
+        this.incompleteRecord =
+                stagedFolder.get(ColumnFamily.META, MetaKey.STAGING_PART).map(RecordAssembler::decode);
     }
 
     /** @throws IllegalArgumentException if parts don't match, or a record isn't what was written under its key */
     public void put(RocksBatch batch, List<SnapshotChunk.Part> parts) {
-        boolean hadPartial = partial.isPresent();
+        boolean hadPartial = incompleteRecord.isPresent();
         for (SnapshotChunk.Part part : parts) {
             SnapshotChunk.Part assembled =
-                    partial.map(before -> concat(before, part)).orElse(part);
+                    incompleteRecord.map(before -> concat(before, part)).orElse(part);
             if (!assembled.isFirst()) {
                 throw new IllegalArgumentException("a record of " + assembled.family() + " that begins in the middle");
             }
             if (assembled.isLast()) {
                 put(batch, assembled);
             }
-            partial = assembled.isLast() ? Optional.empty() : Optional.of(assembled);
+            incompleteRecord = assembled.isLast() ? Optional.empty() : Optional.of(assembled);
         }
-        if (partial.isPresent()) {
-            batch.put(ColumnFamily.META, MetaKey.STAGING_PART, encode(partial.get()));
+        if (incompleteRecord.isPresent()) {
+            batch.put(ColumnFamily.META, MetaKey.STAGING_PART, encode(incompleteRecord.get()));
         } else if (hadPartial) {
             batch.delete(ColumnFamily.META, MetaKey.STAGING_PART);
         }
     }
 
     private static SnapshotChunk.Part concat(SnapshotChunk.Part before, SnapshotChunk.Part next) {
-        boolean follows = before.family() == next.family()
+        boolean isContiguous = before.family() == next.family()
                 && Arrays.equals(before.key(), next.key())
                 && before.recordLength() == next.recordLength()
                 && next.offset() == before.bytes().length;
-        if (!follows) {
+        if (!isContiguous) {
             throw new IllegalArgumentException("a record of " + before.family() + " that does not go on");
         }
         byte[] bytes = Arrays.copyOf(before.bytes(), before.bytes().length + next.bytes().length);
@@ -64,16 +65,16 @@ public final class RecordAssembler {
         return new SnapshotChunk.Part(before.family(), before.key(), before.recordLength(), 0, bytes);
     }
 
-    private void put(RocksBatch batch, SnapshotChunk.Part complete) {
-        if (!complete.family().isState(complete.key())) {
-            throw new IllegalArgumentException("a record of " + complete.family() + " that is not of the state");
+    private void put(RocksBatch batch, SnapshotChunk.Part completeRecord) {
+        if (!completeRecord.family().isState(completeRecord.key())) {
+            throw new IllegalArgumentException("a record of " + completeRecord.family() + " that is not of the state");
         }
         try {
-            Frame.verifiedPayload(complete.family(), complete.key(), complete.bytes());
+            Frame.verifyAndGetPayload(completeRecord.family(), completeRecord.key(), completeRecord.bytes());
         } catch (CorruptDataException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        destination.put(batch, complete.family(), complete.key(), complete.bytes());
+        destination.put(batch, completeRecord.family(), completeRecord.key(), completeRecord.bytes());
     }
 
     private static byte[] encode(SnapshotChunk.Part part) {
@@ -88,14 +89,14 @@ public final class RecordAssembler {
     }
 
     private static SnapshotChunk.Part decode(byte[] record) {
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, MetaKey.STAGING_PART, record);
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.META, MetaKey.STAGING_PART, record);
         ColumnFamily family = ColumnFamily.fromWireNumber(payload.get())
                 .orElseThrow(() -> new CorruptDataException("a staged part is of no family"));
         byte[] key = new byte[Byte.toUnsignedInt(payload.get())];
         payload.get(key);
-        int total = payload.getInt();
+        int recordLength = payload.getInt();
         byte[] bytes = new byte[payload.remaining()];
         payload.get(bytes);
-        return new SnapshotChunk.Part(family, key, total, 0, bytes);
+        return new SnapshotChunk.Part(family, key, recordLength, 0, bytes);
     }
 }

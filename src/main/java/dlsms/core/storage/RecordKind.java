@@ -122,7 +122,7 @@ public final class RecordKind<R extends StateRecord, M extends Message> {
     }
 
     /** Finds the kind of a record in {@link ColumnFamily#META}; empty if the record doesn't belong to the state. */
-    static Optional<RecordKind<?, ?>> inMeta(byte[] key) {
+    static Optional<RecordKind<?, ?>> findByMetaKey(byte[] key) {
         return ALL.stream()
                 .filter(kind -> kind.family == ColumnFamily.META && MetaKey.startsWith(kind.prefix, key))
                 .findFirst();
@@ -143,7 +143,7 @@ public final class RecordKind<R extends StateRecord, M extends Message> {
             case Application application -> APPLICATION;
             case DrawEntry entry -> DRAW_ENTRY;
             case DrawResult result -> DRAW_RESULT;
-            case CustomTexts own -> CUSTOM_TEXTS;
+            case CustomTexts texts -> CUSTOM_TEXTS;
         };
     }
 

@@ -14,7 +14,7 @@ record RequestLookupFields(int idHash, long index, long stampMicros) {
 
     /** @throws CorruptDataException if the record isn't what was written under this key */
     static RequestLookupFields decode(byte[] key, byte[] record) {
-        var payload = Frame.verifiedPayload(ColumnFamily.REQUESTS, key, record);
+        var payload = Frame.verifyAndGetPayload(ColumnFamily.REQUESTS, key, record);
         int idHash = 0;
         long index = 0;
         long stampMicros = 0;

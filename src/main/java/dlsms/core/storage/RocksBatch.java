@@ -39,66 +39,66 @@ public final class RocksBatch {
 
     /** @param record the record with its frame */
     public void put(ColumnFamily family, byte[] key, byte[] record) {
-        begin(PUT, family, key, record.length);
+        beginWrite(PUT, family, key, record.length);
         append(record);
     }
 
     /** Writes a protobuf message as a framed record. */
     public void put(ColumnFamily family, byte[] key, MessageLite message) {
         int payloadBytes = message.getSerializedSize();
-        begin(PUT, family, key, Frame.HEADER_BYTES + payloadBytes);
+        beginWrite(PUT, family, key, Frame.HEADER_BYTES + payloadBytes);
         try {
             message.writeTo(CodedOutputStream.newInstance(bytes, size + Frame.HEADER_BYTES, payloadBytes));
         } catch (IOException e) {
             throw new IllegalStateException("room of the message's own size was too small", e);
         }
-        seal(key, payloadBytes);
+        finishRecord(key, payloadBytes);
     }
 
     /** Writes a framed payload of {@code payloadBytes} bytes, which {@code payload} must fill completely. */
     void put(ColumnFamily family, byte[] key, int payloadBytes, Consumer<ByteBuffer> payload) {
-        begin(PUT, family, key, Frame.HEADER_BYTES + payloadBytes);
+        beginWrite(PUT, family, key, Frame.HEADER_BYTES + payloadBytes);
         ByteBuffer target = ByteBuffer.wrap(bytes, size + Frame.HEADER_BYTES, payloadBytes);
         payload.accept(target);
         if (target.hasRemaining()) {
             throw new IllegalStateException("a record of " + family + " is " + target.remaining() + " bytes too short");
         }
-        seal(key, payloadBytes);
+        finishRecord(key, payloadBytes);
     }
 
     void delete(ColumnFamily family, byte[] key) {
-        begin(DELETE, family, key);
+        beginWrite(DELETE, family, key);
     }
 
     /** Deletes the keys from {@code from} (inclusive) to {@code to} (exclusive). */
     public void deleteRange(ColumnFamily family, byte[] from, byte[] to) {
-        begin(DELETE_RANGE, family, from, to.length);
+        beginWrite(DELETE_RANGE, family, from, to.length);
         append(to);
     }
 
     /** Returns the batch in RocksDB's format. */
-    byte[] encoded() {
+    byte[] toByteArray() {
         byte[] encoded = Arrays.copyOf(bytes, size);
         ByteBuffer.wrap(encoded).putInt(WRITE_COUNT_OFFSET, Integer.reverseBytes(writeCount));
         return encoded;
     }
 
-    private void seal(byte[] key, int payloadBytes) {
+    private void finishRecord(byte[] key, int payloadBytes) {
         int recordBytes = Frame.HEADER_BYTES + payloadBytes;
         Frame.writeHeader(key, bytes, size, recordBytes);
         size += recordBytes;
     }
 
     /** Begins a write, and reserves space after the key for a length-prefixed value of {@code moreBytes}. */
-    private void begin(byte kind, ColumnFamily family, byte[] key, int moreBytes) {
-        begin(kind, family, key);
-        reserve(VARINT_BYTES_MAX + moreBytes);
+    private void beginWrite(byte kind, ColumnFamily family, byte[] key, int moreBytes) {
+        beginWrite(kind, family, key);
+        ensureCapacity(VARINT_BYTES_MAX + moreBytes);
         appendVarint(moreBytes);
     }
 
-    private void begin(byte kind, ColumnFamily family, byte[] key) {
+    private void beginWrite(byte kind, ColumnFamily family, byte[] key) {
         writeCount += 1;
-        reserve(1 + 2 * VARINT_BYTES_MAX + key.length);
+        ensureCapacity(1 + 2 * VARINT_BYTES_MAX + key.length);
         bytes[size] = kind;
         size += 1;
         appendVarint(familyIds[family.ordinal()]);
@@ -106,10 +106,11 @@ public final class RocksBatch {
         append(key);
     }
 
-    private void reserve(int moreBytes) {
-        int needed = Math.addExact(size, moreBytes);
-        if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(needed, 2L * bytes.length)));
+    private void ensureCapacity(int moreBytes) {
+        int requiredBytes = Math.addExact(size, moreBytes);
+        if (requiredBytes > bytes.length) {
+            bytes = Arrays.copyOf(
+                    bytes, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(requiredBytes, 2L * bytes.length)));
         }
     }
 

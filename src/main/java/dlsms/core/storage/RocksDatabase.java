@@ -33,15 +33,15 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     private final RocksStaging staging;
     private final List<Runnable> openListeners = new ArrayList<>();
 
-    private final CompletableFuture<Void> damaged = new CompletableFuture<>();
+    private final CompletableFuture<Void> corruptionSignal = new CompletableFuture<>();
 
     // Prevents the database from being closed while it is in use (see {@link RocksFolder}). Every access holds the read
     // lock.
     private final ReadWriteLock openLock = new ReentrantReadWriteLock();
-    private Optional<RocksFolder> live = Optional.empty();
-    private boolean closed;
-    private volatile boolean failed;
-    private volatile long disk;
+    private Optional<RocksFolder> liveFolder = Optional.empty();
+    private boolean isClosed;
+    private volatile boolean hasWriteFailed;
+    private volatile long diskId;
 
     /**
      * Opens the folder or creates it.
@@ -74,24 +74,24 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     private void open() {
         folders.resolveAndSync();
-        boolean reopening = disk != 0;
+        boolean isReopening = diskId != 0;
         var options = new RocksOptions();
         // When reopening, don't recreate a missing database, because this process still relies on the data it read
         // earlier.
-        options.database().setCreateIfMissing(!reopening);
-        statistics.ifPresent(options.database()::setStatistics);
-        RocksFolder opened = RocksFolder.open(folders.live(), options);
-        FolderIdentity found = checkIdentity(opened, reopening);
-        live = Optional.of(opened);
+        options.dbOptions().setCreateIfMissing(!isReopening);
+        statistics.ifPresent(options.dbOptions()::setStatistics);
+        RocksFolder openedFolder = RocksFolder.open(folders.live(), options);
+        FolderIdentity storedIdentity = checkIdentity(openedFolder, isReopening);
+        liveFolder = Optional.of(openedFolder);
         // Flush everything that was recovered from the write-ahead log to new files. After a failed sync, in this
         // process or an earlier one, that data may exist only in the page cache: it can be read, but a power cut would
         // lose it.
-        opened.flush();
+        openedFolder.flush();
         FolderFiles.syncFolder(dataDir);
-        failed = false;
+        hasWriteFailed = false;
         folders.deleteLeftovers();
-        disk = found.disk().orElseGet(RocksDatabase::newDiskId);
-        writeIdentityIfMissing(found);
+        diskId = storedIdentity.disk().orElseGet(RocksDatabase::newDiskId);
+        writeIdentityIfMissing(storedIdentity);
         deleteStagingRecord();
         openListeners.forEach(Runnable::run);
     }
@@ -100,25 +100,25 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * Reads and checks the folder's identity. Must run before anything is changed, because the folder may belong to
      * another node.
      */
-    private FolderIdentity checkIdentity(RocksFolder opened, boolean reopening) {
+    private FolderIdentity checkIdentity(RocksFolder openedFolder, boolean isReopening) {
         try {
-            FolderIdentity found = FolderIdentity.read(opened);
-            found.requireOwner(ownerName, dataDir);
-            if (reopening) {
-                found.requireDisk(disk, dataDir);
+            FolderIdentity storedIdentity = FolderIdentity.read(openedFolder);
+            storedIdentity.requireOwner(ownerName, dataDir);
+            if (isReopening) {
+                storedIdentity.requireDiskId(diskId, dataDir);
             }
-            return found;
+            return storedIdentity;
         } catch (RuntimeException e) {
-            opened.close();
+            openedFolder.close();
             throw e;
         }
     }
 
-    private void writeIdentityIfMissing(FolderIdentity found) {
-        if (found.isComplete()) {
+    private void writeIdentityIfMissing(FolderIdentity storedIdentity) {
+        if (storedIdentity.isComplete()) {
             return;
         }
-        var identity = new FolderIdentity(Optional.of(ownerName.value()), Optional.of(disk));
+        var identity = new FolderIdentity(Optional.of(ownerName.value()), Optional.of(diskId));
         RocksBatch batch = batch();
         identity.put(batch);
         writeSynced(batch);
@@ -142,7 +142,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * count as two disks. Thread-safe.
      */
     public long disk() {
-        return disk;
+        return diskId;
     }
 
     /**
@@ -150,18 +150,18 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * Thread-safe.
      */
     public CompletableFuture<Void> damaged() {
-        return damaged.copy();
+        return corruptionSignal.copy();
     }
 
     /**
      * Runs a read and reports corrupt data through {@link #damaged}. Needed outside the main loop's thread, where an
      * exception would fail only that read.
      */
-    <R> R reportingCorruption(Supplier<R> query) {
+    <R> R readOrReportCorruption(Supplier<R> query) {
         try {
             return query.get();
         } catch (CorruptDataException e) {
-            damaged.completeExceptionally(e);
+            corruptionSignal.completeExceptionally(e);
             throw e;
         }
     }
@@ -196,16 +196,16 @@ public final class RocksDatabase implements Disk, AutoCloseable {
      * Thread-safe.
      */
     public List<String> formerClusterIds() {
-        return withFolder(StoppedNodeSummary::cluster)
+        return withFolder(StoppedNodeSummary::readClusterRecord)
                 .map(StoppedNodeSummary::formerIds)
                 .orElse(List.of());
     }
 
     /** @throws WrongDataFolderException if the state belongs to another cluster */
     public void requireCluster(String expected) {
-        clusterId().filter(found -> !found.equals(expected)).ifPresent(found -> {
-            throw new WrongDataFolderException(
-                    "data folder " + dataDir + " belongs to cluster " + found + ", not to cluster " + expected);
+        clusterId().filter(storedIdentity -> !storedIdentity.equals(expected)).ifPresent(storedIdentity -> {
+            throw new WrongDataFolderException("data folder " + dataDir + " belongs to cluster " + storedIdentity
+                    + ", not to cluster " + expected);
         });
     }
 
@@ -216,7 +216,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     /** Runs {@code query}, which must be quick, and keeps the database open until it returns. */
     public <R> R withFolder(Function<RocksFolder, R> query) {
-        RocksFolder folder = acquire();
+        RocksFolder folder = acquireFolder();
         try {
             return query.apply(folder);
         } finally {
@@ -230,12 +230,12 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     /** Opens a cursor, which must be closed by the same thread. */
     Cursor cursor(ColumnFamily family) {
-        return acquire().cursor(family, this::releaseLock);
+        return acquireFolder().cursor(family, this::releaseLock);
     }
 
     /** See {@link RocksFolder#cursorBefore}. */
     Cursor cursorBefore(ColumnFamily family, byte[] end) {
-        return acquire().cursorBefore(family, end, this::releaseLock);
+        return acquireFolder().cursorBefore(family, end, this::releaseLock);
     }
 
     /** Creates an empty batch, which must be written before the live database is replaced. */
@@ -264,11 +264,11 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /** Releases a snapshot of {@code folder} if that database is still open. */
-    void release(RocksFolder folder, Snapshot snapshot) {
+    void releaseSnapshot(RocksFolder folder, Snapshot snapshot) {
         openLock.readLock().lock();
         try {
-            if (live.filter(open -> open == folder).isPresent()) {
-                folder.unpin(snapshot);
+            if (liveFolder.filter(open -> open == folder).isPresent()) {
+                folder.releaseSnapshot(snapshot);
             }
         } finally {
             openLock.readLock().unlock();
@@ -289,26 +289,26 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     // Runs a write, unless an earlier write has failed. A failed write may be only partly on disk, so later writes
     // could depend on missing data.
     private void runWrite(FolderAction write) {
-        if (failed) {
+        if (hasWriteFailed) {
             throw new DiskException("an earlier write to " + dataDir + " has failed");
         }
         try {
             useFolder(write);
         } catch (DiskException e) {
-            failed = true;
+            hasWriteFailed = true;
             throw e;
         }
     }
 
-    private RocksFolder acquire() {
+    private RocksFolder acquireFolder() {
         openLock.readLock().lock();
-        if (closed || live.isEmpty()) {
+        if (isClosed || liveFolder.isEmpty()) {
             openLock.readLock().unlock();
-            throw closed
+            throw isClosed
                     ? new IllegalStateException("the data folder " + dataDir + " is closed")
                     : new DiskException("the data folder " + dataDir + " could not be opened anew");
         }
-        return live.get();
+        return liveFolder.get();
     }
 
     private void releaseLock() {
@@ -318,7 +318,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     @Override
     public void probe() {
         RocksBatch batch = batch();
-        batch.put(ColumnFamily.META, MetaKey.PROBE, MetaRecords.encodeNumber(MetaKey.PROBE, disk));
+        batch.put(ColumnFamily.META, MetaKey.PROBE, MetaRecords.encodeNumber(MetaKey.PROBE, diskId));
         writeSynced(batch);
     }
 
@@ -332,9 +332,9 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     @Override
     public void reopen() {
         folders.requireLive();
-        FolderFiles.tryWrite(dataDir);
-        staging.release();
-        exclusively(() -> {
+        FolderFiles.checkWritable(dataDir);
+        staging.closeStaged();
+        runExclusively(() -> {
             closeLive();
             open();
         });
@@ -351,12 +351,12 @@ public final class RocksDatabase implements Disk, AutoCloseable {
             staging.makeLive(
                     meta,
                     withFolder(folder -> NodeMetadata.from(folder, meta)),
-                    () -> exclusively(() -> {
+                    () -> runExclusively(() -> {
                         closeLive();
                         open();
                     }));
         } catch (DiskException e) {
-            failed = true; // the pointer file may now name either database
+            hasWriteFailed = true; // the pointer file may now name either database
             throw e;
         }
     }
@@ -369,15 +369,15 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     // Takes the write lock. A running purge is cancelled first, because it holds the read lock for a long time.
     private void lockExclusively() {
         openLock.readLock().lock();
-        live.ifPresent(RocksFolder::cancelPurge);
+        liveFolder.ifPresent(RocksFolder::cancelPurge);
         openLock.readLock().unlock();
         openLock.writeLock().lock();
     }
 
-    private void exclusively(Runnable work) {
+    private void runExclusively(Runnable work) {
         lockExclusively();
         try {
-            if (closed) {
+            if (isClosed) {
                 throw new IllegalStateException("the data folder " + dataDir + " is closed");
             }
             work.run();
@@ -387,8 +387,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     private void closeLive() {
-        live.ifPresent(RocksFolder::close);
-        live = Optional.empty();
+        liveFolder.ifPresent(RocksFolder::close);
+        liveFolder = Optional.empty();
     }
 
     /** Waits for readers, then closes everything in reverse order. Closing twice has no effect. */
@@ -397,8 +397,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         staging.close();
         lockExclusively();
         try {
-            if (!closed) {
-                closed = true;
+            if (!isClosed) {
+                isClosed = true;
                 closeLive();
                 lock.close();
             }

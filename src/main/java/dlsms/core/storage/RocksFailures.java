@@ -10,10 +10,10 @@ final class RocksFailures {
 
     private RocksFailures() {}
 
-    static RuntimeException readFailure(String what, RocksDBException e) {
+    static RuntimeException readFailure(String subject, RocksDBException e) {
         // A missing database file means corrupt data, not a failing disk.
         boolean isDiskFailure = code(e) == Code.IOError && !e.getMessage().contains("No such file");
-        String message = what + " can't be read: " + oneLine(e);
+        String message = subject + " can't be read: " + oneLine(e);
         return isDiskFailure ? new DiskException(message, e) : new CorruptDataException(message, e);
     }
 

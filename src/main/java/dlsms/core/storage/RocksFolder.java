@@ -35,14 +35,14 @@ public final class RocksFolder implements AutoCloseable {
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final Map<ColumnFamily, ColumnFamilyHandle> handles = new EnumMap<>(ColumnFamily.class);
     private final int[] familyIds = new int[ColumnFamily.values().length];
-    private final Set<Snapshot> pinned = ConcurrentHashMap.newKeySet();
+    private final Set<Snapshot> openSnapshots = ConcurrentHashMap.newKeySet();
     private final RocksDB database;
     private final WriteOptions syncedOptions;
     private final WriteOptions unsyncedOptions;
     private final CompactRangeOptions purgeOptions;
 
     private interface Opener {
-        RocksDB open(RocksOptions options, List<ColumnFamilyHandle> opened) throws RocksDBException;
+        RocksDB open(RocksOptions options, List<ColumnFamilyHandle> openedHandles) throws RocksDBException;
     }
 
     private RocksFolder(Path folder, RocksOptions options, Opener opener) {
@@ -60,7 +60,7 @@ public final class RocksFolder implements AutoCloseable {
                     .setExclusiveManualCompaction(false)
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
             closers.push(purgeOptions::close);
-            closers.push(() -> List.copyOf(pinned).forEach(this::unpin));
+            closers.push(() -> List.copyOf(openSnapshots).forEach(this::releaseSnapshot));
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -77,26 +77,27 @@ public final class RocksFolder implements AutoCloseable {
         return new RocksFolder(
                 folder,
                 options,
-                (rocksOptions, opened) ->
-                        RocksDB.open(rocksOptions.database(), folder.toString(), rocksOptions.families(), opened));
+                (rocksOptions, openedHandles) -> RocksDB.open(
+                        rocksOptions.dbOptions(), folder.toString(), rocksOptions.families(), openedHandles));
     }
 
     /** Opens an existing database without changing it. RocksDB's log messages go to {@code infoLogFolder}. */
     public static RocksFolder readOnly(Path folder, Path infoLogFolder) {
-        return new RocksFolder(folder, new RocksOptions(), (rocksOptions, opened) -> {
-            rocksOptions.database().setDbLogDir(infoLogFolder.toString());
-            return RocksDB.openReadOnly(rocksOptions.database(), folder.toString(), rocksOptions.families(), opened);
+        return new RocksFolder(folder, new RocksOptions(), (rocksOptions, openedHandles) -> {
+            rocksOptions.dbOptions().setDbLogDir(infoLogFolder.toString());
+            return RocksDB.openReadOnly(
+                    rocksOptions.dbOptions(), folder.toString(), rocksOptions.families(), openedHandles);
         });
     }
 
     private RocksDB open(RocksOptions options, Opener opener) {
-        var opened = new ArrayList<ColumnFamilyHandle>();
+        var openedHandles = new ArrayList<ColumnFamilyHandle>();
         try {
-            RocksDB result = opener.open(options, opened);
+            RocksDB result = opener.open(options, openedHandles);
             closers.push(result::close);
-            opened.forEach(handle -> closers.push(handle::close));
+            openedHandles.forEach(handle -> closers.push(handle::close));
             for (ColumnFamily family : ColumnFamily.values()) {
-                ColumnFamilyHandle handle = opened.get(family.ordinal());
+                ColumnFamilyHandle handle = openedHandles.get(family.ordinal());
                 handles.put(family, handle);
                 familyIds[family.ordinal()] = handle.getID();
             }
@@ -140,22 +141,22 @@ public final class RocksFolder implements AutoCloseable {
     }
 
     /** Opens a snapshot, which stays readable until it is released or the database is closed. */
-    Snapshot pin() {
+    Snapshot openSnapshot() {
         Snapshot snapshot = database.getSnapshot();
-        pinned.add(snapshot);
+        openSnapshots.add(snapshot);
         return snapshot;
     }
 
     /** Releases a snapshot. Releasing twice has no effect. */
-    void unpin(Snapshot snapshot) {
-        if (pinned.remove(snapshot)) {
+    void releaseSnapshot(Snapshot snapshot) {
+        if (openSnapshots.remove(snapshot)) {
             database.releaseSnapshot(snapshot);
         }
     }
 
     /** Returns the number of open snapshots. */
-    int pinCount() {
-        return pinned.size();
+    int openSnapshotCount() {
+        return openSnapshots.size();
     }
 
     Optional<byte[]> get(ColumnFamily family, byte[] key, Snapshot snapshot) {
@@ -191,7 +192,7 @@ public final class RocksFolder implements AutoCloseable {
     }
 
     private void write(RocksBatch batch, WriteOptions options) {
-        try (var encoded = new WriteBatch(batch.encoded())) {
+        try (var encoded = new WriteBatch(batch.toByteArray())) {
             database.write(options, encoded);
         } catch (RocksDBException e) {
             throw RocksFailures.writeFailure(e);

@@ -21,7 +21,7 @@ public final class RocksLogStore implements LogStore {
 
     private final RocksDatabase database;
     private volatile LogSummary summary = LogSummary.EMPTY;
-    private volatile long bytes;
+    private volatile long logBytes;
 
     /** @throws CorruptDataException if the log's bounds are inconsistent */
     public RocksLogStore(RocksDatabase database) {
@@ -31,12 +31,12 @@ public final class RocksLogStore implements LogStore {
 
     private void reload() {
         summary = database.withFolder(LogSummaryRecords::read);
-        bytes = summary.lastIndex() == summary.base().index() ? 0 : database.withFolder(this::bytesOnDisk);
+        logBytes = summary.lastIndex() == summary.base().index() ? 0 : database.withFolder(this::bytesOnDisk);
     }
 
     private long bytesOnDisk(RocksFolder folder) {
-        byte[] first = BigEndianKeys.ofIndex(summary.base().index() + 1);
-        return folder.approximateBytes(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(summary.lastIndex() + 1));
+        byte[] firstKey = BigEndianKeys.ofIndex(summary.base().index() + 1);
+        return folder.approximateBytes(ColumnFamily.LOG, firstKey, BigEndianKeys.ofIndex(summary.lastIndex() + 1));
     }
 
     /** Returns the newest membership on this disk; empty if there is none. Thread-safe. */
@@ -80,8 +80,8 @@ public final class RocksLogStore implements LogStore {
 
     private static void put(RocksBatch batch, List<LogEntry> entries, long lastIndex) {
         if (!entries.isEmpty() && entries.getFirst().index() <= lastIndex) {
-            byte[] first = BigEndianKeys.ofIndex(entries.getFirst().index());
-            batch.deleteRange(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(lastIndex + 1));
+            byte[] firstKey = BigEndianKeys.ofIndex(entries.getFirst().index());
+            batch.deleteRange(ColumnFamily.LOG, firstKey, BigEndianKeys.ofIndex(lastIndex + 1));
         }
         for (LogEntry entry : entries) {
             LogRecord.put(batch, entry);
@@ -95,7 +95,7 @@ public final class RocksLogStore implements LogStore {
             for (LogEntry entry : entries) {
                 total += entry.size();
             }
-            bytes = total;
+            logBytes = total;
         }
     }
 
@@ -103,34 +103,40 @@ public final class RocksLogStore implements LogStore {
      * Estimates the size of the entries from {@code after} (exclusive) to {@code last} (inclusive), assuming equal
      * entry sizes.
      */
-    private long estimateBytes(LogSummary current, long after, long last) {
-        long entries = current.lastIndex() - current.base().index();
-        long rangeEntries = Math.min(last, current.lastIndex()) - after;
-        return rangeEntries == entries ? bytes : Math.round((double) bytes * rangeEntries / entries);
+    private long estimateBytes(LogSummary currentSummary, long after, long last) {
+        long entries = currentSummary.lastIndex() - currentSummary.base().index();
+        long rangeEntries = Math.min(last, currentSummary.lastIndex()) - after;
+        return rangeEntries == entries ? logBytes : Math.round((double) logBytes * rangeEntries / entries);
     }
 
     @Override
     public RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
-        LogSummary current = summary;
+        LogSummary currentSummary = summary;
         HardState hardState = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
                 .map(MetaRecords::decodeHardState)
                 .orElse(HardState.INITIAL);
-        if (appliedIndex > current.lastIndex()) {
+        if (appliedIndex > currentSummary.lastIndex()) {
             throw new CorruptDataException("the state has applied entry " + appliedIndex
-                    + ", but the log ends at entry " + current.lastIndex());
+                    + ", but the log ends at entry " + currentSummary.lastIndex());
         }
-        if (appliedIndex < current.base().index()) {
-            throw new CorruptDataException("the state has applied entry " + appliedIndex
-                    + ", but the log begins after entry " + current.base().index());
+        if (appliedIndex < currentSummary.base().index()) {
+            throw new CorruptDataException(
+                    "the state has applied entry " + appliedIndex + ", but the log begins after entry "
+                            + currentSummary.base().index());
         }
-        if (current.termAt(current.lastIndex()) > hardState.term()) {
-            throw new CorruptDataException("the log ends in term " + current.termAt(current.lastIndex())
+        if (currentSummary.termAt(currentSummary.lastIndex()) > hardState.term()) {
+            throw new CorruptDataException("the log ends in term " + currentSummary.termAt(currentSummary.lastIndex())
                     + ", but the newest term seen is " + hardState.term());
         }
         var limit = new SuffixLimit(appliedIndex, suffixBytesMax, suffixEntriesMax);
-        List<LogEntry> suffix = readSuffix(current, limit);
+        List<LogEntry> suffix = readSuffix(currentSummary, limit);
         return new RecoveredState(
-                hardState, current.base(), current.terms(), current.memberships(), suffix, appliedIndex);
+                hardState,
+                currentSummary.base(),
+                currentSummary.termStarts(),
+                currentSummary.memberships(),
+                suffix,
+                appliedIndex);
     }
 
     /** Limits how many applied entries are loaded into memory at startup. */
@@ -149,15 +155,17 @@ public final class RocksLogStore implements LogStore {
      * Reads the newest entries backwards. Reads one more than needed, because each rolling hash is checked against the
      * previous entry.
      */
-    private List<LogEntry> readSuffix(LogSummary current, SuffixLimit limit) {
+    private List<LogEntry> readSuffix(LogSummary currentSummary, SuffixLimit limit) {
         var newestFirst = new ArrayList<LogEntry>();
         long appliedBytes = 0;
         try (Cursor cursor = database.cursor(ColumnFamily.LOG).seekToLast()) {
-            for (long index = current.lastIndex(); index > current.base().index(); index--) {
+            for (long index = currentSummary.lastIndex();
+                    index > currentSummary.base().index();
+                    index--) {
                 LogEntry entry = entryAt(cursor, index);
-                checkTerm(current, entry);
+                checkTerm(currentSummary, entry);
                 if (!newestFirst.isEmpty()) {
-                    checkFollows(newestFirst.getLast(), entry.chain());
+                    checkHashChain(newestFirst.getLast(), entry.chain());
                 }
                 if (limit.isReached(index, appliedBytes)) {
                     return newestFirst.reversed();
@@ -168,7 +176,7 @@ public final class RocksLogStore implements LogStore {
             }
         }
         if (!newestFirst.isEmpty()) {
-            checkFollows(newestFirst.getLast(), current.base().chain());
+            checkHashChain(newestFirst.getLast(), currentSummary.base().chain());
         }
         return newestFirst.reversed();
     }
@@ -176,10 +184,10 @@ public final class RocksLogStore implements LogStore {
     /** Thread-safe, because a cursor sees the log as it was between two appends. */
     @Override
     public List<LogEntry> read(LogReadRequest request) {
-        return database.reportingCorruption(() -> readNow(request));
+        return database.readOrReportCorruption(() -> readEntries(request));
     }
 
-    private List<LogEntry> readNow(LogReadRequest request) {
+    private List<LogEntry> readEntries(LogReadRequest request) {
         var entries = new ArrayList<LogEntry>();
         long bytesRead = 0;
         long index = request.fromIndex();
@@ -193,7 +201,7 @@ public final class RocksLogStore implements LogStore {
                     if (bytesRead + entry.size() > request.bytesMax()) {
                         break;
                     }
-                    checkFollows(entry, entries.getLast().chain());
+                    checkHashChain(entry, entries.getLast().chain());
                 }
                 bytesRead += entry.size();
                 entries.add(entry);
@@ -214,21 +222,21 @@ public final class RocksLogStore implements LogStore {
     }
 
     private static LogEntry entryAt(Cursor cursor, long index) {
-        if (!cursor.isValid() || BigEndianKeys.index(ColumnFamily.LOG, cursor.key()) != index) {
+        if (!cursor.isValid() || BigEndianKeys.decodeIndex(ColumnFamily.LOG, cursor.key()) != index) {
             throw new CorruptDataException("log entry " + index + " is missing");
         }
         return LogRecord.decode(cursor.key(), cursor.value());
     }
 
-    private static void checkTerm(LogSummary current, LogEntry entry) {
-        if (entry.term() != current.termAt(entry.index())) {
+    private static void checkTerm(LogSummary currentSummary, LogEntry entry) {
+        if (entry.term() != currentSummary.termAt(entry.index())) {
             throw new CorruptDataException("log entry " + entry.index() + " is of term " + entry.term()
-                    + ", expected term " + current.termAt(entry.index()));
+                    + ", expected term " + currentSummary.termAt(entry.index()));
         }
     }
 
-    private static void checkFollows(LogEntry entry, long previousChain) {
-        if (!entry.follows(previousChain)) {
+    private static void checkHashChain(LogEntry entry, long previousHash) {
+        if (!entry.follows(previousHash)) {
             throw new CorruptDataException(
                     "log entry " + entry.index() + " does not follow the entry before it: the rolling hash differs");
         }
@@ -252,15 +260,15 @@ public final class RocksLogStore implements LogStore {
                     + applied + ", the log ends at " + before.lastIndex());
         }
         LogSummary after = before.compactedTo(baseAt(throughIndex));
-        byte[] first = BigEndianKeys.ofIndex(before.base().index() + 1);
+        byte[] firstKey = BigEndianKeys.ofIndex(before.base().index() + 1);
         byte[] end = BigEndianKeys.ofIndex(throughIndex + 1);
         RocksBatch batch = database.batch();
         LogSummaryRecords.put(batch, before, after);
-        batch.deleteRange(ColumnFamily.LOG, first, end);
+        batch.deleteRange(ColumnFamily.LOG, firstKey, end);
         database.writeSynced(batch);
-        bytes = estimateBytes(before, throughIndex, before.lastIndex());
+        logBytes = estimateBytes(before, throughIndex, before.lastIndex());
         summary = after;
-        database.deleteFiles(ColumnFamily.LOG, first, end);
+        database.deleteFiles(ColumnFamily.LOG, firstKey, end);
         return after.base();
     }
 
@@ -274,6 +282,6 @@ public final class RocksLogStore implements LogStore {
 
     @Override
     public long bytes() {
-        return bytes;
+        return logBytes;
     }
 }

@@ -44,15 +44,15 @@ public final class RocksOptions implements AutoCloseable {
      */
     private final double sizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
 
-    private final List<RocksObject> owned = new ArrayList<>();
-    private final Cache blockCache = own(new LRUCache(BLOCK_CACHE_BYTES));
-    private final DBOptions database = own(new DBOptions());
+    private final List<RocksObject> nativeObjects = new ArrayList<>();
+    private final Cache blockCache = closeLater(new LRUCache(BLOCK_CACHE_BYTES));
+    private final DBOptions dbOptions = closeLater(new DBOptions());
 
     /**
      * The template that is copied for each column family. Fresh options would each allocate a default cache that is
      * immediately replaced.
      */
-    private final ColumnFamilyOptions familyTemplate = own(new ColumnFamilyOptions())
+    private final ColumnFamilyOptions familyTemplate = closeLater(new ColumnFamilyOptions())
             .setMaxWriteBufferNumber(3)
             .setLevel0SlowdownWritesTrigger(LEVEL0_SLOWDOWN_TABLES)
             .setLevel0StopWritesTrigger(LEVEL0_STOP_TABLES)
@@ -62,7 +62,8 @@ public final class RocksOptions implements AutoCloseable {
                     .setCacheIndexAndFilterBlocks(true));
 
     public RocksOptions() {
-        database.setCreateIfMissing(true)
+        dbOptions
+                .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 // An incomplete record at the very end was never synced, so nothing depends on it. Damage before that
                 // is an error. The default mode would silently drop everything after a damaged record.
@@ -90,8 +91,8 @@ public final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0);
     }
 
-    DBOptions database() {
-        return database;
+    DBOptions dbOptions() {
+        return dbOptions;
     }
 
     /**
@@ -103,28 +104,28 @@ public final class RocksOptions implements AutoCloseable {
         for (ColumnFamily family : ColumnFamily.values()) {
             families.add(new ColumnFamilyDescriptor(
                     family.nameOnDisk(),
-                    options((long) (sizeFactor * family.writeBufferBytes()), family.compressed())
+                    familyOptions((long) (sizeFactor * family.writeBufferBytes()), family.compressed())
                             .setLevel0FileNumCompactionTrigger(family.compactionTrigger())));
         }
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options(1L << 20, false)));
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions(1L << 20, false)));
         return families;
     }
 
-    private ColumnFamilyOptions options(long writeBufferBytes, boolean compressed) {
-        return own(new ColumnFamilyOptions(familyTemplate))
+    private ColumnFamilyOptions familyOptions(long writeBufferBytes, boolean isCompressed) {
+        return closeLater(new ColumnFamilyOptions(familyTemplate))
                 .setWriteBufferSize(writeBufferBytes)
                 .setTargetFileSizeBase(2 * writeBufferBytes)
                 .setMaxBytesForLevelBase(8 * writeBufferBytes)
-                .setCompressionType(compressed ? CompressionType.LZ4_COMPRESSION : CompressionType.NO_COMPRESSION);
+                .setCompressionType(isCompressed ? CompressionType.LZ4_COMPRESSION : CompressionType.NO_COMPRESSION);
     }
 
-    private <O extends RocksObject> O own(O object) {
-        owned.add(object);
+    private <O extends RocksObject> O closeLater(O object) {
+        nativeObjects.add(object);
         return object;
     }
 
     @Override
     public void close() {
-        owned.reversed().forEach(RocksObject::close);
+        nativeObjects.reversed().forEach(RocksObject::close);
     }
 }

@@ -50,10 +50,10 @@ final class RocksSnapshotReader implements SnapshotReader {
     }
 
     static RocksSnapshotReader open(RocksDatabase database) {
-        return database.reportingCorruption(() -> openNow(database));
+        return database.readOrReportCorruption(() -> openWithRetries(database));
     }
 
-    private static RocksSnapshotReader openNow(RocksDatabase database) {
+    private static RocksSnapshotReader openWithRetries(RocksDatabase database) {
         // The last applied entry may be compacted between opening the snapshot and reading the log. If so, retry with a
         // newer snapshot.
         Optional<RocksSnapshotReader> reader = Optional.empty();
@@ -67,8 +67,8 @@ final class RocksSnapshotReader implements SnapshotReader {
     private static Optional<RocksSnapshotReader> tryOpen(ReadView view) {
         Optional<RocksSnapshotReader> reader = Optional.empty();
         try {
-            reader = base(view)
-                    .map(base -> new SnapshotMeta(new SecureRandom().nextLong(), base, membership(view, base)))
+            reader = readBase(view)
+                    .map(base -> new SnapshotMeta(new SecureRandom().nextLong(), base, readMembership(view, base)))
                     .map(meta -> new RocksSnapshotReader(view, meta));
         } finally {
             if (reader.isEmpty()) {
@@ -78,28 +78,28 @@ final class RocksSnapshotReader implements SnapshotReader {
         return reader;
     }
 
-    private static Optional<LogBase> base(ReadView view) {
-        LogPosition applied = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED))
+    private static Optional<LogBase> readBase(ReadView view) {
+        LogPosition appliedPosition = AppliedRecords.decode(view.get(ColumnFamily.META, MetaKey.APPLIED))
                 .position();
         LogBase base = view.get(ColumnFamily.META, MetaKey.BASE)
                 .map(MetaRecords::decodeBase)
                 .orElse(LogBase.NONE);
-        if (base.position().equals(applied)) {
+        if (base.position().equals(appliedPosition)) {
             return Optional.of(base);
         }
-        byte[] key = BigEndianKeys.ofIndex(applied.index());
+        byte[] key = BigEndianKeys.ofIndex(appliedPosition.index());
         return view.get(ColumnFamily.LOG, key)
                 .map(record -> LogRecord.decode(key, record))
                 .map(entry -> new LogBase(entry.position(), entry.chain()));
     }
 
-    private static MembershipAt membership(ReadView view, LogBase base) {
+    private static MembershipAt readMembership(ReadView view, LogBase base) {
         return view.withCursor(
-                ColumnFamily.META, cursor -> membership(cursor.seekAtOrBefore(MetaKey.members(base.index()))));
+                ColumnFamily.META, cursor -> readMembership(cursor.seekAtOrBefore(MetaKey.members(base.index()))));
     }
 
-    private static MembershipAt membership(Cursor cursor) {
-        if (!cursor.isValidWithin(MetaKey.MEMBERS)) {
+    private static MembershipAt readMembership(Cursor cursor) {
+        if (!cursor.isAtKeyWithPrefix(MetaKey.MEMBERS)) {
             return new MembershipAt(0, Membership.NONE);
         }
         byte[] key = cursor.key();
@@ -123,24 +123,24 @@ final class RocksSnapshotReader implements SnapshotReader {
         if (number < 0 || number >= chunkStarts.size()) {
             throw new IllegalArgumentException("chunk " + number + ", though " + chunkStarts.size() + " begin");
         }
-        Position begin = chunkStarts.get((int) number);
-        if (begin.isEnd()) {
+        Position start = chunkStarts.get((int) number);
+        if (start.isEnd()) {
             return Optional.empty();
         }
         var writer = new SnapshotChunk.Writer(meta.id(), number);
-        Position end = fill(writer, begin);
+        Position end = fillChunk(writer, start);
         if (number == chunkStarts.size() - 1) {
             chunkStarts.add(end);
         }
         return Optional.of(writer.bytes());
     }
 
-    private Position fill(SnapshotChunk.Writer writer, Position begin) {
-        Position position = begin;
+    private Position fillChunk(SnapshotChunk.Writer writer, Position start) {
+        Position position = start;
         while (!position.isEnd()) {
-            Optional<Position> full = fillFrom(writer, position);
-            if (full.isPresent()) {
-                return full.get();
+            Optional<Position> resumePosition = fillFromFamily(writer, position);
+            if (resumePosition.isPresent()) {
+                return resumePosition.get();
             }
             position = position.nextFamily();
         }
@@ -151,26 +151,26 @@ final class RocksSnapshotReader implements SnapshotReader {
      * Fills the chunk from one column family. Returns the position at which the chunk became full; empty if the family
      * ended first.
      */
-    private Optional<Position> fillFrom(SnapshotChunk.Writer writer, Position begin) {
+    private Optional<Position> fillFromFamily(SnapshotChunk.Writer writer, Position start) {
         return view.withCursor(
-                ColumnFamily.STATE.get(begin.family()), cursor -> fill(writer, begin, cursor.seek(begin.key())));
+                ColumnFamily.STATE.get(start.family()), cursor -> fillChunk(writer, start, cursor.seek(start.key())));
     }
 
-    private static Optional<Position> fill(SnapshotChunk.Writer writer, Position begin, Cursor cursor) {
-        ColumnFamily family = ColumnFamily.STATE.get(begin.family());
+    private static Optional<Position> fillChunk(SnapshotChunk.Writer writer, Position start, Cursor cursor) {
+        ColumnFamily family = ColumnFamily.STATE.get(start.family());
         for (; cursor.isValid(); cursor.next()) {
             byte[] key = cursor.key();
             if (!family.isState(key)) {
                 continue;
             }
             byte[] record = cursor.value();
-            int from = Arrays.equals(key, begin.key()) ? begin.offset() : 0;
+            int from = Arrays.equals(key, start.key()) ? start.offset() : 0;
             if (from == 0) {
-                Frame.verifiedPayload(family, key, record);
+                Frame.verifyAndGetPayload(family, key, record);
             }
-            int taken = writer.add(family, key, record, from);
-            if (from + taken < record.length) {
-                return Optional.of(new Position(begin.family(), key, from + taken));
+            int bytesAdded = writer.add(family, key, record, from);
+            if (from + bytesAdded < record.length) {
+                return Optional.of(new Position(start.family(), key, from + bytesAdded));
             }
         }
         return Optional.empty();

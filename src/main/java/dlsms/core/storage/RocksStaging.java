@@ -23,7 +23,7 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     private final LiveFolder folders;
     private Optional<RocksFolder> openFolder = Optional.empty();
     private Optional<StagingRecord> progress = Optional.empty();
-    private boolean closed;
+    private boolean isClosed;
 
     RocksStaging(Path dataDir, LiveFolder folders) {
         this.dataDir = dataDir;
@@ -36,65 +36,71 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         Optional<StagingRecord> existing =
                 loadProgress().filter(each -> each.meta().equals(meta));
         if (existing.isEmpty()) {
-            drop();
-            withStaged(folder -> put(folder, folder.batch(), new StagingRecord(meta, 0, false)));
+            deleteStaged();
+            withStaged(folder -> writeWithProgress(folder, folder.batch(), new StagingRecord(meta, 0, false)));
         }
         return loadProgress().orElseThrow().nextChunk();
     }
 
     @Override
     public synchronized void write(long number, byte[] bytes) {
-        StagingRecord before = loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
-        if (before.complete() || number != before.nextChunk()) {
-            throw new IllegalArgumentException("chunk " + number + " came, wanted next is " + before.nextChunk());
+        StagingRecord currentProgress =
+                loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (currentProgress.complete() || number != currentProgress.nextChunk()) {
+            throw new IllegalArgumentException(
+                    "chunk " + number + " came, wanted next is " + currentProgress.nextChunk());
         }
         SnapshotChunk chunk = SnapshotChunk.decode(bytes);
-        if (chunk.snapshotId() != before.meta().id() || chunk.number() != number) {
-            throw new IllegalArgumentException("chunk " + chunk.number() + " of snapshot " + chunk.snapshotId()
-                    + " came as chunk " + number + " of " + before.meta().id());
+        if (chunk.snapshotId() != currentProgress.meta().id() || chunk.number() != number) {
+            throw new IllegalArgumentException(
+                    "chunk " + chunk.number() + " of snapshot " + chunk.snapshotId() + " came as chunk " + number
+                            + " of " + currentProgress.meta().id());
         }
         checkSpace();
         withStaged(folder -> {
             RocksBatch batch = folder.batch();
             new RecordAssembler(folder).put(batch, chunk.parts());
-            put(folder, batch, before.advanced());
+            writeWithProgress(folder, batch, currentProgress.withNextChunk());
         });
     }
 
     // Writes a batch together with the progress record, without a sync. A power cut can only lose both, in which case
     // the chunks are requested again.
-    private void put(RocksFolder staged, RocksBatch batch, StagingRecord updated) {
-        batch.put(ColumnFamily.META, MetaKey.STAGING, updated.encode());
-        staged.write(batch);
-        progress = Optional.of(updated);
+    private void writeWithProgress(RocksFolder stagedFolder, RocksBatch batch, StagingRecord newProgress) {
+        batch.put(ColumnFamily.META, MetaKey.STAGING, newProgress.encode());
+        stagedFolder.write(batch);
+        progress = Optional.of(newProgress);
     }
 
     /** @throws IllegalArgumentException if chunks are missing, or the state doesn't match the snapshot's description */
     @Override
-    public synchronized void complete(long chunks) {
-        StagingRecord before = loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
-        if (chunks != before.nextChunk()) {
-            throw new IllegalArgumentException(chunks + " chunks were sent, " + before.nextChunk() + " came");
+    public synchronized void complete(long chunkCount) {
+        StagingRecord currentProgress =
+                loadProgress().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (chunkCount != currentProgress.nextChunk()) {
+            throw new IllegalArgumentException(
+                    chunkCount + " chunks were sent, " + currentProgress.nextChunk() + " came");
         }
-        if (before.complete()) {
+        if (currentProgress.complete()) {
             return;
         }
-        withStaged(folder -> complete(folder, before));
+        withStaged(folder -> complete(folder, currentProgress));
     }
 
-    private void complete(RocksFolder staged, StagingRecord before) {
-        LogPosition applied = AppliedRecords.read(staged).position();
-        LogPosition expected = before.meta().base().position();
+    private void complete(RocksFolder stagedFolder, StagingRecord currentProgress) {
+        LogPosition applied = AppliedRecords.read(stagedFolder).position();
+        LogPosition expected = currentProgress.meta().base().position();
         if (!applied.equals(expected)
-                || staged.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
+                || stagedFolder.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
             throw new IllegalArgumentException(
                     "the snapshot ends at " + applied + ", or in a record, expected is " + expected);
         }
-        RocksBatch batch = staged.batch();
-        batch.put(ColumnFamily.META, MetaKey.STAGING, before.completed().encode());
-        staged.writeSynced(batch);
-        progress = Optional.of(before.completed());
-        close(staged);
+        RocksBatch batch = stagedFolder.batch();
+        batch.put(
+                ColumnFamily.META, MetaKey.STAGING, currentProgress.asComplete().encode());
+        stagedFolder.writeSynced(batch);
+        progress = Optional.of(currentProgress.asComplete());
+        close(stagedFolder);
     }
 
     /**
@@ -104,14 +110,14 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
      * @throws DiskException if this snapshot is not staged any more
      */
     synchronized void makeLive(SnapshotMeta meta, NodeMetadata metadata, Runnable openLive) {
-        seal(meta, metadata);
+        prepareForSwitch(meta, metadata);
         progress = Optional.empty();
         folders.switchOver();
         openLive.run();
     }
 
     /** Durably adds this node's own records to the staged database and closes it, ready for the switch. */
-    synchronized void seal(SnapshotMeta meta, NodeMetadata metadata) {
+    synchronized void prepareForSwitch(SnapshotMeta meta, NodeMetadata metadata) {
         if (loadProgress()
                 .filter(each -> each.complete() && each.meta().equals(meta))
                 .isEmpty()) {
@@ -124,7 +130,7 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     }
 
     private interface FolderAction {
-        void run(RocksFolder staged);
+        void run(RocksFolder stagedFolder);
     }
 
     /**
@@ -134,18 +140,18 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
      */
     private void withStaged(FolderAction action) {
         try {
-            action.run(folder());
+            action.run(ensureOpen());
         } catch (DiskException e) {
-            release();
+            closeStaged();
             throw e;
         } catch (CorruptDataException e) {
-            drop();
+            deleteStaged();
             throw new DiskException("what was staged can't be read and is dropped: " + e.getMessage(), e);
         }
     }
 
     /** Closes the staged database and forgets its progress, which the next use reads again. */
-    synchronized void release() {
+    synchronized void closeStaged() {
         openFolder.ifPresent(this::close);
         progress = Optional.empty();
     }
@@ -155,63 +161,63 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         if (loadProgress()
                 .filter(each -> each.meta().base().index() > appliedIndex)
                 .isEmpty()) {
-            drop();
+            deleteStaged();
         }
     }
 
     private Optional<StagingRecord> loadProgress() {
-        if (closed) {
+        if (isClosed) {
             throw new IllegalStateException("the data folder " + dataDir + " is closed");
         }
         if (progress.isEmpty() && Files.isDirectory(folders.staged())) {
-            progress = read();
+            progress = readProgress();
         }
         return progress;
     }
 
     // Reads the progress of the staged snapshot. An unreadable snapshot is deleted, because the sender still has it.
-    private Optional<StagingRecord> read() {
+    private Optional<StagingRecord> readProgress() {
         try {
-            return folder().get(ColumnFamily.META, MetaKey.STAGING).map(StagingRecord::decode);
+            return ensureOpen().get(ColumnFamily.META, MetaKey.STAGING).map(StagingRecord::decode);
         } catch (CorruptDataException e) {
-            drop();
+            deleteStaged();
             return Optional.empty();
         } catch (DiskException e) {
-            release();
+            closeStaged();
             throw e;
         }
     }
 
-    private RocksFolder folder() {
+    private RocksFolder ensureOpen() {
         if (openFolder.isEmpty()) {
-            RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions());
-            openFolder = Optional.of(staged);
-            staged.flush(); // after a failed sync, recovered data may exist only in memory
+            RocksFolder stagedFolder = RocksFolder.open(folders.staged(), new RocksOptions());
+            openFolder = Optional.of(stagedFolder);
+            stagedFolder.flush(); // after a failed sync, recovered data may exist only in memory
         }
         return openFolder.get();
     }
 
-    private void close(RocksFolder staged) {
-        staged.close();
+    private void close(RocksFolder stagedFolder) {
+        stagedFolder.close();
         openFolder = Optional.empty();
     }
 
-    private void drop() {
-        release();
+    private void deleteStaged() {
+        closeStaged();
         FolderFiles.discard(folders.staged());
     }
 
     private void checkSpace() {
-        long usable = FolderFiles.usableBytes(dataDir);
-        if (usable < FREE_BYTES_MIN) {
-            throw new DiskException("a snapshot needs more room: " + usable + " bytes are free, at least "
+        long freeBytes = FolderFiles.usableBytes(dataDir);
+        if (freeBytes < FREE_BYTES_MIN) {
+            throw new DiskException("a snapshot needs more room: " + freeBytes + " bytes are free, at least "
                     + FREE_BYTES_MIN + " wanted");
         }
     }
 
     @Override
     public synchronized void close() {
-        closed = true;
+        isClosed = true;
         openFolder.ifPresent(this::close);
     }
 }

@@ -60,15 +60,15 @@ public record SnapshotChunk(long snapshotId, long number, List<Part> parts) {
          * @return the number of added bytes; 0 if nothing fits
          */
         int add(ColumnFamily family, byte[] key, byte[] record, int from) {
-            int available = buffer.remaining() - CHECKSUM_BYTES - PART_HEADER_BYTES - key.length;
+            int availableBytes = buffer.remaining() - CHECKSUM_BYTES - PART_HEADER_BYTES - key.length;
             int remaining = record.length - from;
-            if (available < Math.min(PART_BYTES_MIN, remaining)) {
+            if (availableBytes < Math.min(PART_BYTES_MIN, remaining)) {
                 return 0;
             }
-            int taken = Math.min(available, remaining);
+            int partLength = Math.min(availableBytes, remaining);
             buffer.put(family.wireNumber()).put((byte) key.length).put(key);
-            buffer.putInt(record.length).putInt(from).putInt(taken).put(record, from, taken);
-            return taken;
+            buffer.putInt(record.length).putInt(from).putInt(partLength).put(record, from, partLength);
+            return partLength;
         }
 
         byte[] bytes() {

@@ -36,7 +36,7 @@ record StagingRecord(SnapshotMeta meta, long nextChunk, boolean complete) {
 
     /** @throws CorruptDataException if it can't be read */
     static StagingRecord decode(byte[] record) {
-        ByteBuffer payload = Frame.verifiedPayload(ColumnFamily.META, MetaKey.STAGING, record);
+        ByteBuffer payload = Frame.verifyAndGetPayload(ColumnFamily.META, MetaKey.STAGING, record);
         if (payload.remaining() < FIXED_BYTES) {
             throw new CorruptDataException("the record of a staged snapshot has " + payload.remaining() + " bytes");
         }
@@ -51,11 +51,11 @@ record StagingRecord(SnapshotMeta meta, long nextChunk, boolean complete) {
         return new StagingRecord(new SnapshotMeta(id, base, membership), next, complete);
     }
 
-    StagingRecord advanced() {
+    StagingRecord withNextChunk() {
         return new StagingRecord(meta, nextChunk + 1, false);
     }
 
-    StagingRecord completed() {
+    StagingRecord asComplete() {
         return new StagingRecord(meta, nextChunk, true);
     }
 }

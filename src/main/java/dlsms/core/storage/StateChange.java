@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param applied how far the state has applied the log after these entries
  * @param events the entries that have events, in order
- * @param evicted reservations to write to the history: those evicted from memory, and updated past ones
+ * @param evictedReservations reservations to write to the history: those evicted from memory, and updated past ones
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param pictures the content of pictures by hash; empty to delete it
@@ -27,7 +27,7 @@ import java.util.Optional;
 public record StateChange(
         AppliedState applied,
         List<EntryEvents> events,
-        List<Reservation> evicted,
+        List<Reservation> evictedReservations,
         List<LibraryEvent.MessagesChanged> messages,
         List<DayTotals> totals,
         Map<String, Optional<Picture.Content>> pictures,
@@ -42,22 +42,22 @@ public record StateChange(
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
-            List<Reservation> evicted,
+            List<Reservation> evictedReservations,
             List<LibraryEvent.MessagesChanged> messages,
             List<DayTotals> totals,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, evicted, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
+        this(applied, events, evictedReservations, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
     }
 
     /** Creates a change without messages, totals and pictures. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
-            List<Reservation> evicted,
+            List<Reservation> evictedReservations,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, evicted, List.of(), List.of(), requests, requestsKeptFrom);
+        this(applied, events, evictedReservations, List.of(), List.of(), requests, requestsKeptFrom);
     }
 
     /**

@@ -39,10 +39,10 @@ final class StateVerification {
     private final VerificationFindings findings;
     private final LibraryState state = new LibraryState(Policy.DEFAULT);
     private LastIds lastIds = AppliedState.NONE.lastIds();
-    private boolean removesUsers;
+    private boolean allowsAccountRemoval;
     private long appliedIndex;
-    private long eventsEntries;
-    private long eventsBytes;
+    private long outboxEntryCount;
+    private long outboxBytes;
 
     StateVerification(RocksFolder folder, VerificationFindings findings) {
         this.folder = folder;
@@ -51,10 +51,10 @@ final class StateVerification {
 
     void verify() {
         try {
-            AppliedState read = AppliedRecords.read(folder);
-            lastIds = read.lastIds();
-            removesUsers = read.level().has(Behaviour.ACCOUNT_REMOVAL);
-            appliedIndex = read.position().index();
+            AppliedState appliedState = AppliedRecords.read(folder);
+            lastIds = appliedState.lastIds();
+            allowsAccountRemoval = appliedState.level().has(Behaviour.ACCOUNT_REMOVAL);
+            appliedIndex = appliedState.position().index();
         } catch (CorruptDataException e) {
             return; // MetaVerification reports this problem; the remaining checks are impossible
         }
@@ -89,7 +89,7 @@ final class StateVerification {
 
     private void scan(ColumnFamily family, byte[] prefix, Check<byte[]> check) {
         try (Cursor cursor = folder.cursor(family).seek(prefix)) {
-            for (; cursor.isValidWithin(prefix); cursor.next()) {
+            for (; cursor.isAtKeyWithPrefix(prefix); cursor.next()) {
                 byte[] key = cursor.key();
                 byte[] record = cursor.value();
                 findings.increment("records." + family.label());
@@ -111,8 +111,8 @@ final class StateVerification {
         require(
                 Arrays.equals(key, RecordKind.of(record).key(number)),
                 "number " + number + " stands under another key");
-        int last = lastIds.of(record);
-        require(number >= 1 && number <= last, "number " + number + " is beyond " + last + ", the last one given");
+        int lastId = lastIds.of(record);
+        require(number >= 1 && number <= lastId, "number " + number + " is beyond " + lastId + ", the last one given");
         switch (record) {
             case User user -> {}
             case Seat seat -> {}
@@ -120,7 +120,7 @@ final class StateVerification {
             case WaitlistEntry entry -> verifyWaitlistEntry(entry);
             case DrawEntry entry -> require(userExists(entry.user()), "user " + entry.user() + " is missing");
             case PlaceRecord _, DrawResult _, CustomTexts _ -> {}
-            case LoanRecord lending -> verifyLoanPlaces(lending);
+            case LoanRecord loanRecord -> verifyLoanPlaces(loanRecord);
         }
         state.restore(record); // fails if the reservation overlaps another one
         if (record instanceof Reservation reservation) {
@@ -134,7 +134,7 @@ final class StateVerification {
     private void verifyUserAndSeat(Reservation reservation) {
         // A past reservation may outlive its account.
         int user = reservation.user().value();
-        boolean mayLackUser = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
+        boolean mayLackUser = allowsAccountRemoval && !reservation.status().isOpen() && user <= lastIds.user();
         require(mayLackUser || userExists(reservation.user()), "user " + reservation.user() + " is missing");
         require(seatExists(reservation.seat()), "seat " + reservation.seat() + " is missing");
     }
@@ -168,7 +168,7 @@ final class StateVerification {
 
     private void verifyRequest(byte[] key, RequestRecord record) {
         require(
-                BigEndianKeys.index(ColumnFamily.REQUESTS, key) == record.getIndex(),
+                BigEndianKeys.decodeIndex(ColumnFamily.REQUESTS, key) == record.getIndex(),
                 "stands under another entry's index");
         require(
                 record.getIndex() <= appliedIndex,
@@ -176,11 +176,11 @@ final class StateVerification {
     }
 
     private void verifyEvents(byte[] key, byte[] encoded) {
-        eventsEntries += 1;
-        eventsBytes += encoded.length;
+        outboxEntryCount += 1;
+        outboxBytes += encoded.length;
         EventsRecord record = Frame.unwrap(ColumnFamily.EVENTS, key, encoded, EventsRecord.parser());
         require(
-                BigEndianKeys.index(ColumnFamily.EVENTS, key) == record.getIndex(),
+                BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, key) == record.getIndex(),
                 "stands under another entry's index");
         require(
                 record.getIndex() <= appliedIndex,
@@ -191,17 +191,18 @@ final class StateVerification {
     /** Compares the outbox with its stored extent. */
     private void verifyOutbox() {
         findings.runCheck(ColumnFamily.META, MetaKey.OUTBOX, () -> {
-            OutboxExtent recorded = OutboxExtent.read(folder);
-            var found = new OutboxExtent(recorded.completeAfter(), eventsEntries, eventsBytes);
-            require(recorded.equals(found), "the outbox is said to be " + recorded + ", found " + found);
+            OutboxExtent storedExtent = OutboxExtent.read(folder);
+            var actual = new OutboxExtent(storedExtent.completeAfter(), outboxEntryCount, outboxBytes);
+            require(storedExtent.equals(actual), "the outbox is said to be " + storedExtent + ", found " + actual);
             require(
-                    recorded.completeAfter() <= appliedIndex,
-                    "the outbox is complete only after " + recorded.completeAfter());
+                    storedExtent.completeAfter() <= appliedIndex,
+                    "the outbox is complete only after " + storedExtent.completeAfter());
             try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).seekToFirst()) {
                 require(
                         !cursor.isValid()
-                                || BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) > recorded.completeAfter(),
-                        "the outbox has events from before " + recorded.completeAfter());
+                                || BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, cursor.key())
+                                        > storedExtent.completeAfter(),
+                        "the outbox has events from before " + storedExtent.completeAfter());
             }
         });
     }
@@ -213,7 +214,7 @@ final class StateVerification {
             switch (key[0]) {
                 case PastRecords.BY_USER -> verifyPastByUser(key, record);
                 case PastRecords.BY_ID -> verifyPastById(key, record);
-                case PastRecords.HAS_ROOM_ANSWER -> Frame.verifiedPayload(ColumnFamily.PAST, key, record);
+                case PastRecords.HAS_ROOM_ANSWER -> Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
                 case TotalsRecords.KEY_PREFIX -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
             }
@@ -227,21 +228,21 @@ final class StateVerification {
                 "reservation " + reservation.id() + " stands under another key");
         require(reservation.id().value() <= lastIds.reservation(), "its number was never given");
         verifyUserAndSeat(reservation);
-        byte[] byNumber = PastRecords.idKey(reservation.id());
+        byte[] idKey = PastRecords.idKey(reservation.id());
         require(
-                folder.get(ColumnFamily.PAST, byNumber)
-                        .filter(found -> PastRecords.userOf(byNumber, found).equals(reservation.user()))
+                folder.get(ColumnFamily.PAST, idKey)
+                        .filter(actual -> PastRecords.userOf(idKey, actual).equals(reservation.user()))
                         .isPresent(),
                 "reservation " + reservation.id() + " is not found by its number");
-        byte[] mark = PastRecords.key(PastRecords.HAS_ROOM_ANSWER, reservation.user(), reservation.id());
+        byte[] markerKey = PastRecords.key(PastRecords.HAS_ROOM_ANSWER, reservation.user(), reservation.id());
         require(
                 !reservation.hasRoomAnswer()
-                        || folder.get(ColumnFamily.PAST, mark).isPresent(),
+                        || folder.get(ColumnFamily.PAST, markerKey).isPresent(),
                 "an erasure would miss the answer of reservation " + reservation.id());
     }
 
     private void verifyPastById(byte[] key, byte[] record) {
-        byte[] byUser = PastRecords.userKey(PastRecords.userOf(key, record), PastRecords.idOf(key));
-        require(folder.get(ColumnFamily.PAST, byUser).isPresent(), "the reservation of this number is missing");
+        byte[] userKey = PastRecords.userKey(PastRecords.userOf(key, record), PastRecords.idOf(key));
+        require(folder.get(ColumnFamily.PAST, userKey).isPresent(), "the reservation of this number is missing");
     }
 }

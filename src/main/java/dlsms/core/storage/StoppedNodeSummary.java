@@ -14,12 +14,16 @@ import java.util.Optional;
  *
  * @param node the node's name
  * @param cluster id of its cluster; empty if the cluster was never founded
- * @param formerClusters ids of the clusters from which its cluster was recovered
- * @param last newest entry of its log
+ * @param formerClusterIds ids of the clusters from which its cluster was recovered
+ * @param lastPosition newest entry of its log
  * @param members newest membership in its log
  */
 public record StoppedNodeSummary(
-        String node, Optional<String> cluster, List<String> formerClusters, LogPosition last, Membership members) {
+        String node,
+        Optional<String> cluster,
+        List<String> formerClusterIds,
+        LogPosition lastPosition,
+        Membership members) {
 
     /**
      * Reads the data without changing anything.
@@ -47,7 +51,7 @@ public record StoppedNodeSummary(
 
     private static StoppedNodeSummary read(RocksFolder folder) {
         LogSummary log = LogSummaryRecords.read(folder);
-        Optional<ClusterRecord> cluster = cluster(folder);
+        Optional<ClusterRecord> cluster = readClusterRecord(folder);
         return new StoppedNodeSummary(
                 FolderIdentity.read(folder).owner().orElse(""),
                 cluster.map(ClusterRecord::getClusterId),
@@ -56,7 +60,7 @@ public record StoppedNodeSummary(
                 log.membership().map(MembershipAt::membership).orElse(Membership.NONE));
     }
 
-    public static Optional<ClusterRecord> cluster(RocksFolder folder) {
+    public static Optional<ClusterRecord> readClusterRecord(RocksFolder folder) {
         return folder.get(ColumnFamily.META, MetaKey.CLUSTER)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()));
     }

@@ -27,24 +27,24 @@ final class TotalsRecords {
 
     /** Adds amounts to the stored totals. Called once per batch, on the main loop's thread. */
     void add(RocksBatch batch, List<DayTotals> amounts) {
-        var added = new DayTotals.Accumulator();
-        amounts.forEach(added::add);
-        for (DayTotals each : added.all()) {
+        var sums = new DayTotals.Accumulator();
+        amounts.forEach(sums::add);
+        for (DayTotals each : sums.toList()) {
             byte[] key = key(each);
-            database.get(ColumnFamily.PAST, key).ifPresent(record -> added.add(decode(key, record)));
+            database.get(ColumnFamily.PAST, key).ifPresent(record -> sums.add(decode(key, record)));
         }
-        added.all().forEach(sum -> batch.put(ColumnFamily.PAST, key(sum), NameRetentionCodec.encode(sum)));
+        sums.toList().forEach(sum -> batch.put(ColumnFamily.PAST, key(sum), NameRetentionCodec.encode(sum)));
     }
 
     List<DayTotals> find(String branch, LocalDate first, LocalDate last) {
-        var found = new ArrayList<DayTotals>();
+        var result = new ArrayList<DayTotals>();
         byte[] end = key(branch, last.plusDays(1), new byte[0]);
         try (Cursor cursor = database.cursor(ColumnFamily.PAST).seek(key(branch, first, new byte[0]))) {
             for (; cursor.isValid() && Arrays.compareUnsigned(cursor.key(), end) < 0; cursor.next()) {
-                found.add(decode(cursor.key(), cursor.value()));
+                result.add(decode(cursor.key(), cursor.value()));
             }
         }
-        return found;
+        return result;
     }
 
     /** @throws CorruptDataException if the record can't be read or is stored under the wrong key */
@@ -62,12 +62,12 @@ final class TotalsRecords {
     }
 
     // The day's sign bit is flipped, so that days before 1970 sort first.
-    private static byte[] key(String branch, LocalDate day, byte[] area) {
-        return ByteBuffer.allocate(1 + HASH_BYTES + Long.BYTES + area.length)
+    private static byte[] key(String branch, LocalDate day, byte[] areaHash) {
+        return ByteBuffer.allocate(1 + HASH_BYTES + Long.BYTES + areaHash.length)
                 .put(KEY_PREFIX)
                 .put(hash(branch))
                 .putLong(day.toEpochDay() ^ Long.MIN_VALUE)
-                .put(area)
+                .put(areaHash)
                 .array();
     }
 

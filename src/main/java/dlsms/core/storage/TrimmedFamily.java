@@ -25,21 +25,21 @@ final class TrimmedFamily {
 
     private void reload() {
         try (Cursor cursor = database.cursor(family).seekToFirst()) {
-            firstIndex = cursor.isValid() ? BigEndianKeys.index(family, cursor.key()) : 0;
+            firstIndex = cursor.isValid() ? BigEndianKeys.decodeIndex(family, cursor.key()) : 0;
         }
     }
 
     /**
-     * Deletes the records before {@code keptFrom} once a full batch has accumulated. Deletes them at once if the
-     * retention cutoff for personal data has changed since the last deletion.
+     * Deletes the records before {@code firstRetainedIndex} once a full batch has accumulated. Deletes them at once if
+     * the retention cutoff for personal data has changed since the last deletion.
      *
-     * @param droppedBefore that cutoff; see {@link dlsms.core.model.NameRetention}
+     * @param retentionCutoff that cutoff; see {@link dlsms.core.model.NameRetention}
      */
-    void trim(RocksBatch batch, long keptFrom, Instant droppedBefore) {
-        if (keptFrom - firstIndex >= (droppedBefore.equals(lastCutoff) ? TRIM_BATCH_ENTRIES : 1)) {
-            lastCutoff = droppedBefore;
-            batch.deleteRange(family, BigEndianKeys.ofIndex(firstIndex), BigEndianKeys.ofIndex(keptFrom));
-            firstIndex = keptFrom;
+    void trim(RocksBatch batch, long firstRetainedIndex, Instant retentionCutoff) {
+        if (firstRetainedIndex - firstIndex >= (retentionCutoff.equals(lastCutoff) ? TRIM_BATCH_ENTRIES : 1)) {
+            lastCutoff = retentionCutoff;
+            batch.deleteRange(family, BigEndianKeys.ofIndex(firstIndex), BigEndianKeys.ofIndex(firstRetainedIndex));
+            firstIndex = firstRetainedIndex;
         }
     }
 }

@@ -14,23 +14,23 @@ final class VerificationFindings {
     private final List<FolderVerification.Problem> problems = new ArrayList<>();
     private long problemCount;
 
-    void increment(String what) {
-        counts.merge(what, 1L, Long::sum);
+    void increment(String description) {
+        counts.merge(description, 1L, Long::sum);
     }
 
-    void setCount(String what, long value) {
-        counts.put(what, value);
+    void setCount(String description, long value) {
+        counts.put(description, value);
     }
 
-    void addProblem(ColumnFamily family, byte[] key, String what) {
-        addProblem(family.label(), HexFormat.of().formatHex(key), what);
+    void addProblem(ColumnFamily family, byte[] key, String description) {
+        addProblem(family.label(), HexFormat.of().formatHex(key), description);
     }
 
     /** Adds a problem that doesn't concern a single record. */
-    void addProblem(String where, String key, String what) {
+    void addProblem(String location, String key, String description) {
         problemCount += 1;
         if (problems.size() < FolderVerification.PROBLEMS_MAX) {
-            problems.add(new FolderVerification.Problem(where, key, what));
+            problems.add(new FolderVerification.Problem(location, key, description));
         }
     }
 
@@ -43,7 +43,7 @@ final class VerificationFindings {
         }
     }
 
-    FolderVerification.Report report(List<String> leftovers) {
+    FolderVerification.Report toReport(List<String> leftovers) {
         return new FolderVerification.Report(new TreeMap<>(counts), List.copyOf(problems), problemCount, leftovers);
     }
 }

@@ -31,14 +31,14 @@ final class AdmissionControl {
     /** The limit rises by 1/STEP_DIVISOR per interval. It can fall faster. */
     private static final int STEP_DIVISOR = 8;
 
-    /** The denominator for {@code shareRefused}: the value that represents 100% of requests. */
-    private static final int SHARE_SCALE = 1_024;
+    /** The denominator for {@code shedFraction}: the value that represents 100% of requests. */
+    private static final int SHED_SCALE = 1_024;
 
     /**
      * The largest share that is refused. Some requests always pass, so that this node notices when the leader has
      * capacity again.
      */
-    private static final int SHARE_MAX = SHARE_SCALE - SHARE_SCALE / STEP_DIVISOR;
+    private static final int SHED_FRACTION_MAX = SHED_SCALE - SHED_SCALE / STEP_DIVISOR;
 
     /**
      * The number of consecutive slow intervals after which the limit falls. A single slow interval may be a pause of
@@ -57,20 +57,20 @@ final class AdmissionControl {
     private volatile long retryMillis;
 
     // Statistics of the current interval, updated from any thread.
-    private final LongAdder answered = new LongAdder();
+    private final LongAdder answeredCount = new LongAdder();
     private final LongAccumulator minLatencyNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
-    private final LongAdder refused = new LongAdder();
-    private final LongAdder refusedFull = new LongAdder(); // refused because too many requests were waiting
-    private final LongAdder refusedByLeader = new LongAdder();
+    private final LongAdder refusedCount = new LongAdder();
+    private final LongAdder queueFullRefusals = new LongAdder(); // refused because too many requests were waiting
+    private final LongAdder leaderRefusalCount = new LongAdder();
     private volatile int peakWaiting; // approximate: if two threads write at once, the higher value may get lost
     private volatile long leaderRetryMillis;
-    private volatile int shareRefused; // as a fraction of SHARE_SCALE
-    private volatile int shareSum; // running sum of shareRefused; approximate under races
+    private volatile int shedFraction; // as a fraction of SHARE_SCALE
+    private volatile int shedAccumulator; // running sum of shareRefused; approximate under races
 
     // The fields below are confined to the main loop's thread.
     private long intervalStartNanos;
-    private long baselineNanos; // how long an answer takes without a queue
-    private int slowIntervals; // consecutive slow intervals
+    private long baselineLatencyNanos; // how long an answer takes without a queue
+    private int slowIntervalCount; // consecutive slow intervals
     private long lastLogNanos;
 
     /**
@@ -91,53 +91,53 @@ final class AdmissionControl {
     }
 
     /**
-     * Returns whether a new request must be refused while {@code waiting} requests wait, and counts the refusal.
+     * Returns whether a new request must be refused while {@code waitingCount} requests wait, and counts the refusal.
      * Thread-safe.
      */
-    boolean shouldRefuse(int waiting) {
-        if (waiting > peakWaiting) {
-            peakWaiting = waiting;
+    boolean shouldRefuse(int waitingCount) {
+        if (waitingCount > peakWaiting) {
+            peakWaiting = waitingCount;
         }
-        boolean full = waiting >= waitingMax;
-        if (!full && !isInRefusedShare()) {
+        boolean isFull = waitingCount >= waitingMax;
+        if (!isFull && !shouldShed()) {
             return false;
         }
-        refused.increment();
-        if (full) {
-            refusedFull.increment();
+        refusedCount.increment();
+        if (isFull) {
+            queueFullRefusals.increment();
         }
-        counters.refused(limitName);
+        counters.recordRefusal(limitName);
         return true;
     }
 
     /**
      * Returns whether to shed this request. Refusals are spread evenly without randomness: each request adds the
-     * refused share to a running sum, and is refused if the sum reaches {@link #SHARE_SCALE}.
+     * refused share to a running sum, and is refused if the sum reaches {@link #SHED_SCALE}.
      */
-    private boolean isInRefusedShare() {
-        int share = shareRefused;
+    private boolean shouldShed() {
+        int share = shedFraction;
         if (share == 0) {
             return false;
         }
-        int now = shareSum + share;
-        shareSum = now >= SHARE_SCALE ? now - SHARE_SCALE : now;
-        return now >= SHARE_SCALE;
+        int sum = shedAccumulator + share;
+        shedAccumulator = sum >= SHED_SCALE ? sum - SHED_SCALE : sum;
+        return sum >= SHED_SCALE;
     }
 
-    /** Records a completed request that was queued at {@code sinceNanos}. Thread-safe. */
-    void answered(long sinceNanos) {
-        answered.increment();
-        minLatencyNanos.accumulate(clock.nanos() - sinceNanos);
+    /** Records a completed request that was queued at {@code queuedAtNanos}. Thread-safe. */
+    void recordAnswer(long queuedAtNanos) {
+        answeredCount.increment();
+        minLatencyNanos.accumulate(clock.nanos() - queuedAtNanos);
     }
 
     /**
      * Records that the overloaded leader refused a forwarded request, and the retry delay that it suggested.
      * Thread-safe.
      */
-    void refusedByLeader(long afterMillis) {
-        refusedByLeader.increment();
+    void recordLeaderRefusal(long afterMillis) {
+        leaderRefusalCount.increment();
         leaderRetryMillis = afterMillis;
-        counters.refused(Counters.BY_LEADER);
+        counters.recordRefusal(Counters.REFUSED_BY_LEADER);
     }
 
     String limitName() {
@@ -160,43 +160,43 @@ final class AdmissionControl {
         if (elapsedNanos < settings.interval().toNanos()) {
             return;
         }
-        long answers = answered.sum();
-        long leaderRefusals = refusedByLeader.sum();
-        if (answers + leaderRefusals > 0) {
-            adjustLimit(answers, leaderRefusals, elapsedNanos);
+        long answerCount = answeredCount.sum();
+        long leaderRefusals = leaderRefusalCount.sum();
+        if (answerCount + leaderRefusals > 0) {
+            adjustLimit(answerCount, leaderRefusals, elapsedNanos);
             startInterval();
         } else if (peakWaiting == 0) {
-            shareRefused = 0;
+            shedFraction = 0;
             startInterval();
         }
         // Otherwise requests are waiting but none was answered. There is no data yet, so the interval continues with
         // the same limit.
     }
 
-    private void adjustLimit(long answers, long leaderRefusals, long elapsedNanos) {
+    private void adjustLimit(long answerCount, long leaderRefusals, long elapsedNanos) {
         long minLatency = minLatencyNanos.get();
-        if (answers > 0) {
+        if (answerCount > 0) {
             updateBaselineLatency(minLatency);
         }
-        long acceptableNanos = baselineNanos + settings.waitMax().toNanos();
-        long localRefusals = refused.sum();
-        int before = waitingMax;
-        int used = Math.min(before, peakWaiting);
-        boolean slow = answers > 0 && !isQueueNegligible() && minLatency > acceptableNanos;
-        slowIntervals = slow ? slowIntervals + 1 : 0;
-        if (slowIntervals >= SLOW_INTERVALS_THRESHOLD) {
-            waitingMax = clampLimit(Math.max(answers * acceptableNanos / elapsedNanos, used / 2), before);
+        long acceptableNanos = baselineLatencyNanos + settings.waitMax().toNanos();
+        long localRefusals = refusedCount.sum();
+        int oldLimit = waitingMax;
+        int usedCapacity = Math.min(oldLimit, peakWaiting);
+        boolean isSlow = answerCount > 0 && !isQueueNegligible() && minLatency > acceptableNanos;
+        slowIntervalCount = isSlow ? slowIntervalCount + 1 : 0;
+        if (slowIntervalCount >= SLOW_INTERVALS_THRESHOLD) {
+            waitingMax = clampLimit(Math.max(answerCount * acceptableNanos / elapsedNanos, usedCapacity / 2), oldLimit);
         } else if (leaderRefusals > 0) {
-            waitingMax = clampLimit(used - used / STEP_DIVISOR, before);
-        } else if (refusedFull.sum() > 0 && !slow) {
-            waitingMax = Math.min(upperBound, before + Math.max(1, before / STEP_DIVISOR));
+            waitingMax = clampLimit(usedCapacity - usedCapacity / STEP_DIVISOR, oldLimit);
+        } else if (queueFullRefusals.sum() > 0 && !isSlow) {
+            waitingMax = Math.min(upperBound, oldLimit + Math.max(1, oldLimit / STEP_DIVISOR));
         }
-        shareRefused = leaderRefusals > 0 || shareRefused > 0
-                ? computeShare(answers, answers + localRefusals + leaderRefusals)
+        shedFraction = leaderRefusals > 0 || shedFraction > 0
+                ? computeShedFraction(answerCount, answerCount + localRefusals + leaderRefusals)
                 : 0;
-        retryMillis = retryMillis(answers, localRefusals + leaderRefusals);
+        retryMillis = computeRetryMillis(answerCount, localRefusals + leaderRefusals);
         if (localRefusals > 0) {
-            logOverload(localRefusals, answers, answers > 0 ? minLatency : elapsedNanos);
+            logOverload(localRefusals, answerCount, answerCount > 0 ? minLatency : elapsedNanos);
         }
     }
 
@@ -205,11 +205,14 @@ final class AdmissionControl {
      * (at least one more). Refusing locally is cheaper, because a refusal by the leader wastes work on two nodes. If
      * the leader accepts all requests, the share falls.
      */
-    private static int computeShare(long answers, long requests) {
-        return Math.clamp((requests - answers - Math.max(1, answers / 4)) * SHARE_SCALE / requests, 0, SHARE_MAX);
+    private static int computeShedFraction(long answerCount, long requestCount) {
+        return Math.clamp(
+                (requestCount - answerCount - Math.max(1, answerCount / 4)) * SHED_SCALE / requestCount,
+                0,
+                SHED_FRACTION_MAX);
     }
 
-    private void logOverload(long localRefusals, long answers, long minLatency) {
+    private void logOverload(long localRefusals, long answerCount, long minLatency) {
         if (clock.nanos() - lastLogNanos >= LOG_INTERVAL_NANOS) {
             lastLogNanos = clock.nanos();
             LOG.warn(
@@ -217,10 +220,10 @@ final class AdmissionControl {
                     node,
                     limitName,
                     localRefusals,
-                    answers,
+                    answerCount,
                     waitingMax,
                     minLatency / 1_000_000,
-                    baselineNanos / 1_000_000);
+                    baselineLatencyNanos / 1_000_000);
         }
     }
 
@@ -230,31 +233,32 @@ final class AdmissionControl {
     }
 
     private void updateBaselineLatency(long minLatency) {
-        if (minLatency < baselineNanos) {
-            baselineNanos = minLatency;
+        if (minLatency < baselineLatencyNanos) {
+            baselineLatencyNanos = minLatency;
         } else if (isQueueNegligible()) {
-            baselineNanos += (minLatency - baselineNanos) / STEP_DIVISOR;
+            baselineLatencyNanos += (minLatency - baselineLatencyNanos) / STEP_DIVISOR;
         }
     }
 
-    private int clampLimit(long target, int before) {
-        return (int) Math.min(before, Math.max(target, Math.min(upperBound, settings.waitingMin())));
+    private int clampLimit(long target, int oldLimit) {
+        return (int) Math.min(oldLimit, Math.max(target, Math.min(upperBound, settings.waitingMin())));
     }
 
     /** Computes the retry delay. It grows with the ratio of refused to answered requests, to spread out the retries. */
-    private long retryMillis(long answers, long localRefusals) {
+    private long computeRetryMillis(long answerCount, long localRefusals) {
         long baseMillis = settings.waitMax().toMillis();
-        long spread = baseMillis + baseMillis * localRefusals / Math.max(1, answers);
-        return Math.min(RETRY_MILLIS_MAX, Math.max(spread, refusedByLeader.sum() > 0 ? leaderRetryMillis : 0));
+        long backoffMillis = baseMillis + baseMillis * localRefusals / Math.max(1, answerCount);
+        return Math.min(
+                RETRY_MILLIS_MAX, Math.max(backoffMillis, leaderRefusalCount.sum() > 0 ? leaderRetryMillis : 0));
     }
 
     private void startInterval() {
         intervalStartNanos = clock.nanos();
-        answered.reset();
+        answeredCount.reset();
         minLatencyNanos.reset();
-        refused.reset();
-        refusedFull.reset();
-        refusedByLeader.reset();
+        refusedCount.reset();
+        queueFullRefusals.reset();
+        leaderRefusalCount.reset();
         peakWaiting = 0;
     }
 }

@@ -11,32 +11,32 @@ import java.util.concurrent.CompletableFuture;
 final class AnswerBatch {
 
     private final IoThread io;
-    private List<Runnable> pending = new ArrayList<>();
+    private List<Runnable> pendingAnswers = new ArrayList<>();
 
     AnswerBatch(IoThread io) {
         this.io = io;
     }
 
-    <T> void add(CompletableFuture<T> caller, T answer) {
-        add(() -> caller.complete(answer));
+    <T> void add(CompletableFuture<T> future, T answer) {
+        add(() -> future.complete(answer));
     }
 
-    void addFailure(CompletableFuture<?> caller, Throwable failure) {
-        add(() -> caller.completeExceptionally(failure));
+    void addFailure(CompletableFuture<?> future, Throwable failure) {
+        add(() -> future.completeExceptionally(failure));
     }
 
     /** Adds a task that runs when the callers are answered. */
     void add(Runnable task) {
-        pending.add(task);
+        pendingAnswers.add(task);
     }
 
     /** Passes all collected answers to the I/O thread, in order. */
     void flush() {
-        if (pending.isEmpty()) {
+        if (pendingAnswers.isEmpty()) {
             return;
         }
-        List<Runnable> batch = pending;
-        pending = new ArrayList<>();
+        List<Runnable> batch = pendingAnswers;
+        pendingAnswers = new ArrayList<>();
         io.execute(() -> batch.forEach(Runnable::run));
     }
 }

@@ -15,42 +15,43 @@ final class ClockOffsetLog {
     private static final Logger LOG = LoggerFactory.getLogger(ClockOffsetLog.class);
 
     private final NodeId self;
-    private boolean offsetExceeded;
-    private boolean clocksApart;
+    private boolean isOffsetExceeded;
+    private boolean clocksDisagree;
 
     ClockOffsetLog(NodeId self) {
         this.self = self;
     }
 
-    /** @param clocks describes the clocks of all nodes, for the log message */
-    void logIfNeeded(ClusterClock.Status now, Supplier<String> clocks) {
-        boolean isApart = now.agreed() == ClusterClock.AgreementState.APART;
-        if (isApart != clocksApart) {
-            clocksApart = isApart;
-            logApart(clocks.get());
+    /** @param clockSummary describes the clocks of all nodes, for the log message */
+    void logIfNeeded(ClusterClock.Status status, Supplier<String> clockSummary) {
+        boolean isApart = status.agreed() == ClusterClock.AgreementState.APART;
+        if (isApart != clocksDisagree) {
+            clocksDisagree = isApart;
+            logAgreementChange(clockSummary.get());
         }
-        long limit = offsetExceeded ? OFFSET_MICROS_MAX / 2 : OFFSET_MICROS_MAX;
-        boolean isSkewed = now.agreed() == ClusterClock.AgreementState.YES && Math.abs(now.offsetMicros()) > limit;
-        if (isSkewed != offsetExceeded && !isApart) {
-            offsetExceeded = isSkewed;
-            logOffset(formatSeconds(now.offsetMicros()));
+        long limit = isOffsetExceeded ? OFFSET_MICROS_MAX / 2 : OFFSET_MICROS_MAX;
+        boolean isSkewed =
+                status.agreed() == ClusterClock.AgreementState.YES && Math.abs(status.offsetMicros()) > limit;
+        if (isSkewed != isOffsetExceeded && !isApart) {
+            isOffsetExceeded = isSkewed;
+            logOffset(formatSeconds(status.offsetMicros()));
         }
     }
 
-    private void logApart(String clocks) {
-        if (clocksApart) {
+    private void logAgreementChange(String clockSummary) {
+        if (clocksDisagree) {
             LOG.warn(
                     "event=clocks-apart node={} clocks=\"{}\" no majority of the clocks agrees, so this node takes no"
                             + " writes: let NTP (chrony, systemd-timesyncd) set them",
                     self,
-                    clocks);
+                    clockSummary);
         } else {
-            LOG.info("event=clocks-agree node={} clocks=\"{}\"", self, clocks);
+            LOG.info("event=clocks-agree node={} clocks=\"{}\"", self, clockSummary);
         }
     }
 
     private void logOffset(String seconds) {
-        if (offsetExceeded) {
+        if (isOffsetExceeded) {
             LOG.warn(
                     "event=clock-off node={} offset={} this machine's clock is off by so many seconds from what a"
                             + " majority's clocks say, which counts: let NTP (chrony, systemd-timesyncd) set it",

@@ -57,7 +57,7 @@ final class ClusterClock implements Clock {
     private static final class PeerClock {
         private final ClockReadings readings;
         private boolean reportsNoTime;
-        private boolean agrees;
+        private boolean hasAgreement;
         private long lastReportNanos;
 
         PeerClock(ClockReadings readings) {
@@ -149,8 +149,8 @@ final class ClusterClock implements Clock {
 
     private synchronized boolean hasAgreement(NodeId peer) {
         return Optional.ofNullable(otherVoters.get(peer))
-                .filter(other -> other.agrees
-                        && localClock.nanos() - other.lastReportNanos
+                .filter(peerClock -> peerClock.hasAgreement
+                        && localClock.nanos() - peerClock.lastReportNanos
                                 < 2 * limits.pollInterval().toNanos())
                 .isPresent();
     }
@@ -158,10 +158,10 @@ final class ClusterClock implements Clock {
     /** Lists each node's last known offset from this node's clock. */
     private synchronized String describeClocks() {
         long now = monotonicMicros();
-        long ownAhead = localClock.wallMicros() - now;
+        long ownOffsetMicros = localClock.wallMicros() - now;
         var text = new StringBuilder(self + "=0");
-        otherVoters.forEach(
-                (id, other) -> text.append(' ').append(id).append('=').append(other.formatOffset(now, ownAhead)));
+        otherVoters.forEach((id, peerClock) ->
+                text.append(' ').append(id).append('=').append(peerClock.formatOffset(now, ownOffsetMicros)));
         return text.toString();
     }
 
@@ -190,34 +190,34 @@ final class ClusterClock implements Clock {
     }
 
     private synchronized void onClockReport(NodeId peer, long sentMicros, Optional<Peers.ClockReport> report) {
-        PeerClock other = otherVoters.get(peer);
-        if (other == null) {
+        PeerClock peerClock = otherVoters.get(peer);
+        if (peerClock == null) {
             return; // the peer is no longer a voter
         }
-        other.reportsNoTime = report.isEmpty();
-        other.agrees = report.filter(Peers.ClockReport::agrees).isPresent();
-        other.lastReportNanos = localClock.nanos();
+        peerClock.reportsNoTime = report.isEmpty();
+        peerClock.hasAgreement = report.filter(Peers.ClockReport::agrees).isPresent();
+        peerClock.lastReportNanos = localClock.nanos();
         report.ifPresent(
-                clock -> other.readings.add(ClockReading.of(sentMicros, monotonicMicros(), clock.wallMicros())));
+                clock -> peerClock.readings.add(ClockReading.of(sentMicros, monotonicMicros(), clock.wallMicros())));
         updateAgreement();
     }
 
     private synchronized void updateAgreement() {
         long now = monotonicMicros();
         var peerReadings = new ArrayList<ClockReading>();
-        int silent = 0;
-        for (PeerClock other : otherVoters.values()) {
-            if (other.reportsNoTime) {
-                silent += 1;
+        int peersWithoutTime = 0;
+        for (PeerClock peerClock : otherVoters.values()) {
+            if (peerClock.reportsNoTime) {
+                peersWithoutTime += 1;
             } else {
-                other.readings.best(now).ifPresent(peerReadings::add);
+                peerClock.readings.best(now).ifPresent(peerReadings::add);
             }
         }
         Optional<ClockReading> ownReading = members.isVoter(self)
                 ? Optional.of(new ClockReading(now, localClock.wallMicros() - now, 0))
                 : Optional.empty();
         var clocks = new ClockAgreement.Clocks(
-                ownReading, peerReadings, silent, members.voters().size());
+                ownReading, peerReadings, peersWithoutTime, members.voters().size());
         Optional<ClockAgreement> agreement =
                 ClockAgreement.of(clocks, limits.skewMax().toNanos() / 1_000);
         if (agreement.isPresent()) {
@@ -230,10 +230,10 @@ final class ClusterClock implements Clock {
                 : clocks.isMajority() ? AgreementState.APART : AgreementState.UNHEARD;
     }
 
-    private Optional<ClockSlew> slewToward(long aheadMicros, long now) {
-        long jumpMicros = limits.skewMax().toNanos() / 1_000;
-        return Optional.of(slew.map(before -> before.toward(aheadMicros, now, jumpMicros))
-                .orElseGet(() -> ClockSlew.at(aheadMicros, now)));
+    private Optional<ClockSlew> slewToward(long targetOffsetMicros, long now) {
+        long jumpThresholdMicros = limits.skewMax().toNanos() / 1_000;
+        return Optional.of(slew.map(before -> before.toward(targetOffsetMicros, now, jumpThresholdMicros))
+                .orElseGet(() -> ClockSlew.at(targetOffsetMicros, now)));
     }
 
     private long monotonicMicros() {

@@ -36,20 +36,20 @@ final class Compaction {
     private static final long SNAPSHOT_RETENTION_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** How long the log entries that follow a snapshot are kept once the follower has received that snapshot. */
-    private static final long HOLD_AFTER_SNAPSHOT_NANOS = Duration.ofMinutes(1).toNanos();
+    private static final long PIN_AFTER_SNAPSHOT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final NodeSettings.Maintenance limits;
     private final LogStore log;
     private final Clock clock;
     private final Counters counters;
-    private final SortedMap<NodeId, Hold> holds = new TreeMap<>();
+    private final SortedMap<NodeId, LogPin> pinsByFollower = new TreeMap<>();
     private long targetIndex;
     private long cutoffMicros;
     private long searchedCutoffMicros;
     private long lastExpiredIndex;
 
     /** The entries after {@code index} are kept for a follower that is receiving a snapshot. */
-    private record Hold(long index, long untilNanos) {}
+    private record LogPin(long index, long untilNanos) {}
 
     Compaction(NodeSettings.Maintenance limits, LogStore log, Clock clock, Counters counters) {
         this.limits = limits;
@@ -62,23 +62,26 @@ final class Compaction {
      * Records that a snapshot of {@code appliedIndex} or later was requested. A repeated request may resume the first
      * snapshot, so the first index is kept.
      */
-    void onSnapshotRequested(NodeId to, long appliedIndex) {
-        long index = Optional.ofNullable(holds.get(to)).map(Hold::index).orElse(appliedIndex);
-        holds.put(to, new Hold(index, clock.nanos() + SNAPSHOT_RETENTION_NANOS));
+    void onSnapshotRequested(NodeId follower, long appliedIndex) {
+        long index = Optional.ofNullable(pinsByFollower.get(follower))
+                .map(LogPin::index)
+                .orElse(appliedIndex);
+        pinsByFollower.put(follower, new LogPin(index, clock.nanos() + SNAPSHOT_RETENTION_NANOS));
     }
 
     /**
      * Records the end of a snapshot transfer. An interrupted transfer will be resumed, so its entries are still kept.
      */
-    void onSnapshotSent(NodeId to, boolean arrived) {
-        if (arrived) {
-            holds.computeIfPresent(to, (id, hold) -> new Hold(hold.index(), clock.nanos() + HOLD_AFTER_SNAPSHOT_NANOS));
+    void onSnapshotSent(NodeId follower, boolean wasDelivered) {
+        if (wasDelivered) {
+            pinsByFollower.computeIfPresent(
+                    follower, (id, pin) -> new LogPin(pin.index(), clock.nanos() + PIN_AFTER_SNAPSHOT_NANOS));
         }
     }
 
-    /** Returns the index after which the log is kept for a snapshot transfer to {@code to}. */
-    Optional<Long> heldIndex(NodeId to) {
-        return Optional.ofNullable(holds.get(to)).map(Hold::index);
+    /** Returns the index after which the log is kept for a snapshot transfer to {@code follower}. */
+    Optional<Long> pinnedIndex(NodeId follower) {
+        return Optional.ofNullable(pinsByFollower.get(follower)).map(LogPin::index);
     }
 
     /**
@@ -99,31 +102,33 @@ final class Compaction {
         if (targetIndex <= baseIndex) {
             targetIndex = Math.max(targetBySize(status, durableIndex), targetByAge(status, durableIndex));
         }
-        long through = Math.min(targetIndex, baseIndex + ENTRIES_PER_TICK_MAX);
-        if (through <= baseIndex) {
+        long throughIndex = Math.min(targetIndex, baseIndex + ENTRIES_PER_TICK_MAX);
+        if (throughIndex <= baseIndex) {
             return Optional.empty();
         }
-        LogBase base = log.compact(through);
-        counters.compacted(base.index() - baseIndex);
+        LogBase base = log.compact(throughIndex);
+        counters.recordCompaction(base.index() - baseIndex);
         LOG.debug("event=compacted node={} base={} goal={}", status.self(), base.index(), targetIndex);
         return Optional.of(new Input.Compacted(base));
     }
 
     private long targetBySize(RaftStatus status, long durableIndex) {
         long baseIndex = status.base().index();
-        long entries = status.last().index() - baseIndex;
+        long entryCount = status.last().index() - baseIndex;
         long bytes = log.bytes();
-        if (entries <= limits.logEntriesMax() && bytes <= limits.logBytesMax()) {
+        if (entryCount <= limits.logEntriesMax() && bytes <= limits.logBytesMax()) {
             return baseIndex;
         }
-        long entryBytes = Math.max(1, bytes / Math.max(1, entries));
-        long kept = Math.min(limits.logEntriesMax(), limits.logBytesMax() / entryBytes) / MARGIN_DIVISOR;
-        long preferred = Math.min(durableIndex, status.last().index() - kept);
-        long keptMax = 2 * Math.min(limits.logEntriesMax(), limits.logBytesMax() / entryBytes);
+        long averageEntryBytes = Math.max(1, bytes / Math.max(1, entryCount));
+        long retainedEntries =
+                Math.min(limits.logEntriesMax(), limits.logBytesMax() / averageEntryBytes) / MARGIN_DIVISOR;
+        long preferredIndex = Math.min(durableIndex, status.last().index() - retainedEntries);
+        long retainedEntriesMax = 2 * Math.min(limits.logEntriesMax(), limits.logBytesMax() / averageEntryBytes);
         long target = Math.min(
-                preferred, Math.max(lastUnneededIndex(status), status.last().index() - keptMax));
+                preferredIndex,
+                Math.max(lastUnneededIndex(status), status.last().index() - retainedEntriesMax));
         // Compact only in large steps, because each deleted range leaves a tombstone on disk.
-        return target - baseIndex < kept / MARGIN_DIVISOR ? baseIndex : target;
+        return target - baseIndex < retainedEntries / MARGIN_DIVISOR ? baseIndex : target;
     }
 
     private long targetByAge(RaftStatus status, long durableIndex) {
@@ -145,8 +150,8 @@ final class Compaction {
         long high = lastIndex + 1;
         while (high - low > 1) {
             long middle = low + (high - low) / 2;
-            List<LogEntry> found = log.read(new LogReadRequest(middle, 1));
-            if (!found.isEmpty() && found.getFirst().stampMicros() < cutoffMicros) {
+            List<LogEntry> middleEntries = log.read(new LogReadRequest(middle, 1));
+            if (!middleEntries.isEmpty() && middleEntries.getFirst().stampMicros() < cutoffMicros) {
                 low = middle;
             } else {
                 high = middle;
@@ -163,12 +168,12 @@ final class Compaction {
                 index = Math.min(index, peer.matchIndex());
             }
         }
-        for (Iterator<Hold> each = holds.values().iterator(); each.hasNext(); ) {
-            Hold hold = each.next();
-            if (clock.nanos() - hold.untilNanos() >= 0) {
-                each.remove();
+        for (Iterator<LogPin> iterator = pinsByFollower.values().iterator(); iterator.hasNext(); ) {
+            LogPin pin = iterator.next();
+            if (clock.nanos() - pin.untilNanos() >= 0) {
+                iterator.remove();
             } else {
-                index = Math.min(index, hold.index());
+                index = Math.min(index, pin.index());
             }
         }
         return index;

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.LongAdder;
 final class Counters {
 
     /** The reason that is counted when the leader refuses a forwarded request. */
-    static final String BY_LEADER = "leader";
+    static final String REFUSED_BY_LEADER = "leader";
 
     /** All reasons why a request can be refused. */
-    static final List<String> LIMITS = List.of(
+    static final List<String> REFUSAL_REASONS = List.of(
             PendingProposals.WAIT_LIMIT,
             PendingReads.WAIT_LIMIT,
             "proposalsMax",
@@ -24,92 +24,92 @@ final class Counters {
             "uncommittedBytesMax",
             PendingProposals.DISK_RESERVE_LIMIT,
             PendingProposals.CLOCK_SKEW_LIMIT,
-            BY_LEADER);
+            REFUSED_BY_LEADER);
 
-    private final AtomicLong turns = new AtomicLong();
-    private final AtomicLong inputs = new AtomicLong();
-    private final AtomicLong writes = new AtomicLong();
+    private final AtomicLong turnCount = new AtomicLong();
+    private final AtomicLong inputCount = new AtomicLong();
+    private final AtomicLong writeCount = new AtomicLong();
     private final AtomicLong entriesWritten = new AtomicLong();
     private final AtomicLong entriesApplied = new AtomicLong();
     private final LongAdder leaderChanges = new LongAdder();
-    private final LongAdder diskSick = new LongAdder();
+    private final LongAdder diskFaults = new LongAdder();
     private final LongAdder loopHangs = new LongAdder();
     private final LongAdder entriesCompacted = new LongAdder();
     private final LongAdder snapshotsRequested = new LongAdder();
     private final LongAdder snapshotsSent = new LongAdder();
     private final LongAdder snapshotsInstalled = new LongAdder();
     private final LongAdder messagesDropped = new LongAdder();
-    private final SortedMap<String, LongAdder> refused = new TreeMap<>();
+    private final SortedMap<String, LongAdder> refusalCounts = new TreeMap<>();
 
     Counters() {
-        LIMITS.forEach(limit -> refused.put(limit, new LongAdder()));
+        REFUSAL_REASONS.forEach(limit -> refusalCounts.put(limit, new LongAdder()));
     }
 
     /** Counts one turn. Only the main loop's thread writes these counters, so they need no lock. */
-    void recordTurn(int inputsTaken, int entries, boolean wrote, int applied) {
-        turns.setRelease(turns.getPlain() + 1);
-        inputs.setRelease(inputs.getPlain() + inputsTaken);
-        writes.setRelease(writes.getPlain() + (wrote ? 1 : 0));
+    void recordTurn(int inputsTaken, int entries, boolean hasWritten, int appliedCount) {
+        turnCount.setRelease(turnCount.getPlain() + 1);
+        inputCount.setRelease(inputCount.getPlain() + inputsTaken);
+        writeCount.setRelease(writeCount.getPlain() + (hasWritten ? 1 : 0));
         entriesWritten.setRelease(entriesWritten.getPlain() + entries);
-        entriesApplied.setRelease(entriesApplied.getPlain() + applied);
+        entriesApplied.setRelease(entriesApplied.getPlain() + appliedCount);
     }
 
-    void messageDropped() {
+    void recordDroppedMessage() {
         messagesDropped.increment();
     }
 
-    /** @param limit one of {@link #LIMITS} */
-    void refused(String limit) {
-        refused.get(limit).increment();
+    /** @param limit one of {@link #REFUSAL_REASONS} */
+    void recordRefusal(String limit) {
+        refusalCounts.get(limit).increment();
     }
 
     /** Returns the number of refused requests for each limit. */
-    SortedMap<String, Long> refused() {
+    SortedMap<String, Long> refusalCounts() {
         var sums = new TreeMap<String, Long>();
-        refused.forEach((limit, count) -> sums.put(limit, count.sum()));
+        refusalCounts.forEach((limit, count) -> sums.put(limit, count.sum()));
         return sums;
     }
 
-    void diskSick() {
-        diskSick.increment();
+    void recordDiskFault() {
+        diskFaults.increment();
     }
 
-    void loopHung() {
+    void recordLoopHang() {
         loopHangs.increment();
     }
 
-    void compacted(long entries) {
+    void recordCompaction(long entries) {
         entriesCompacted.add(entries);
     }
 
-    void snapshotRequested() {
+    void recordSnapshotRequest() {
         snapshotsRequested.increment();
     }
 
-    void snapshotSent() {
+    void recordSnapshotSent() {
         snapshotsSent.increment();
     }
 
-    void leaderChanged() {
+    void recordLeaderChange() {
         leaderChanges.increment();
     }
 
-    void snapshotInstalled() {
+    void recordSnapshotInstall() {
         snapshotsInstalled.increment();
     }
 
     NodeCounters snapshot(int proposalsWaiting, int readsWaiting) {
         return new NodeCounters(
-                turns.getAcquire(),
-                inputs.getAcquire(),
-                writes.getAcquire(),
+                turnCount.getAcquire(),
+                inputCount.getAcquire(),
+                writeCount.getAcquire(),
                 entriesWritten.getAcquire(),
                 entriesApplied.getAcquire(),
                 messagesDropped.sum(),
                 proposalsWaiting,
                 readsWaiting,
                 new NodeCounters.Maintenance(
-                        diskSick.sum(),
+                        diskFaults.sum(),
                         entriesCompacted.sum(),
                         snapshotsRequested.sum(),
                         snapshotsSent.sum(),

@@ -12,7 +12,7 @@ import java.util.List;
  */
 final class DelayedEntries {
 
-    private List<LogEntry> delayed = new ArrayList<>();
+    private List<LogEntry> entries = new ArrayList<>();
 
     /**
      * Returns the entries to apply in this turn.
@@ -24,25 +24,25 @@ final class DelayedEntries {
             clear(); // the snapshot already includes the delayed entries
         }
         // A follower that is catching up receives already committed entries, and applies them immediately.
-        boolean moreIsComing = !ready.entries().isEmpty()
+        boolean expectsMoreCommits = !ready.entries().isEmpty()
                 && (ready.committed().isEmpty()
                         || ready.committed().getLast().index()
                                 < ready.entries().getFirst().index());
-        if (mayDelay && moreIsComing) {
-            delayed.addAll(ready.committed());
+        if (mayDelay && expectsMoreCommits) {
+            entries.addAll(ready.committed());
             return List.of();
         }
-        if (delayed.isEmpty()) {
+        if (entries.isEmpty()) {
             return ready.committed();
         }
-        List<LogEntry> due = delayed;
-        due.addAll(ready.committed());
+        List<LogEntry> dueEntries = entries;
+        dueEntries.addAll(ready.committed());
         clear();
-        return due;
+        return dueEntries;
     }
 
     /** Drops the entries, because the state was replaced. Raft hands them out again if they are still needed. */
     void clear() {
-        delayed = new ArrayList<>();
+        entries = new ArrayList<>();
     }
 }

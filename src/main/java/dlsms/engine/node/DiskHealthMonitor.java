@@ -27,11 +27,11 @@ final class DiskHealthMonitor {
     private final Counters counters;
 
     /** The health reported by a check outside the main loop. */
-    private volatile DiskHealth reported = DiskHealth.GOOD;
+    private volatile DiskHealth reportedHealth = DiskHealth.GOOD;
 
-    private volatile boolean slow;
-    private volatile boolean failed;
-    private DiskHealth lastPublished = DiskHealth.GOOD; // the health last passed to Raft
+    private volatile boolean isSlow;
+    private volatile boolean hasFailed;
+    private DiskHealth lastPublishedHealth = DiskHealth.GOOD; // the health last passed to Raft
     private long nextProbeNanos;
 
     /** @param pauseAwareClock the clock that times the writes */
@@ -46,45 +46,45 @@ final class DiskHealthMonitor {
 
     /** Records the result of an external disk check. Thread-safe. */
     void report(DiskHealth health) {
-        reported = health;
+        reportedHealth = health;
     }
 
     /** Returns the worse of the reported and the observed health. Thread-safe. */
     DiskHealth health() {
-        return slow || failed ? DiskHealth.SICK : reported;
+        return isSlow || hasFailed ? DiskHealth.SICK : reportedHealth;
     }
 
     /** Returns whether a write has failed and the storage has not been reopened since. Thread-safe. */
-    boolean failed() {
-        return failed;
+    boolean hasFailed() {
+        return hasFailed;
     }
 
     /** Runs an operation that may wait for the disk, and marks the disk as unhealthy if that took too long. */
-    <T> T timed(Supplier<T> write) {
+    <T> T runTimed(Supplier<T> write) {
         long startNanos = pauseAwareClock.nanos();
         T result = write.get();
         long elapsedNanos = pauseAwareClock.nanos() - startNanos;
-        if (elapsedNanos > slowThresholdNanos && !slow) {
-            slow = true;
-            counters.diskSick();
+        if (elapsedNanos > slowThresholdNanos && !isSlow) {
+            isSlow = true;
+            counters.recordDiskFault();
             nextProbeNanos = clock.nanos() + PROBE_INTERVAL_NANOS;
             LOG.warn("event=disk-sick node={} why=slow millis={}", node, elapsedNanos / 1_000_000);
         }
         return result;
     }
 
-    void timed(Runnable write) {
-        timed(() -> {
+    void runTimed(Runnable write) {
+        runTimed(() -> {
             write.run();
             return true;
         });
     }
 
     /** Records a failed write. From now on, the in-memory state may differ from the data on disk. */
-    void failed(DiskException e) {
-        if (!failed) {
-            failed = true;
-            counters.diskSick();
+    void recordFailure(DiskException e) {
+        if (!hasFailed) {
+            hasFailed = true;
+            counters.recordDiskFault();
             LOG.warn("event=disk-sick node={} why=failed: {}", node, e.getMessage());
         } else {
             LOG.warn("event=disk-still-sick node={} why={}", node, e.getMessage());
@@ -94,18 +94,18 @@ final class DiskHealthMonitor {
 
     /** Records that the storage was reopened. The new Raft instance starts out assuming a healthy disk. */
     void onRecovered() {
-        failed = false;
-        lastPublished = DiskHealth.GOOD;
+        hasFailed = false;
+        lastPublishedHealth = DiskHealth.GOOD;
         LOG.info("event=disk-well node={} after=failed", node);
     }
 
     /** Returns whether it is time to probe the slow or failed disk again. */
     boolean isProbeDue() {
-        return (slow || failed) && clock.nanos() - nextProbeNanos >= 0;
+        return (isSlow || hasFailed) && clock.nanos() - nextProbeNanos >= 0;
     }
 
     /** Tests a slow disk by writing a small record, if a probe is due. */
-    void probe() {
+    void probeIfDue() {
         if (!isProbeDue()) {
             return;
         }
@@ -114,19 +114,19 @@ final class DiskHealthMonitor {
         long elapsedNanos = pauseAwareClock.nanos() - startNanos;
         nextProbeNanos = clock.nanos() + PROBE_INTERVAL_NANOS;
         if (elapsedNanos <= slowThresholdNanos) {
-            slow = false;
+            isSlow = false;
             LOG.info("event=disk-well node={} after=slow", node);
         }
     }
 
     /** Returns an input for Raft if the health has changed. */
     Optional<Input> pollChange() {
-        DiskHealth now = health();
-        if (now == lastPublished) {
+        DiskHealth currentHealth = health();
+        if (currentHealth == lastPublishedHealth) {
             return Optional.empty();
         }
-        LOG.info("event=disk-health node={} health={}", node, now);
-        lastPublished = now;
-        return Optional.of(new Input.DiskHealthChanged(now));
+        LOG.info("event=disk-health node={} health={}", node, currentHealth);
+        lastPublishedHealth = currentHealth;
+        return Optional.of(new Input.DiskHealthChanged(currentHealth));
     }
 }

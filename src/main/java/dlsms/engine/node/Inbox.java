@@ -35,23 +35,23 @@ final class Inbox {
     private final IoThread io;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition arrived = lock.newCondition();
-    private final ArrayDeque<Received> messages = new ArrayDeque<>();
+    private final Condition inputAvailable = lock.newCondition();
+    private final ArrayDeque<ReceivedMessage> messages = new ArrayDeque<>();
     private final ArrayDeque<CallerRequest> requests = new ArrayDeque<>();
     private final ProposalBatcher proposals;
     private final LinkedHashMap<UpdateKey, Input> statusUpdates = new LinkedHashMap<>();
     private long messageBytes;
-    private boolean drainBlocked;
-    private boolean wakeUpQueued; // a wake-up is already queued on the I/O thread
-    private volatile boolean closed;
+    private boolean isDrainBlocked;
+    private boolean isWakeUpQueued; // a wake-up is already queued on the I/O thread
+    private volatile boolean isClosed;
 
     // The inputs that the main loop itself produced, which must not be dropped. A turn produces only a limited number.
     // Confined to the main loop's thread.
     private final List<Input> ownInputs = new ArrayList<>();
     private long nextTickNanos;
-    private boolean ticked;
+    private boolean hasTicked;
 
-    private record Received(Input.Received input, long bytes) {}
+    private record ReceivedMessage(Input.Received input, long bytes) {}
 
     /** The deduplication key for status updates: only the latest update for each kind and node is kept. */
     private record UpdateKey(Class<? extends Input> kind, Optional<NodeId> node) {}
@@ -71,15 +71,15 @@ final class Inbox {
         long bytes = bytesOf(message);
         lock.lock();
         try {
-            boolean full = messages.size() >= settings.limits().inboxInputsMax()
+            boolean isFull = messages.size() >= settings.limits().inboxInputsMax()
                     || bytes > 0
                             && messageBytes > 0
                             && messageBytes + bytes > settings.limits().inboxBytesMax();
-            if (full || closed) {
-                counters.messageDropped();
+            if (isFull || isClosed) {
+                counters.recordDroppedMessage();
                 return false;
             }
-            messages.add(new Received(new Input.Received(from, message), bytes));
+            messages.add(new ReceivedMessage(new Input.Received(from, message), bytes));
             messageBytes += bytes;
             wakeDrain();
             return true;
@@ -92,7 +92,7 @@ final class Inbox {
     boolean offer(CallerRequest request) {
         lock.lock();
         try {
-            if (requests.size() + proposals.size() >= settings.limits().inboxInputsMax() || closed) {
+            if (requests.size() + proposals.size() >= settings.limits().inboxInputsMax() || isClosed) {
                 return false;
             }
             if (!request.isBatchable()) {
@@ -137,24 +137,24 @@ final class Inbox {
     /**
      * Records that no proposals are being replicated any more. Must be called on the main loop's thread.
      *
-     * @param answered number of proposals that this turn answered
+     * @param answeredCount number of proposals that this turn answered
      */
-    void onBatchEnded(int answered) {
+    void onBatchEnded(int answeredCount) {
         lock.lock();
         try {
-            proposals.onBatchEnded(answered, clock.nanos());
+            proposals.onBatchEnded(answeredCount, clock.nanos());
         } finally {
             lock.unlock();
         }
     }
 
     /** Adds an input at the front of the next turn; it is never dropped. Must be called on the main loop's thread. */
-    void addOwn(Input input) {
+    void addOwnInput(Input input) {
         ownInputs.add(input);
     }
 
     /**
-     * Drops the inputs from {@link #addOwn} when the Raft instance is discarded. Must be called on the main loop's
+     * Drops the inputs from {@link #addOwnInput} when the Raft instance is discarded. Must be called on the main loop's
      * thread.
      */
     void clearOwnInputs() {
@@ -168,19 +168,19 @@ final class Inbox {
     List<Input> drain(int inputsMax) throws InterruptedException {
         var inputs = new ArrayList<>(ownInputs);
         ownInputs.clear();
-        for (CallerRequest request : takeArrived(inputs, inputsMax)) {
+        for (CallerRequest request : takeQueuedInputs(inputs, inputsMax)) {
             request.toInput(clock).ifPresent(inputs::add);
         }
-        ticked = pollTick();
-        if (ticked) {
+        hasTicked = pollTick();
+        if (hasTicked) {
             inputs.add(new Input.Tick());
         }
         return inputs;
     }
 
     /** Returns whether the last {@link #drain} included a tick. Must be called on the main loop's thread. */
-    boolean ticked() {
-        return ticked;
+    boolean hasTicked() {
+        return hasTicked;
     }
 
     /**
@@ -200,7 +200,7 @@ final class Inbox {
     void close() {
         lock.lock();
         try {
-            closed = true;
+            isClosed = true;
             wakeDrain();
         } finally {
             lock.unlock();
@@ -209,10 +209,10 @@ final class Inbox {
 
     /** Thread-safe. */
     boolean isClosed() {
-        return closed;
+        return isClosed;
     }
 
-    private List<CallerRequest> takeArrived(List<Input> inputs, int inputsMax) throws InterruptedException {
+    private List<CallerRequest> takeQueuedInputs(List<Input> inputs, int inputsMax) throws InterruptedException {
         lock.lock();
         try {
             if (waitMode == WaitMode.UNTIL_TICK && inputs.isEmpty()) {
@@ -221,31 +221,31 @@ final class Inbox {
             inputs.addAll(statusUpdates.values());
             statusUpdates.clear();
             for (int i = 0; i < inputsMax && !messages.isEmpty(); i++) {
-                Received received = messages.poll();
+                ReceivedMessage received = messages.poll();
                 messageBytes -= received.bytes();
                 inputs.add(received.input());
             }
-            var taken = new ArrayList<CallerRequest>();
+            var takenRequests = new ArrayList<CallerRequest>();
             for (int i = 0; i < inputsMax && !requests.isEmpty(); i++) {
-                taken.add(requests.poll());
+                takenRequests.add(requests.poll());
             }
-            proposals.take(taken, clock.nanos());
-            return taken;
+            proposals.drainTo(takenRequests, clock.nanos());
+            return takenRequests;
         } finally {
             lock.unlock();
         }
     }
 
     private void awaitArrival() throws InterruptedException {
-        drainBlocked = true;
+        isDrainBlocked = true;
         try {
             long now = clock.nanos();
-            while (isNothingReady(now) && !closed && nextTickNanos - now > 0) {
-                arrived.awaitNanos(proposals.sleepNanos(now, nextTickNanos - now));
+            while (isNothingReady(now) && !isClosed && nextTickNanos - now > 0) {
+                inputAvailable.awaitNanos(proposals.sleepNanos(now, nextTickNanos - now));
                 now = clock.nanos();
             }
         } finally {
-            drainBlocked = false;
+            isDrainBlocked = false;
         }
     }
 
@@ -255,13 +255,13 @@ final class Inbox {
 
     /** Wakes up the main loop if it is waiting for inputs. The caller must hold the lock. */
     private void wakeDrain() {
-        if (!drainBlocked) {
+        if (!isDrainBlocked) {
             return; // the loop checks the queues before it waits
         }
         if (!io.isCurrent()) {
-            arrived.signal();
-        } else if (!wakeUpQueued) {
-            wakeUpQueued = true;
+            inputAvailable.signal();
+        } else if (!isWakeUpQueued) {
+            isWakeUpQueued = true;
             io.execute(this::wakeNow);
         }
     }
@@ -269,8 +269,8 @@ final class Inbox {
     private void wakeNow() {
         lock.lock();
         try {
-            wakeUpQueued = false;
-            arrived.signal();
+            isWakeUpQueued = false;
+            inputAvailable.signal();
         } finally {
             lock.unlock();
         }
@@ -286,8 +286,8 @@ final class Inbox {
             return false;
         }
         long tickNanos = settings.tick().toNanos();
-        boolean paused = now - nextTickNanos >= tickNanos;
-        nextTickNanos = paused ? now + tickNanos : nextTickNanos + tickNanos;
+        boolean wasPaused = now - nextTickNanos >= tickNanos;
+        nextTickNanos = wasPaused ? now + tickNanos : nextTickNanos + tickNanos;
         return true;
     }
 

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks whether a majority of the voters is reachable. The majority counts as lost if too few voters were connected,
  * and no leader was known, for {@link #GRACE_TIMEOUTS} consecutive election timeouts. An election or a short network
- * failure therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link #last}.
+ * failure therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link #latestMajority}.
  */
 final class MajorityMonitor {
 
@@ -23,12 +23,12 @@ final class MajorityMonitor {
     private final Peers peers;
     private final int graceTicks;
     private int ticksWithoutMajority;
-    private volatile Majority last;
+    private volatile Majority latestMajority;
 
     MajorityMonitor(NodeSettings settings, Peers peers, RaftStatus status) {
         this.peers = peers;
         this.graceTicks = GRACE_TIMEOUTS * settings.raft().electionTicks();
-        this.last = count(status, false);
+        this.latestMajority = countConnectedVoters(status, false);
     }
 
     /**
@@ -36,31 +36,31 @@ final class MajorityMonitor {
      * ignored.
      */
     void update(RaftStatus status) {
-        Majority now = count(status, false);
-        boolean lacksMajority = status.leader().isEmpty() && now.answering() < now.needed();
+        Majority majority = countConnectedVoters(status, false);
+        boolean lacksMajority = status.leader().isEmpty() && majority.answering() < majority.needed();
         ticksWithoutMajority = lacksMajority ? Math.min(ticksWithoutMajority + 1, graceTicks) : 0;
         if (ticksWithoutMajority == graceTicks) {
-            now = count(status, true);
+            majority = countConnectedVoters(status, true);
         }
-        boolean wasLost = last.lost();
-        last = now;
-        if (now.lost() && !wasLost) {
+        boolean wasLost = latestMajority.lost();
+        latestMajority = majority;
+        if (majority.lost() && !wasLost) {
             LOG.warn(
                     "event=majority-lost node={} away={} why=\"{}: nothing can be written until more run\"",
                     status.self(),
-                    String.join(",", now.away()),
-                    now.describe());
-        } else if (wasLost && !now.lost()) {
-            LOG.info("event=majority-returned node={} answering={}", status.self(), now.answering());
+                    String.join(",", majority.away()),
+                    majority.describe());
+        } else if (wasLost && !majority.lost()) {
+            LOG.info("event=majority-returned node={} answering={}", status.self(), majority.answering());
         }
     }
 
     /** Returns the majority as of the last tick. Thread-safe. */
-    Majority last() {
-        return last;
+    Majority latestMajority() {
+        return latestMajority;
     }
 
-    private Majority count(RaftStatus status, boolean lost) {
+    private Majority countConnectedVoters(RaftStatus status, boolean isLost) {
         SortedSet<NodeId> voters = status.membership().membership().voters();
         List<String> disconnected = new ArrayList<>();
         for (NodeId voter : voters) {
@@ -73,6 +73,6 @@ final class MajorityMonitor {
                 voters.size() / 2 + 1,
                 voters.size(),
                 List.copyOf(disconnected),
-                lost);
+                isLost);
     }
 }

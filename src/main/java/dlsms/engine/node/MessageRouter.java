@@ -26,7 +26,7 @@ final class MessageRouter {
         var remote = new ArrayList<Envelope>(envelopes.size());
         for (Envelope envelope : envelopes) {
             if (envelope.to().equals(self)) {
-                inbox.addOwn(new Input.Received(self, envelope.message()));
+                inbox.addOwnInput(new Input.Received(self, envelope.message()));
             } else {
                 remote.add(envelope);
             }

@@ -30,8 +30,8 @@ public final class Node implements AutoCloseable {
     private final NodeLoop loop;
     private final Watchdog watchdog;
     private final Thread thread;
-    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private volatile boolean closing;
+    private final CompletableFuture<Void> termination = new CompletableFuture<>();
+    private volatile boolean isClosing;
 
     /** Recovers the node's data from disk. The caller must then call {@link #start}. */
     public Node(NodeSettings settings, NodePorts ports) {
@@ -166,8 +166,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** Reports the outcome of {@link Peers#sendSnapshot}. */
-    public void onSnapshotSent(NodeId to, boolean arrived) {
-        loop.inbox().putStatusUpdate(new Input.SnapshotSent(to, arrived), Optional.of(to));
+    public void onSnapshotSent(NodeId to, boolean wasDelivered) {
+        loop.inbox().putStatusUpdate(new Input.SnapshotSent(to, wasDelivered), Optional.of(to));
     }
 
     /** Asks Raft to transfer leadership to {@code to}. {@link #status} shows the outcome. */
@@ -235,7 +235,7 @@ public final class Node implements AutoCloseable {
      * before {@link #leader}.
      */
     public CompletableFuture<Void> nextLeaderChange() {
-        return loop.leaderChangeSignal().next();
+        return loop.leaderChangeSignal().nextChange();
     }
 
     /** Returns how many voters were connected at the last tick, and whether that is a majority. */
@@ -263,7 +263,7 @@ public final class Node implements AutoCloseable {
      */
     public Optional<ProposalOutcome.Busy> checkProposalAdmission() {
         var admission = loop.proposals().admission();
-        return admission.shouldRefuse(loop.proposals().waiting())
+        return admission.shouldRefuse(loop.proposals().waitingCount())
                 ? Optional.of(new ProposalOutcome.Busy(admission.limitName(), admission.retryMillis()))
                 : Optional.empty();
     }
@@ -271,7 +271,7 @@ public final class Node implements AutoCloseable {
     /** Returns a refusal, and counts it, if too many reads are waiting. */
     public Optional<ProposalOutcome.Busy> checkReadAdmission() {
         var admission = loop.reads().admission();
-        return admission.shouldRefuse(loop.reads().waiting())
+        return admission.shouldRefuse(loop.reads().waitingCount())
                 ? Optional.of(new ProposalOutcome.Busy(admission.limitName(), admission.retryMillis()))
                 : Optional.empty();
     }
@@ -299,7 +299,7 @@ public final class Node implements AutoCloseable {
      * their answers are queued for the I/O thread.
      */
     public CompletableFuture<Void> stopped() {
-        return stopped.copy();
+        return termination.copy();
     }
 
     /**
@@ -309,14 +309,14 @@ public final class Node implements AutoCloseable {
      */
     @Override
     public void close() {
-        closing = true;
+        isClosing = true;
         loop.inbox().close();
         if (Thread.currentThread() == thread) {
             return;
         }
         if (thread.getState() == Thread.State.NEW) {
             loop.close("the node is closing");
-            stopped.complete(null);
+            termination.complete(null);
             return;
         }
         joinThread();
@@ -324,11 +324,11 @@ public final class Node implements AutoCloseable {
 
     private void run() {
         try {
-            while (!closing) {
+            while (!isClosing) {
                 loop.advance();
             }
             loop.close("the node is closing");
-            stopped.complete(null);
+            termination.complete(null);
         } catch (Throwable e) {
             // After an error the state of the disk is unknown, so the node must not vote or acknowledge entries any
             // more.
@@ -349,20 +349,20 @@ public final class Node implements AutoCloseable {
             loop.close("the node has stopped: " + cause);
         } finally {
             // The steps above can fail as well, for example if the heap is full. The process must still end.
-            stopped.completeExceptionally(cause);
+            termination.completeExceptionally(cause);
         }
     }
 
     private void joinThread() {
-        boolean interrupted = false;
+        boolean wasInterrupted = false;
         while (thread.isAlive()) {
             try {
                 thread.join();
             } catch (InterruptedException e) {
-                interrupted = true;
+                wasInterrupted = true;
             }
         }
-        if (interrupted) {
+        if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }
     }

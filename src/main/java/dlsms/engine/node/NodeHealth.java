@@ -8,12 +8,13 @@ import dlsms.engine.raft.RaftStatus;
  * A node's own view of its health.
  *
  * @param isHung see {@link Node#isHung}
- * @param isDiskSick whether its disk is slow or has failed. Such a node doesn't lead, and its messages may be delayed
+ * @param isDiskUnhealthy whether its disk is slow or has failed. Such a node doesn't lead, and its messages may be
+ *     delayed
  * @param hasLeaderContact whether it is the leader or is in contact with the leader
  * @param lagEntries number of entries that a leader has committed and this node has not applied
  */
 public record NodeHealth(
-        boolean isHung, boolean isDiskSick, boolean hasLeaderContact, long lagEntries, MemberStatus memberStatus) {
+        boolean isHung, boolean isDiskUnhealthy, boolean hasLeaderContact, long lagEntries, MemberStatus memberStatus) {
 
     /** The node's role in the membership. */
     public enum MemberStatus {
@@ -29,19 +30,19 @@ public record NodeHealth(
         OUTSIDE
     }
 
-    /** @param disk id of this node's data folder */
-    static NodeHealth of(RaftStatus status, long disk, long appliedIndex, DiskHealth health, boolean isHung) {
+    /** @param diskId id of this node's data folder */
+    static NodeHealth of(RaftStatus status, long diskId, long appliedIndex, DiskHealth health, boolean isHung) {
         return new NodeHealth(
                 isHung,
                 health == DiskHealth.SICK,
                 status.leader().isPresent(),
                 Math.max(0, status.knownCommitIndex() - appliedIndex),
-                memberStatus(status, disk));
+                memberStatus(status, diskId));
     }
 
-    private static MemberStatus memberStatus(RaftStatus status, long disk) {
+    private static MemberStatus memberStatus(RaftStatus status, long diskId) {
         var members = status.membership().membership();
-        if (members.isVoterOnDisk(status.self(), disk)) {
+        if (members.isVoterOnDisk(status.self(), diskId)) {
             return MemberStatus.VOTES;
         }
         return members.member(status.self())

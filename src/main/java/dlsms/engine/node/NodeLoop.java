@@ -29,7 +29,7 @@ final class NodeLoop {
     private final LogStore log;
     private final StateMachine machine;
     private final Counters counters = new Counters();
-    private final DelayedEntries delayed = new DelayedEntries();
+    private final DelayedEntries delayedEntries = new DelayedEntries();
     private final ClusterClock clusterClock;
     private final Inbox inbox;
     private final AnswerBatch answers;
@@ -40,8 +40,8 @@ final class NodeLoop {
     private final DiskHealthMonitor diskMonitor;
     private final Compaction compaction;
     private final SnapshotCoordinator snapshots;
-    private final RefusalLog refusals;
-    private final MajorityMonitor majority;
+    private final RefusalLog refusalLog;
+    private final MajorityMonitor majorityMonitor;
     private final LeaderChangeSignal leaderChangeSignal;
     private Raft raft; // recreated after a failed write
     private long durableIndex; // last entry whose effect on the state is durable
@@ -91,8 +91,8 @@ final class NodeLoop {
         reads = new PendingReads(settings, ports, mailboxes, counters);
         compaction = new Compaction(settings.maintenance(), log, ports.clock(), counters);
         snapshots = new SnapshotCoordinator(settings.raft().self(), ports, compaction, counters);
-        refusals = new RefusalLog(settings.raft().self().value(), counters, ports.clock());
-        majority = new MajorityMonitor(settings, ports.peers(), status);
+        refusalLog = new RefusalLog(settings.raft().self().value(), counters, ports.clock());
+        majorityMonitor = new MajorityMonitor(settings, ports.peers(), status);
         leaderChangeSignal = new LeaderChangeSignal(ports.io());
     }
 
@@ -107,11 +107,11 @@ final class NodeLoop {
     void advance() throws InterruptedException {
         currentTurn = new Turn(pauseAwareClock.nanos());
         try {
-            if (diskMonitor.failed()) {
-                turnWithoutDisk();
+            if (diskMonitor.hasFailed()) {
+                runTurnWithoutDisk();
             } else {
-                turn();
-                maintain();
+                runTurn();
+                runMaintenance();
             }
         } catch (DiskException e) {
             onDiskFailure(e);
@@ -121,55 +121,56 @@ final class NodeLoop {
             proposals.onLeaderChanged(electionTimeout());
             leaderChangeSignal.signal();
         }
-        if (inbox.ticked()) {
-            clusterClock.tick(status).ifPresent(inbox::addOwn);
-            proposals.expire();
-            reads.expire();
+        if (inbox.hasTicked()) {
+            clusterClock.tick(status).ifPresent(inbox::addOwnInput);
+            proposals.abandonExpired();
+            reads.abandonExpired();
             reads.retryFailed();
             proposals.admission().adjustIfDue();
             reads.admission().adjustIfDue();
-            refusals.logIfDue();
+            refusalLog.logIfDue();
             checkMajority();
         }
-        if (inbox.ticked() || leaderChanged) {
+        if (inbox.hasTicked() || leaderChanged) {
             proposals.routeParked();
         }
     }
 
     /** Refuses requests that can't be answered without a majority, if {@link MajorityMonitor} reports it as lost. */
     private void checkMajority() {
-        majority.update(status);
-        if (majority.last().lost()) {
-            proposals.onMajorityLost(majority.last().describe());
-            reads.onMajorityLost(majority.last().describe());
+        majorityMonitor.update(status);
+        if (majorityMonitor.latestMajority().lost()) {
+            proposals.onMajorityLost(majorityMonitor.latestMajority().describe());
+            reads.onMajorityLost(majorityMonitor.latestMajority().describe());
         }
     }
 
     /** Runs one turn. This is the only place where the node affects the cluster, and the order of the steps matters. */
-    void turn() throws InterruptedException {
+    void runTurn() throws InterruptedException {
         List<Input> inputs = collectInputs(); // ticks, messages, proposals, reads
         Ready ready = raft.step(inputs); // Raft computes the actions to take
         router.send(ready.messages()); // safe before the write: a leader's AppendEntries need not wait for its disk
-        install(ready); // a received snapshot, if any, replaces log and state
-        diskMonitor.timed(() -> log.append(ready.hardState(), ready.entries())); // group commit: durable on return
+        installSnapshot(ready); // a received snapshot, if any, replaces log and state
+        diskMonitor.runTimed(() -> log.append(ready.hardState(), ready.entries())); // group commit: durable on return
         router.send(ready.messagesAfterWrite()); // votes, vote requests and acknowledgements must wait for the write
         advanceDurableIndex(ready);
-        List<LogEntry> due = delayed.takeDue(ready, mayDelay());
-        List<AppliedProposal> applied = diskMonitor.timed(() -> machine.apply(due)); // apply the committed entries
-        proposals.complete(ready.proposalResults(), applied); // answer the proposals
+        List<LogEntry> dueEntries = delayedEntries.takeDue(ready, mayDelayApply());
+        List<AppliedProposal> appliedProposals =
+                diskMonitor.runTimed(() -> machine.apply(dueEntries)); // apply the committed entries
+        proposals.complete(ready.proposalResults(), appliedProposals); // answer the proposals
         reads.complete(ready.reads()); // answer the reads for which the state is recent enough
         answers.flush();
         loadEntries(ready.logRead()); // read entries for a lagging follower, as an input of the next turn
         snapshots.send(ready.snapshotTargets()); // send snapshots to followers whose entries were compacted
-        counters.recordTurn(inputs.size(), ready.entries().size(), hasWrites(ready), due.size());
+        counters.recordTurn(inputs.size(), ready.entries().size(), hasWrites(ready), dueEntries.size());
     }
 
-    private boolean mayDelay() {
-        return status.role() == RaftStatus.RoleName.FOLLOWER && !inbox.ticked() && reads.waiting() == 0;
+    private boolean mayDelayApply() {
+        return status.role() == RaftStatus.RoleName.FOLLOWER && !inbox.hasTicked() && reads.waitingCount() == 0;
     }
 
     private List<Input> collectInputs() throws InterruptedException {
-        diskMonitor.pollChange().ifPresent(inbox::addOwn);
+        diskMonitor.pollChange().ifPresent(inbox::addOwnInput);
         return drainInbox();
     }
 
@@ -183,7 +184,7 @@ final class NodeLoop {
         return inputs;
     }
 
-    private void install(Ready ready) {
+    private void installSnapshot(Ready ready) {
         ready.snapshotToInstall().ifPresent(meta -> {
             snapshots.install(meta);
             proposals.onSnapshotInstalled(meta.base().position());
@@ -199,7 +200,7 @@ final class NodeLoop {
     }
 
     private void loadEntries(Optional<LogReadRequest> request) {
-        request.ifPresent(entries -> inbox.addOwn(new Input.EntriesLoaded(log.read(entries))));
+        request.ifPresent(entries -> inbox.addOwnInput(new Input.EntriesLoaded(log.read(entries))));
     }
 
     private static boolean hasWrites(Ready ready) {
@@ -207,11 +208,11 @@ final class NodeLoop {
     }
 
     /** Performs a small amount of periodic maintenance at each tick. */
-    private void maintain() {
-        if (inbox.ticked()) {
+    private void runMaintenance() {
+        if (inbox.hasTicked()) {
             compaction.setRetentionCutoff(machine.retentionCutoffMicros());
-            compaction.compactIfNeeded(raft.status(), durableIndex).ifPresent(inbox::addOwn);
-            diskMonitor.probe();
+            compaction.compactIfNeeded(raft.status(), durableIndex).ifPresent(inbox::addOwnInput);
+            diskMonitor.probeIfDue();
         }
     }
 
@@ -221,13 +222,14 @@ final class NodeLoop {
      */
     private void onDiskFailure(DiskException e) {
         boolean wasLeader = status.role() == RaftStatus.RoleName.LEADER;
-        boolean wasHealthy = !diskMonitor.failed();
-        diskMonitor.failed(e);
+        boolean wasHealthy = !diskMonitor.hasFailed();
+        diskMonitor.recordFailure(e);
         if (wasHealthy) {
             if (wasLeader) {
                 diskMonitor
                         .pollChange()
-                        .ifPresent(sick -> router.send(raft.step(List.of(sick)).messages()));
+                        .ifPresent(healthChange ->
+                                router.send(raft.step(List.of(healthChange)).messages()));
             }
             inbox.clearOwnInputs();
             proposals.onDiskFailure();
@@ -239,10 +241,10 @@ final class NodeLoop {
      * Runs a turn while the disk is unusable: answers the requests that need no write, and tries to reopen the disk
      * once a second.
      */
-    private void turnWithoutDisk() throws InterruptedException {
+    private void runTurnWithoutDisk() throws InterruptedException {
         List<Input> inputs = drainInbox();
-        proposals.complete(SuspendedRaft.proposalResults(inputs), List.of());
-        reads.complete(SuspendedRaft.answers(inputs));
+        proposals.complete(SuspendedRaft.refuseProposals(inputs), List.of());
+        reads.complete(SuspendedRaft.failReads(inputs));
         answers.flush();
         if (diskMonitor.isProbeDue()) {
             recover();
@@ -253,8 +255,8 @@ final class NodeLoop {
     private void recover() {
         ports.disk().reopen();
         machine.reload();
-        delayed.clear();
-        diskMonitor.timed(ports.disk()::probe);
+        delayedEntries.clear();
+        diskMonitor.runTimed(ports.disk()::probe);
         raft = recoverRaft();
         durableIndex = machine.appliedIndex();
         diskMonitor.onRecovered();
@@ -300,14 +302,14 @@ final class NodeLoop {
      * @param isHung whether this loop hangs, which is reported as an unhealthy disk
      */
     NodeView view(boolean isHung) {
-        RaftStatus now = status;
+        RaftStatus currentStatus = status;
         DiskHealth health = isHung ? DiskHealth.SICK : diskMonitor.health();
         return NodeView.of(
-                now,
+                currentStatus,
                 machine.appliedIndex(),
-                NodeView.disk(health, now, log.bytes(), snapshots),
-                NodeView.clock(clusterClock.status()),
-                majority.last());
+                NodeView.toDiskView(health, currentStatus, log.bytes(), snapshots),
+                NodeView.toClockView(clusterClock.status()),
+                majorityMonitor.latestMajority());
     }
 
     /** Thread-safe. */
@@ -317,7 +319,7 @@ final class NodeLoop {
 
     /** Thread-safe. */
     Majority majority() {
-        return majority.last();
+        return majorityMonitor.latestMajority();
     }
 
     /**
@@ -361,16 +363,16 @@ final class NodeLoop {
 
     /** Thread-safe. */
     NodeCounters counters() {
-        return counters.snapshot(proposals.waiting(), reads.waiting());
+        return counters.snapshot(proposals.waitingCount(), reads.waitingCount());
     }
 
     /** Thread-safe. */
     NodePressure pressure() {
         return new NodePressure(
                 new NodePressure.Queue(
-                        proposals.waiting(), proposals.admission().waitingMax(), proposals.longestWaitNanos()),
-                new NodePressure.Queue(reads.waiting(), reads.admission().waitingMax(), reads.longestWaitNanos()),
-                counters.refused());
+                        proposals.waitingCount(), proposals.admission().waitingMax(), proposals.longestWaitNanos()),
+                new NodePressure.Queue(reads.waitingCount(), reads.admission().waitingMax(), reads.longestWaitNanos()),
+                counters.refusalCounts());
     }
 
     private TurnStatus turnStatus() {
@@ -382,33 +384,34 @@ final class NodeLoop {
     }
 
     private boolean publishStatus() {
-        RaftStatus before = status;
-        RaftStatus now = diskMonitor.failed() ? SuspendedRaft.status(before) : raft.status();
-        status = now;
-        Membership members = now.membership().membership();
+        RaftStatus previousStatus = status;
+        RaftStatus currentStatus =
+                diskMonitor.hasFailed() ? SuspendedRaft.toLeaderlessStatus(previousStatus) : raft.status();
+        status = currentStatus;
+        Membership members = currentStatus.membership().membership();
         if (!members.equals(publishedMembership)) {
             publishedMembership = members;
             ports.peers().updateMembers(members);
             LOG.info(
                     "event=members node={} index={} members={}",
-                    now.self(),
-                    now.membership().index(),
+                    currentStatus.self(),
+                    currentStatus.membership().index(),
                     members);
         }
-        if (now.leader().isPresent() && !now.leader().equals(lastLeader)) {
-            lastLeader = now.leader();
-            counters.leaderChanged();
+        if (currentStatus.leader().isPresent() && !currentStatus.leader().equals(lastLeader)) {
+            lastLeader = currentStatus.leader();
+            counters.recordLeaderChange();
         }
-        boolean leaderChanged = !before.leader().equals(now.leader());
-        if (leaderChanged || before.role() != now.role()) {
+        boolean leaderChanged = !previousStatus.leader().equals(currentStatus.leader());
+        if (leaderChanged || previousStatus.role() != currentStatus.role()) {
             LOG.info(
                     "event=role node={} role={} leader={} term={} last={} commit={}",
-                    now.self(),
-                    now.role(),
-                    now.leader().map(NodeId::value).orElse("none"),
-                    now.term(),
-                    now.last().index(),
-                    now.commitIndex());
+                    currentStatus.self(),
+                    currentStatus.role(),
+                    currentStatus.leader().map(NodeId::value).orElse("none"),
+                    currentStatus.term(),
+                    currentStatus.last().index(),
+                    currentStatus.commitIndex());
         }
         return leaderChanged;
     }

@@ -74,7 +74,7 @@ public record NodeView(
      */
     public record ClockView(String agreed, long offsetMicros) {}
 
-    static ClockView clock(ClusterClock.Status status) {
+    static ClockView toClockView(ClusterClock.Status status) {
         return new ClockView(lowerCaseName(status.agreed()), status.offsetMicros());
     }
 
@@ -88,14 +88,14 @@ public record NodeView(
                 status.lastChain(),
                 status.commitIndex(),
                 appliedIndex,
-                status.peers().stream().map(NodeView::peer).toList(),
-                members(status),
+                status.peers().stream().map(NodeView::toPeerView).toList(),
+                toMembersView(status),
                 disk,
                 clock,
                 majority);
     }
 
-    static DiskView disk(DiskHealth health, RaftStatus status, long logBytes, SnapshotCoordinator snapshots) {
+    static DiskView toDiskView(DiskHealth health, RaftStatus status, long logBytes, SnapshotCoordinator snapshots) {
         return new DiskView(
                 lowerCaseName(health),
                 status.base().index(),
@@ -104,21 +104,21 @@ public record NodeView(
                 snapshots.installedIndex());
     }
 
-    private static PeerView peer(RaftStatus.PeerStatus peer) {
+    private static PeerView toPeerView(RaftStatus.PeerStatus peer) {
         return new PeerView(peer.id().value(), peer.matchIndex(), peer.nextIndex(), peer.active(), peer.state());
     }
 
-    private static MembersView members(RaftStatus status) {
+    private static MembersView toMembersView(RaftStatus status) {
         long index = status.membership().index();
         return new MembersView(
                 index,
                 index <= status.commitIndex(),
                 status.membership().membership().members().stream()
-                        .map(NodeView::member)
+                        .map(NodeView::toMemberView)
                         .toList());
     }
 
-    private static MemberView member(Member member) {
+    private static MemberView toMemberView(Member member) {
         return new MemberView(member.id().value(), member.address(), lowerCaseName(member.role()), member.disk());
     }
 

@@ -25,7 +25,7 @@ final class PauseAwareClock {
     private record Sample(long nanos, long pausedNanos) {}
 
     private final Clock clock;
-    private volatile Sample last;
+    private volatile Sample lastSample;
 
     PauseAwareClock(Clock clock) {
         this.clock = clock;
@@ -33,7 +33,7 @@ final class PauseAwareClock {
 
     void sample() {
         long now = clock.nanos();
-        last = new Sample(now, pausedNanos(now));
+        lastSample = new Sample(now, pausedNanos(now));
     }
 
     /** Like {@link Clock#nanos}, but excludes the time during which this process was suspended. */
@@ -43,7 +43,9 @@ final class PauseAwareClock {
     }
 
     private long pausedNanos(long now) {
-        Sample before = last;
-        return before == null ? 0 : before.pausedNanos() + Math.max(0, now - before.nanos() - SAMPLE_GAP_MAX.toNanos());
+        Sample previousSample = lastSample;
+        return previousSample == null
+                ? 0
+                : previousSample.pausedNanos() + Math.max(0, now - previousSample.nanos() - SAMPLE_GAP_MAX.toNanos());
     }
 }

@@ -41,14 +41,14 @@ final class PendingProposals {
     private final Supplier<TurnStatus> turnStatus;
     private final AdmissionControl admission;
 
-    private final AtomicLong tickets = new AtomicLong();
+    private final AtomicLong ticketCounter = new AtomicLong();
     private final AtomicLong waitingBytes = new AtomicLong();
-    private final ConcurrentHashMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
-    private volatile boolean closed;
+    private final ConcurrentHashMap<Long, Proposal> proposalsByTicket = new ConcurrentHashMap<>();
+    private volatile boolean isClosed;
 
     // The appended proposals, ordered by index first, because committing an entry settles all proposals up to its
     // index. Confined to the main loop's thread.
-    private final TreeMap<LogPosition, Proposal> appended =
+    private final TreeMap<LogPosition, Proposal> proposalsByPosition =
             new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
 
     PendingProposals(
@@ -72,10 +72,10 @@ final class PendingProposals {
             return CompletableFuture.completedFuture(refusal.get());
         }
         // Only forwarded proposals are checked here. This node's own callers passed admission control earlier.
-        if (scope == Proposal.Scope.ONLY_HERE && admission.shouldRefuse(waiting.size())) {
+        if (scope == Proposal.Scope.ONLY_HERE && admission.shouldRefuse(proposalsByTicket.size())) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_LIMIT, admission.retryMillis()));
         }
-        return start(new Proposal(tickets.incrementAndGet(), command, deadline, scope));
+        return start(new Proposal(ticketCounter.incrementAndGet(), command, deadline, scope));
     }
 
     /** Proposes a membership change, if this node is the leader. */
@@ -84,19 +84,19 @@ final class PendingProposals {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        return start(Proposal.of(tickets.incrementAndGet(), change, deadline));
+        return start(Proposal.of(ticketCounter.incrementAndGet(), change, deadline));
     }
 
     private CompletableFuture<ProposalOutcome> start(Proposal proposal) {
         route(proposal);
-        if (closed) {
-            finish(proposal, proposal.abandonedOutcome("the node is closing"));
+        if (isClosed) {
+            answerNow(proposal, proposal.abandonedOutcome("the node is closing"));
         }
         return proposal.answer;
     }
 
-    int waiting() {
-        return waiting.size();
+    int waitingCount() {
+        return proposalsByTicket.size();
     }
 
     /** Thread-safe. */
@@ -110,7 +110,7 @@ final class PendingProposals {
      */
     long longestWaitNanos() {
         long now = ports.clock().nanos();
-        return waiting.values().stream()
+        return proposalsByTicket.values().stream()
                 .filter(proposal -> proposal.stage != Proposal.Stage.PARKED)
                 .mapToLong(proposal -> now - proposal.routedAtNanos)
                 .max()
@@ -119,26 +119,27 @@ final class PendingProposals {
 
     /** Handles the results of this turn's proposals, then the proposals whose entries were applied. */
     void complete(List<ProposalResult> proposalResults, List<AppliedProposal> applied) {
-        int before = appended.size();
+        int previousCount = proposalsByPosition.size();
         for (ProposalResult result : proposalResults) {
-            Optional.ofNullable(waiting.get(result.ticket())).ifPresent(proposal -> settle(proposal, result));
+            Optional.ofNullable(proposalsByTicket.get(result.ticket()))
+                    .ifPresent(proposal -> handleResult(proposal, result));
         }
-        int inFlight = appended.size();
+        int inFlightCount = proposalsByPosition.size();
         for (AppliedProposal appliedProposal : applied) {
             complete(appliedProposal);
         }
-        if (appended.isEmpty() && inFlight > 0) {
-            inbox.onBatchEnded(inFlight);
-        } else if (inFlight > before) {
+        if (proposalsByPosition.isEmpty() && inFlightCount > 0) {
+            inbox.onBatchEnded(inFlightCount);
+        } else if (inFlightCount > previousCount) {
             inbox.onBatchStarted();
         }
     }
 
     /** Reports an unknown outcome for the proposals up to {@code base}, whose entries the snapshot replaced. */
     void onSnapshotInstalled(LogPosition base) {
-        while (!appended.isEmpty() && appended.firstKey().index() <= base.index()) {
-            finish(
-                    appended.pollFirstEntry().getValue(),
+        while (!proposalsByPosition.isEmpty() && proposalsByPosition.firstKey().index() <= base.index()) {
+            answerNow(
+                    proposalsByPosition.pollFirstEntry().getValue(),
                     new ProposalOutcome.Unknown("a snapshot took the place of its entry"));
         }
     }
@@ -148,21 +149,21 @@ final class PendingProposals {
      * leader.
      */
     void onDiskFailure() {
-        for (Proposal proposal : waiting.values()) {
+        for (Proposal proposal : proposalsByTicket.values()) {
             if (proposal.stage == Proposal.Stage.APPENDED || proposal.stage == Proposal.Stage.QUEUED) {
                 abandon(proposal, "the disk failed");
             }
         }
-        appended.clear();
+        proposalsByPosition.clear();
     }
 
     /** Routes the proposals that waited for a leader, if there is one now. */
     void routeParked() {
-        if (waiting.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
+        if (proposalsByTicket.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
             return;
         }
         // Scans all proposals, because a separate list of parked proposals would have to be purged of answered ones.
-        waiting.values().stream()
+        proposalsByTicket.values().stream()
                 .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
                 .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
                 .forEach(this::route);
@@ -176,29 +177,29 @@ final class PendingProposals {
         inbox.onBatchEnded(0); // waiting proposals need not wait for a former leader's batch
         Optional<NodeId> leader = turnStatus.get().raft().leader();
         Deadline graceEnd = Deadline.in(gracePeriod, ports.clock());
-        for (Proposal proposal : waiting.values()) {
+        for (Proposal proposal : proposalsByTicket.values()) {
             boolean sentToFormerLeader =
                     proposal.stage == Proposal.Stage.FORWARDED && !proposal.forwardedTo.equals(leader);
-            if (leader.isPresent() && sentToFormerLeader && proposal.abandonAt.nanos() - graceEnd.nanos() > 0) {
-                proposal.abandonAt = graceEnd;
+            if (leader.isPresent() && sentToFormerLeader && proposal.abandonDeadline.nanos() - graceEnd.nanos() > 0) {
+                proposal.abandonDeadline = graceEnd;
             }
         }
     }
 
     /** Answers the proposals that have timed out. */
-    void expire() {
-        for (Proposal proposal : waiting.values()) {
-            if (proposal.abandonAt.isExpired(ports.clock())) {
+    void abandonExpired() {
+        for (Proposal proposal : proposalsByTicket.values()) {
+            if (proposal.abandonDeadline.isExpired(ports.clock())) {
                 abandon(
                         proposal,
-                        proposal.abandonAt == proposal.deadline ? "the deadline passed" : "the leader changed");
+                        proposal.abandonDeadline == proposal.deadline ? "the deadline passed" : "the leader changed");
             }
         }
     }
 
     /** Abandons the proposals because no majority is reachable, except those that are still queued for a turn. */
     void onMajorityLost(String reason) {
-        for (Proposal proposal : waiting.values()) {
+        for (Proposal proposal : proposalsByTicket.values()) {
             if (proposal.stage != Proposal.Stage.QUEUED) {
                 abandon(proposal, reason);
             }
@@ -210,7 +211,7 @@ final class PendingProposals {
      * because the loop may be processing them. The proposals stay registered until the loop resumes. Thread-safe.
      */
     void answerOverdue() {
-        for (Proposal proposal : waiting.values()) {
+        for (Proposal proposal : proposalsByTicket.values()) {
             if (proposal.deadline.isExpired(ports.clock())) {
                 proposal.answer.complete(new ProposalOutcome.Unknown("the node hangs"));
             }
@@ -219,25 +220,25 @@ final class PendingProposals {
 
     /** Fails all waiting and future proposals. */
     void close(String reason) {
-        closed = true;
-        for (Proposal proposal : waiting.values()) {
+        isClosed = true;
+        for (Proposal proposal : proposalsByTicket.values()) {
             abandon(proposal, reason);
         }
     }
 
     private Optional<ProposalOutcome> checkLimits(byte[] command, Deadline deadline) {
-        if (closed || deadline.isExpired(ports.clock())) {
-            return Optional.of(new ProposalOutcome.Refused(closed ? "the node is closing" : "the deadline passed"));
+        if (isClosed || deadline.isExpired(ports.clock())) {
+            return Optional.of(new ProposalOutcome.Refused(isClosed ? "the node is closing" : "the deadline passed"));
         }
         if (command.length > limits.commandBytesMax()) {
-            counters.refused("commandBytesMax");
+            counters.recordRefusal("commandBytesMax");
             return Optional.of(new ProposalOutcome.Busy("commandBytesMax"));
         }
-        if (waiting.size() >= limits.proposalsMax()) {
-            return Optional.of(busy("proposalsMax"));
+        if (proposalsByTicket.size() >= limits.proposalsMax()) {
+            return Optional.of(refuseAsBusy("proposalsMax"));
         }
         if (waitingBytes.get() + command.length > limits.proposalsBytesMax()) {
-            return Optional.of(busy("proposalsBytesMax"));
+            return Optional.of(refuseAsBusy("proposalsBytesMax"));
         }
         return Optional.empty();
     }
@@ -247,26 +248,28 @@ final class PendingProposals {
         TurnStatus now = turnStatus.get();
         Optional<NodeId> leader = now.raft().leader();
         proposal.routedAtNanos = ports.clock().nanos();
-        if (now.isLeader() && !now.canStamp(proposal)) {
+        if (now.isLeader() && !now.canTimestamp(proposal)) {
             routeWithoutAgreedTime(proposal, now.clockAgreement());
         } else if (now.isLeader()) {
             proposal.stage = Proposal.Stage.QUEUED;
             register(proposal);
             if (!inbox.offer(proposal)) {
-                finish(
+                answerNow(
                         proposal,
-                        inbox.isClosed() ? proposal.abandonedOutcome("the node is closing") : busy("inboxInputsMax"));
+                        inbox.isClosed()
+                                ? proposal.abandonedOutcome("the node is closing")
+                                : refuseAsBusy("inboxInputsMax"));
             }
         } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
-            finish(proposal, new ProposalOutcome.Refused(notLeaderMessage(leader)));
+            answerNow(proposal, new ProposalOutcome.Refused(notLeaderMessage(leader)));
         } else if (leader.isPresent()) {
             proposal.stage = Proposal.Stage.FORWARDED;
             proposal.forwardedTo = leader;
-            proposal.abandonAt = proposal.deadline;
+            proposal.abandonDeadline = proposal.deadline;
             register(proposal);
             forward(proposal, leader.get());
         } else if (now.disk() == DiskHealth.FULL) {
-            finish(proposal, busy(DISK_RESERVE_LIMIT));
+            answerNow(proposal, refuseAsBusy(DISK_RESERVE_LIMIT));
         } else {
             proposal.stage = Proposal.Stage.PARKED;
             register(proposal);
@@ -277,12 +280,12 @@ final class PendingProposals {
      * Handles a proposal on a leader that has no agreed time. If the other clocks simply haven't answered yet, the
      * proposal waits.
      */
-    private void routeWithoutAgreedTime(Proposal proposal, ClusterClock.AgreementState time) {
+    private void routeWithoutAgreedTime(Proposal proposal, ClusterClock.AgreementState agreement) {
         register(proposal);
-        if (time == ClusterClock.AgreementState.APART) {
-            finish(proposal, busy(CLOCK_SKEW_LIMIT));
+        if (agreement == ClusterClock.AgreementState.APART) {
+            answerNow(proposal, refuseAsBusy(CLOCK_SKEW_LIMIT));
         } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
-            finish(proposal, new ProposalOutcome.Refused("this node has not heard the clocks of a majority yet"));
+            answerNow(proposal, new ProposalOutcome.Refused("this node has not heard the clocks of a majority yet"));
         }
     }
 
@@ -291,7 +294,7 @@ final class PendingProposals {
     }
 
     private void register(Proposal proposal) {
-        if (waiting.putIfAbsent(proposal.ticket, proposal) == null) {
+        if (proposalsByTicket.putIfAbsent(proposal.ticket, proposal) == null) {
             waitingBytes.addAndGet(proposal.command.length);
         }
     }
@@ -302,14 +305,14 @@ final class PendingProposals {
                 case ProposalOutcome.Refused refused -> onLeaderRefused(proposal, refused);
                 case AppliedProposal applied -> onLeaderApplied(proposal, applied);
                 case ProposalOutcome.Busy busy -> onLeaderBusy(proposal, busy);
-                case ProposalOutcome.Unknown unknown -> finish(proposal, unknown);
+                case ProposalOutcome.Unknown unknown -> answerNow(proposal, unknown);
             }
         });
     }
 
     private void onLeaderRefused(Proposal proposal, ProposalOutcome.Refused refused) {
         if (proposal.deadline.isExpiredOrCancelled(ports.clock())) {
-            finish(proposal, refused);
+            answerNow(proposal, refused);
         } else {
             proposal.stage = Proposal.Stage.PARKED;
         }
@@ -319,21 +322,21 @@ final class PendingProposals {
     private void onLeaderBusy(Proposal proposal, ProposalOutcome.Busy busy) {
         boolean hasRetryDelay = busy.retryMillis() > 0;
         if (hasRetryDelay && !needsOperator(busy.limit())) { // fewer requests would not help a full disk
-            admission.refusedByLeader(busy.retryMillis());
+            admission.recordLeaderRefusal(busy.retryMillis());
         }
-        finish(proposal, hasRetryDelay ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
+        answerNow(proposal, hasRetryDelay ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
     }
 
     private void onLeaderApplied(Proposal proposal, AppliedProposal applied) {
-        admission.answered(proposal.routedAtNanos);
-        finish(proposal, applied);
+        admission.recordAnswer(proposal.routedAtNanos);
+        answerNow(proposal, applied);
     }
 
-    private void settle(Proposal proposal, ProposalResult result) {
+    private void handleResult(Proposal proposal, ProposalResult result) {
         switch (result) {
             case ProposalResult.Appended(long ticket, LogPosition position) -> {
                 proposal.position = position;
-                appended.put(position, proposal);
+                proposalsByPosition.put(position, proposal);
             }
             case ProposalResult.NotLeader(long ticket, Optional<NodeId> leader) ->
                 rerouteOrRefuse(proposal, notLeaderMessage(leader));
@@ -341,7 +344,7 @@ final class PendingProposals {
                 answerAfterTurn(proposal, new ProposalOutcome.Refused(refused.reason()));
             case ProposalResult.Busy(long ticket, ProposalResult.Busy.Reason reason) -> {
                 switch (reason) {
-                    case UNCOMMITTED_BYTES -> answerAfterTurn(proposal, busy("uncommittedBytesMax"));
+                    case UNCOMMITTED_BYTES -> answerAfterTurn(proposal, refuseAsBusy("uncommittedBytesMax"));
                     case HAND_OVER -> rerouteOrRefuse(proposal, "leadership is being handed over");
                     case DISK -> onDiskBusy(proposal);
                 }
@@ -351,7 +354,7 @@ final class PendingProposals {
 
     private void onDiskBusy(Proposal proposal) {
         if (turnStatus.get().disk() == DiskHealth.FULL) {
-            answerAfterTurn(proposal, busy(DISK_RESERVE_LIMIT));
+            answerAfterTurn(proposal, refuseAsBusy(DISK_RESERVE_LIMIT));
         } else {
             rerouteOrRefuse(proposal, "this node's disk is sick");
         }
@@ -359,11 +362,11 @@ final class PendingProposals {
 
     private void complete(AppliedProposal applied) {
         long index = applied.position().index();
-        while (!appended.isEmpty() && appended.firstKey().index() <= index) {
-            Proposal proposal = appended.pollFirstEntry().getValue();
+        while (!proposalsByPosition.isEmpty() && proposalsByPosition.firstKey().index() <= index) {
+            Proposal proposal = proposalsByPosition.pollFirstEntry().getValue();
             if (proposal.position.equals(applied.position())) {
                 answerAfterTurn(proposal, applied);
-                answers.add(() -> admission.answered(proposal.routedAtNanos));
+                answers.add(() -> admission.recordAnswer(proposal.routedAtNanos));
             } else {
                 // An entry from another term was committed at this index, so this proposal can never be committed
                 // (§5.3, Log Matching).
@@ -380,8 +383,8 @@ final class PendingProposals {
     }
 
     private void abandon(Proposal proposal, String reason) {
-        finish(proposal, proposal.abandonedOutcome(reason));
-        appended.remove(proposal.position, proposal);
+        answerNow(proposal, proposal.abandonedOutcome(reason));
+        proposalsByPosition.remove(proposal.position, proposal);
     }
 
     /**
@@ -394,19 +397,19 @@ final class PendingProposals {
     }
 
     /** Answers a proposal immediately. Thread-safe. */
-    private void finish(Proposal proposal, ProposalOutcome result) {
+    private void answerNow(Proposal proposal, ProposalOutcome result) {
         unregister(proposal);
         proposal.answer.complete(result);
     }
 
     private void unregister(Proposal proposal) {
-        if (waiting.remove(proposal.ticket, proposal)) {
+        if (proposalsByTicket.remove(proposal.ticket, proposal)) {
             waitingBytes.addAndGet(-proposal.command.length);
         }
     }
 
-    private ProposalOutcome busy(String limit) {
-        counters.refused(limit);
+    private ProposalOutcome refuseAsBusy(String limit) {
+        counters.recordRefusal(limit);
         return new ProposalOutcome.Busy(
                 limit, needsOperator(limit) ? OPERATOR_NEEDED_RETRY_MILLIS : admission.retryMillis());
     }

@@ -30,17 +30,17 @@ final class PendingReads {
     private final Counters counters;
     private final AdmissionControl admission;
 
-    private final AtomicLong readIds = new AtomicLong();
-    private final ConcurrentHashMap<Long, PendingRead<?>> waiting = new ConcurrentHashMap<>();
-    private volatile boolean closed;
+    private final AtomicLong readIdCounter = new AtomicLong();
+    private final ConcurrentHashMap<Long, PendingRead<?>> readsById = new ConcurrentHashMap<>();
+    private volatile boolean isClosed;
 
     // The fields below are confined to the main loop's thread.
     private long lastTicket;
-    private boolean requestedThisTurn; // whether this turn already has a request to Raft
+    private boolean hasRequestThisTurn; // whether this turn already has a request to Raft
     private List<PendingRead<?>> currentBatch = new ArrayList<>();
-    private List<PendingRead<?>> failed = new ArrayList<>();
+    private List<PendingRead<?>> failedReads = new ArrayList<>();
     private final Map<Long, List<PendingRead<?>>> batchesByTicket = new LinkedHashMap<>();
-    private final TreeMap<Long, List<PendingRead<?>>> byIndex = new TreeMap<>();
+    private final TreeMap<Long, List<PendingRead<?>>> readsByMinIndex = new TreeMap<>();
 
     PendingReads(NodeSettings settings, NodePorts ports, NodeLoop.Mailboxes mailboxes, Counters counters) {
         this.limits = settings.limits();
@@ -52,24 +52,24 @@ final class PendingReads {
     }
 
     <R> CompletableFuture<ReadResult<R>> read(ReadLevel level, Supplier<R> query, Deadline deadline) {
-        var read = new PendingRead<>(readIds.incrementAndGet(), level, query, deadline, this);
+        var read = new PendingRead<>(readIdCounter.incrementAndGet(), level, query, deadline, this);
         if (deadline.isExpired(ports.clock())) {
             read.abandon("the deadline passed");
             return read.answer;
         }
-        if (waiting.size() >= limits.readsMax()) {
-            return busy("readsMax");
+        if (readsById.size() >= limits.readsMax()) {
+            return refuseAsBusy("readsMax");
         }
-        waiting.put(read.id, read);
+        readsById.put(read.id, read);
         if (!inbox.offer(read)) {
-            waiting.remove(read.id);
-            return inbox.isClosed() ? abandonOnClose(read) : busy("inboxInputsMax");
+            readsById.remove(read.id);
+            return inbox.isClosed() ? abandonOnClose(read) : refuseAsBusy("inboxInputsMax");
         }
-        return closed ? abandonOnClose(read) : read.answer;
+        return isClosed ? abandonOnClose(read) : read.answer;
     }
 
-    int waiting() {
-        return waiting.size();
+    int waitingCount() {
+        return readsById.size();
     }
 
     /** Thread-safe. */
@@ -80,7 +80,7 @@ final class PendingReads {
     /** Returns how long the oldest read has waited. Scans all reads. Thread-safe. */
     long longestWaitNanos() {
         long now = nowNanos();
-        return waiting.values().stream()
+        return readsById.values().stream()
                 .mapToLong(read -> now - read.queuedAtNanos)
                 .max()
                 .orElse(0);
@@ -99,7 +99,7 @@ final class PendingReads {
         return switch (read.level) {
             case ReadLevel.AtLeast(long minIndex) -> {
                 read.countsForAdmission = minIndex <= ports.machine().appliedIndex();
-                waitFor(minIndex, List.of(read));
+                deferUntilApplied(minIndex, List.of(read));
                 // The read doesn't need Raft's answer, but the request makes a follower learn the newest commit index.
                 yield minIndex > ports.machine().appliedIndex() ? requestIndexOnce() : Optional.empty();
             }
@@ -112,10 +112,10 @@ final class PendingReads {
     }
 
     private Optional<Input> requestIndexOnce() {
-        if (requestedThisTurn) {
+        if (hasRequestThisTurn) {
             return Optional.empty();
         }
-        requestedThisTurn = true;
+        hasRequestThisTurn = true;
         return Optional.of(requestIndex(currentBatch));
     }
 
@@ -123,26 +123,26 @@ final class PendingReads {
      * Handles Raft's answers after the turn has applied its entries, and runs all reads for which the state is recent
      * enough.
      */
-    void complete(List<ReadAnswer> answered) {
-        if (requestedThisTurn) {
+    void complete(List<ReadAnswer> raftAnswers) {
+        if (hasRequestThisTurn) {
             currentBatch = new ArrayList<>();
-            requestedThisTurn = false;
+            hasRequestThisTurn = false;
         }
-        for (ReadAnswer answer : answered) {
+        for (ReadAnswer answer : raftAnswers) {
             List<PendingRead<?>> reads =
                     Optional.ofNullable(batchesByTicket.remove(answer.ticket())).orElse(List.of());
             switch (answer) {
-                case ReadAnswer.Confirmed(long ticket, long index) -> waitFor(index, reads);
-                case ReadAnswer.Failed ignored -> failed.addAll(reads);
+                case ReadAnswer.Confirmed(long ticket, long index) -> deferUntilApplied(index, reads);
+                case ReadAnswer.Failed ignored -> failedReads.addAll(reads);
             }
         }
         long appliedIndex = ports.machine().appliedIndex();
-        while (!byIndex.isEmpty() && byIndex.firstKey() <= appliedIndex) {
-            for (PendingRead<?> read : byIndex.pollFirstEntry().getValue()) {
+        while (!readsByMinIndex.isEmpty() && readsByMinIndex.firstKey() <= appliedIndex) {
+            for (PendingRead<?> read : readsByMinIndex.pollFirstEntry().getValue()) {
                 read.run(appliedIndex, answers);
-                waiting.remove(read.id);
+                readsById.remove(read.id);
                 if (read.countsForAdmission) {
-                    answers.add(() -> admission.answered(read.queuedAtNanos));
+                    answers.add(() -> admission.recordAnswer(read.queuedAtNanos));
                 }
             }
         }
@@ -151,25 +151,25 @@ final class PendingReads {
     /** Marks the pending reads for a retry, because the Raft instance handling them has been discarded. */
     void onRaftDiscarded() {
         currentBatch = new ArrayList<>();
-        requestedThisTurn = false;
-        batchesByTicket.values().forEach(failed::addAll);
+        hasRequestThisTurn = false;
+        batchesByTicket.values().forEach(failedReads::addAll);
         batchesByTicket.clear();
     }
 
     /** Retries the failed reads in the next turn. */
     void retryFailed() {
-        failed.removeIf(read -> read.answer.isDone());
-        failed.forEach(read -> read.countsForAdmission = false);
-        if (!failed.isEmpty()) {
-            inbox.addOwn(requestIndex(failed));
-            failed = new ArrayList<>();
+        failedReads.removeIf(read -> read.answer.isDone());
+        failedReads.forEach(read -> read.countsForAdmission = false);
+        if (!failedReads.isEmpty()) {
+            inbox.addOwnInput(requestIndex(failedReads));
+            failedReads = new ArrayList<>();
         }
     }
 
     /** Answers reads whose deadline has passed. */
-    void expire() {
+    void abandonExpired() {
         boolean anyExpired = false;
-        for (PendingRead<?> read : waiting.values()) {
+        for (PendingRead<?> read : readsById.values()) {
             if (read.deadline.isExpired(ports.clock())) {
                 abandon(read, "not confirmed before the deadline");
                 anyExpired = true;
@@ -186,7 +186,7 @@ final class PendingReads {
      */
     void onMajorityLost(String reason) {
         long appliedIndex = ports.machine().appliedIndex();
-        for (PendingRead<?> read : waiting.values()) {
+        for (PendingRead<?> read : readsById.values()) {
             boolean canBeServed = read.level instanceof ReadLevel.AtLeast(long minIndex) && minIndex <= appliedIndex;
             if (!canBeServed) {
                 abandon(read, reason);
@@ -200,7 +200,7 @@ final class PendingReads {
      * Thread-safe.
      */
     void answerOverdue() {
-        for (PendingRead<?> read : waiting.values()) {
+        for (PendingRead<?> read : readsById.values()) {
             if (read.deadline.isExpired(ports.clock())) {
                 read.abandon("the node hangs");
             }
@@ -209,8 +209,8 @@ final class PendingReads {
 
     /** Fails all waiting and future reads. */
     void close(String reason) {
-        closed = true;
-        for (PendingRead<?> read : waiting.values()) {
+        isClosed = true;
+        for (PendingRead<?> read : readsById.values()) {
             abandon(read, reason);
         }
     }
@@ -221,19 +221,19 @@ final class PendingReads {
         return new Input.Read(lastTicket);
     }
 
-    private void waitFor(long index, List<PendingRead<?>> reads) {
-        byIndex.computeIfAbsent(index, unused -> new ArrayList<>()).addAll(reads);
+    private void deferUntilApplied(long index, List<PendingRead<?>> reads) {
+        readsByMinIndex.computeIfAbsent(index, unused -> new ArrayList<>()).addAll(reads);
     }
 
     /** Fails a read and removes it. */
     void abandon(PendingRead<?> read, String reason) {
-        waiting.remove(read.id);
+        readsById.remove(read.id);
         read.abandon(reason);
     }
 
     // Removes abandoned reads, which would otherwise be kept forever if their index is never reached.
     private void removeAbandoned() {
-        byIndex.values().removeIf(reads -> {
+        readsByMinIndex.values().removeIf(reads -> {
             reads.removeIf(read -> read.answer.isDone());
             return reads.isEmpty();
         });
@@ -244,8 +244,8 @@ final class PendingReads {
         return read.answer;
     }
 
-    private <R> CompletableFuture<ReadResult<R>> busy(String limit) {
-        counters.refused(limit);
+    private <R> CompletableFuture<ReadResult<R>> refuseAsBusy(String limit) {
+        counters.recordRefusal(limit);
         return CompletableFuture.completedFuture(new ReadResult.Busy<>(limit, admission.retryMillis()));
     }
 }

@@ -43,7 +43,7 @@ final class Proposal implements CallerRequest {
     /** The node to which the proposal was forwarded. */
     volatile Optional<NodeId> forwardedTo = Optional.empty();
     /** When to abandon the proposal: at its deadline, or earlier if an answer has become unlikely. */
-    volatile Deadline abandonAt;
+    volatile Deadline abandonDeadline;
     /** When the proposal was last routed, by {@link Clock#nanos}. */
     volatile long routedAtNanos;
     // The position at which the proposal was appended. Confined to the main loop's thread.
@@ -57,7 +57,7 @@ final class Proposal implements CallerRequest {
         this.ticket = ticket;
         this.command = command;
         this.deadline = deadline;
-        this.abandonAt = deadline;
+        this.abandonDeadline = deadline;
         this.scope = scope;
         this.change = change;
     }
@@ -78,7 +78,7 @@ final class Proposal implements CallerRequest {
             return Optional.empty();
         }
         if (deadline.isExpiredOrCancelled(clock)) {
-            abandonAt = new Deadline(clock.nanos());
+            abandonDeadline = new Deadline(clock.nanos());
             return Optional.empty();
         }
         stage = Stage.APPENDED;

@@ -15,30 +15,30 @@ import java.util.Collection;
 final class ProposalBatcher {
 
     private final NodeSettings.Batching settings;
-    private final int perTurnMax;
-    private final ArrayDeque<CallerRequest> waiting = new ArrayDeque<>();
+    private final int batchSizeMax;
+    private final ArrayDeque<CallerRequest> queue = new ArrayDeque<>();
     private int targetSize; // proposals are held back until this many are waiting
     private long holdUntilNanos; // when to stop holding proposals back; unused if targetSize is 0
     private long batchStartNanos; // when the newest batch was taken
 
     ProposalBatcher(NodeSettings settings) {
         this.settings = settings.batching();
-        this.perTurnMax = settings.limits().inputsPerTurnMax();
+        this.batchSizeMax = settings.limits().inputsPerTurnMax();
     }
 
     /** Adds a proposal. Returns whether a turn should take the waiting proposals now. */
     boolean add(CallerRequest proposal, long nowNanos) {
-        waiting.add(proposal);
+        queue.add(proposal);
         return !isHolding(nowNanos);
     }
 
     int size() {
-        return waiting.size();
+        return queue.size();
     }
 
     /** Returns whether a turn should take the waiting proposals now. */
     boolean isDue(long nowNanos) {
-        return !waiting.isEmpty() && !isHolding(nowNanos);
+        return !queue.isEmpty() && !isHolding(nowNanos);
     }
 
     /** Returns how long the loop may sleep, which is at most {@code nanos}. */
@@ -46,17 +46,17 @@ final class ProposalBatcher {
         return isHolding(nowNanos) ? Math.min(nanos, holdUntilNanos - nowNanos) : nanos;
     }
 
-    /** Moves the proposals for this turn to {@code taken}. */
-    void take(Collection<CallerRequest> taken, long nowNanos) {
+    /** Moves the proposals for this turn to {@code batch}. */
+    void drainTo(Collection<CallerRequest> batch, long nowNanos) {
         if (isHolding(nowNanos)) {
             return;
         }
         targetSize = 0;
-        if (!waiting.isEmpty()) {
+        if (!queue.isEmpty()) {
             batchStartNanos = nowNanos;
         }
-        for (int i = 0; i < perTurnMax && !waiting.isEmpty(); i++) {
-            taken.add(waiting.poll());
+        for (int i = 0; i < batchSizeMax && !queue.isEmpty(); i++) {
+            batch.add(queue.poll());
         }
     }
 
@@ -68,16 +68,16 @@ final class ProposalBatcher {
     /**
      * Records that nothing is being replicated any more.
      *
-     * @param answered number of callers that were just answered
+     * @param answeredCount number of callers that were just answered
      */
-    void onBatchEnded(int answered, long nowNanos) {
-        if (answered < settings.answeredMin()) {
+    void onBatchEnded(int answeredCount, long nowNanos) {
+        if (answeredCount < settings.answeredMin()) {
             targetSize = 0;
         } else {
             long elapsedNanos = nowNanos - batchStartNanos;
-            int callers = Math.min(answered + waiting.size(), perTurnMax);
+            int expectedCallerCount = Math.min(answeredCount + queue.size(), batchSizeMax);
             hold(
-                    callers,
+                    expectedCallerCount,
                     nowNanos,
                     Math.min(2 * elapsedNanos, settings.lingerMax().toNanos()));
         }
@@ -89,6 +89,6 @@ final class ProposalBatcher {
     }
 
     private boolean isHolding(long nowNanos) {
-        return waiting.size() < targetSize && nowNanos - holdUntilNanos < 0;
+        return queue.size() < targetSize && nowNanos - holdUntilNanos < 0;
     }
 }

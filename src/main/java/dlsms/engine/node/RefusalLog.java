@@ -17,20 +17,20 @@ final class RefusalLog {
     private final String node;
     private final Counters counters;
     private final Clock clock;
-    private SortedMap<String, Long> logged;
+    private SortedMap<String, Long> loggedCounts;
     private long nextLogNanos;
 
     RefusalLog(String node, Counters counters, Clock clock) {
         this.node = node;
         this.counters = counters;
         this.clock = clock;
-        this.logged = counters.refused();
+        this.loggedCounts = counters.refusalCounts();
         this.nextLogNanos = clock.nanos();
     }
 
     /** Logs the new refusals if a log line is due. Called periodically. */
     void logIfDue() {
-        pollSummary().ifPresent(refused -> LOG.warn("event=refused node={} {}", node, refused));
+        pollSummary().ifPresent(summary -> LOG.warn("event=refused node={} {}", node, summary));
     }
 
     /** Returns the number of refusals by limit since the last log line, if a new line is due. */
@@ -38,17 +38,17 @@ final class RefusalLog {
         if (clock.nanos() - nextLogNanos < 0) {
             return Optional.empty();
         }
-        var now = counters.refused();
+        var currentCounts = counters.refusalCounts();
         var newRefusals = new TreeMap<String, Long>();
-        now.forEach((limit, count) -> {
-            if (count > logged.get(limit)) {
-                newRefusals.put(limit, count - logged.get(limit));
+        currentCounts.forEach((limit, count) -> {
+            if (count > loggedCounts.get(limit)) {
+                newRefusals.put(limit, count - loggedCounts.get(limit));
             }
         });
         if (newRefusals.isEmpty()) {
             return Optional.empty();
         }
-        logged = now;
+        loggedCounts = currentCounts;
         nextLogNanos = clock.nanos() + LOG_INTERVAL_NANOS;
         return Optional.of(newRefusals.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())

@@ -33,7 +33,7 @@ final class SnapshotCoordinator {
         ports.disk().install(meta);
         ports.machine().reload();
         installedIndex = meta.base().index();
-        counters.snapshotInstalled();
+        counters.recordSnapshotInstall();
         LOG.info(
                 "event=snapshot-installed node={} term={} index={}",
                 self,
@@ -46,20 +46,20 @@ final class SnapshotCoordinator {
         for (NodeId to : followers) {
             long appliedIndex = ports.machine().appliedIndex();
             LOG.info("event=snapshot-needed node={} by={} applied={}", self, to, appliedIndex);
-            counters.snapshotRequested();
+            counters.recordSnapshotRequest();
             compaction.onSnapshotRequested(to, appliedIndex);
             ports.peers().sendSnapshot(to);
         }
     }
 
     /** Records the outcome of a transfer. */
-    void onSent(NodeId to, boolean arrived) {
-        compaction.onSnapshotSent(to, arrived);
-        if (arrived) {
-            counters.snapshotSent();
-            sentIndex = compaction.heldIndex(to).orElse(sentIndex);
+    void onSent(NodeId to, boolean wasDelivered) {
+        compaction.onSnapshotSent(to, wasDelivered);
+        if (wasDelivered) {
+            counters.recordSnapshotSent();
+            sentIndex = compaction.pinnedIndex(to).orElse(sentIndex);
         }
-        LOG.info("event=snapshot-outcome node={} to={} arrived={}", self, to, arrived);
+        LOG.info("event=snapshot-outcome node={} to={} arrived={}", self, to, wasDelivered);
     }
 
     /** Returns a lower bound for the last index of the newest delivered snapshot; 0 if there was none. Thread-safe. */

@@ -25,5 +25,5 @@ public interface SnapshotStaging {
      * Marks the snapshot as complete. {@link Disk#install} may then be called, even if the stream was restarted in
      * between.
      */
-    void complete(long chunks);
+    void complete(long chunkCount);
 }

@@ -16,7 +16,7 @@ final class SuspendedRaft {
 
     private SuspendedRaft() {}
 
-    static List<ProposalResult> proposalResults(List<Input> inputs) {
+    static List<ProposalResult> refuseProposals(List<Input> inputs) {
         var proposalResults = new ArrayList<ProposalResult>();
         for (Input input : inputs) {
             if (input instanceof Input.Propose proposal) {
@@ -28,7 +28,7 @@ final class SuspendedRaft {
         return proposalResults;
     }
 
-    static List<ReadAnswer> answers(List<Input> inputs) {
+    static List<ReadAnswer> failReads(List<Input> inputs) {
         var answers = new ArrayList<ReadAnswer>();
         for (Input input : inputs) {
             if (input instanceof Input.Read read) {
@@ -38,18 +38,18 @@ final class SuspendedRaft {
         return answers;
     }
 
-    static RaftStatus status(RaftStatus last) {
+    static RaftStatus toLeaderlessStatus(RaftStatus lastStatus) {
         return new RaftStatus(
-                last.self(),
+                lastStatus.self(),
                 RaftStatus.RoleName.FOLLOWER,
                 Optional.empty(),
-                last.term(),
-                last.last(),
-                last.lastChain(),
-                last.commitIndex(),
-                last.knownCommitIndex(),
-                last.base(),
-                last.membership(),
+                lastStatus.term(),
+                lastStatus.last(),
+                lastStatus.lastChain(),
+                lastStatus.commitIndex(),
+                lastStatus.knownCommitIndex(),
+                lastStatus.base(),
+                lastStatus.membership(),
                 List.of());
     }
 }

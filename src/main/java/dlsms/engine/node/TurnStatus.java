@@ -12,7 +12,7 @@ record TurnStatus(RaftStatus raft, DiskHealth disk, ClusterClock.AgreementState 
 
     // Returns whether this proposal can be time-stamped, which requires clock agreement. Membership changes are exempt,
     // so a node with a wrong clock can always be removed.
-    boolean canStamp(Proposal proposal) {
+    boolean canTimestamp(Proposal proposal) {
         return clockAgreement == ClusterClock.AgreementState.YES || proposal.change.isPresent();
     }
 }

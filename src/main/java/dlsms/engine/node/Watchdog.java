@@ -51,12 +51,12 @@ final class Watchdog implements AutoCloseable {
 
     private void checkLoop() {
         loop.pauseAwareClock().sample();
-        NodeLoop.Turn now = loop.currentTurn();
-        long elapsedNanos = loop.pauseAwareClock().nanos() - now.startNanos();
-        if (now != NodeLoop.Turn.NONE && elapsedNanos > hangThresholdNanos) {
+        NodeLoop.Turn turn = loop.currentTurn();
+        long elapsedNanos = loop.pauseAwareClock().nanos() - turn.startNanos();
+        if (turn != NodeLoop.Turn.NONE && elapsedNanos > hangThresholdNanos) {
             if (!isHung) {
                 isHung = true;
-                counters.loopHung();
+                counters.recordLoopHang();
                 LOG.warn("event=loop-hangs node={} millis={}", node, elapsedNanos / 1_000_000);
             }
             loop.answerOverdue();

@@ -24,7 +24,7 @@ final class AppendHandler {
     /** @throws LogDivergedException if this log and the leader's log have different histories at the same position */
     void onAppend(NodeId leader, Append append) {
         if (append.term() < state.term()) {
-            output.sendAfterWrite(leader, rejection(append.previous().index(), LogPosition.NONE, 0));
+            output.sendAfterWrite(leader, newRejection(append.previous().index(), LogPosition.NONE, 0));
             return;
         }
         if (!isWellFormed(append)) {
@@ -38,27 +38,27 @@ final class AppendHandler {
             reject(leader, append);
             return;
         }
-        checkChain(previous, append.previousChain());
-        long stored = store(append.entries());
-        long lastMatched = previous.index() + stored;
-        recordMatch(append.term(), lastMatched);
+        verifyChainHash(previous, append.previousChain());
+        long storedCount = storeEntries(append.entries());
+        long lastMatchedIndex = previous.index() + storedCount;
+        recordMatch(append.term(), lastMatchedIndex);
         // Commit no further than the last entry of this request. Later entries in this log may come from another leader
         // (§5.3).
-        state.log().commitTo(Math.min(Math.max(append.leaderCommit(), reportedCommitIndex), lastMatched));
-        if (stored < append.entries().size()) {
-            LogPosition local = state.log().positionAt(lastMatched);
-            output.sendAfterWrite(leader, rejection(previous.index(), local, append.round()));
+        state.log().commitTo(Math.min(Math.max(append.leaderCommit(), reportedCommitIndex), lastMatchedIndex));
+        if (storedCount < append.entries().size()) {
+            LogPosition local = state.log().positionAt(lastMatchedIndex);
+            output.sendAfterWrite(leader, newRejection(previous.index(), local, append.round()));
             return;
         }
         // Acknowledge only the entries that this request covers. Later local entries may still be truncated.
-        output.sendAfterWrite(leader, appended(lastMatched, append.round()));
+        output.sendAfterWrite(leader, newAcknowledgement(lastMatchedIndex, append.round()));
     }
 
-    private Appended appended(long matchIndex, long round) {
+    private Appended newAcknowledgement(long matchIndex, long round) {
         return new Appended(state.term(), matchIndex, round, state.settings().disk());
     }
 
-    private AppendRejected rejection(long rejectedIndex, LogPosition hint, long round) {
+    private AppendRejected newRejection(long rejectedIndex, LogPosition hint, long round) {
         return new AppendRejected(
                 state.term(), rejectedIndex, hint, round, state.settings().disk());
     }
@@ -81,15 +81,15 @@ final class AppendHandler {
             throw new LogDivergedException("leader " + leader + " of term " + append.term() + " has " + previous
                     + ", but here " + state.log().positionAt(previous.index()) + " is committed");
         }
-        LogPosition hint = state.log().lastAtMost(previous.index(), previous.term());
-        output.sendAfterWrite(leader, rejection(previous.index(), hint, append.round()));
+        LogPosition hint = state.log().lastPositionAtMost(previous.index(), previous.term());
+        output.sendAfterWrite(leader, newRejection(previous.index(), hint, append.round()));
     }
 
     // Compares the rolling hashes. Index and term can match (Log Matching) while the bytes differ, for example after a
     // bit flip on one of the disks.
-    private void checkChain(LogPosition position, long chain) {
-        long local = state.log().chainAt(position.index());
-        if (chain != 0 && local != 0 && local != chain) {
+    private void verifyChainHash(LogPosition position, long leaderHash) {
+        long local = state.log().chainHashAt(position.index());
+        if (leaderHash != 0 && local != 0 && local != leaderHash) {
             throw new LogDivergedException(
                     "the rolling hash up to " + position + " is not the leader's: one of the logs is corrupt");
         }
@@ -99,22 +99,22 @@ final class AppendHandler {
     // truncated only at a conflicting entry, because a delayed or duplicate request may end before entries that are
     // already acknowledged. A NOOP is accepted even on a full disk: it is small, there is only one per election, and
     // without it a new leader can neither commit nor serve reads.
-    private int store(List<LogEntry> entries) {
+    private int storeEntries(List<LogEntry> entries) {
         RaftLog log = state.log();
-        int stored = 0;
+        int storedCount = 0;
         for (LogEntry entry : entries) {
             if (!log.isCompacted(entry.index()) && !log.contains(entry.position())) {
                 if (state.health() == DiskHealth.FULL && entry.kind() != LogEntry.Kind.NOOP) {
-                    return stored;
+                    return storedCount;
                 }
                 if (entry.index() <= log.lastIndex()) {
                     log.truncateFrom(entry.index());
                 }
                 log.append(entry);
             }
-            stored++;
+            storedCount++;
         }
-        return stored;
+        return storedCount;
     }
 
     long knownCommitIndex() {
@@ -147,7 +147,7 @@ final class AppendHandler {
             state.adoptTerm(last.term());
         }
         if (state.log().contains(last)) {
-            checkChain(last, meta.base().chain());
+            verifyChainHash(last, meta.base().chain());
             state.log().commitTo(last.index());
             return;
         }
@@ -155,16 +155,16 @@ final class AppendHandler {
             state.stepDown();
         }
         state.log().install(meta);
-        output.install(meta);
+        output.requestInstall(meta);
         recordMatch(state.term(), last.index()); // committed, so every leader from its term on has this entry
-        state.leader().ifPresent(leader -> output.sendAfterWrite(leader, appended(last.index(), 0)));
+        state.leader().ifPresent(leader -> output.sendAfterWrite(leader, newAcknowledgement(last.index(), 0)));
     }
 
     /**
      * Commits up to {@code index}, which the current leader reported as committed. Each entry is committed only once it
      * is known to match the leader's log.
      */
-    void learnCommit(long index) {
+    void onLeaderCommit(long index) {
         resetIfNewTerm(state.term());
         reportedCommitIndex = Math.max(reportedCommitIndex, index);
         state.log().commitTo(Math.min(reportedCommitIndex, matchedIndex));

@@ -46,7 +46,7 @@ final class Election {
         var candidate = state.becomePreCandidate();
         for (NodeId voter : state.membership().voters()) {
             if (!voter.equals(state.self())) {
-                output.send(voter, voteRequest(state.term() + 1, Reason.PRE_VOTE, voter));
+                output.send(voter, newVoteRequest(state.term() + 1, Reason.PRE_VOTE, voter));
             }
         }
         countVote(candidate, state.self()); // a PreVote promises nothing, so the node's own vote needs no disk write
@@ -59,15 +59,15 @@ final class Election {
         for (NodeId voter : state.membership().voters()) {
             boolean isSelf = voter.equals(state.self());
             output.sendAfterWrite(
-                    voter, isSelf ? new Vote(state.term(), false, true) : voteRequest(state.term(), reason, voter));
+                    voter, isSelf ? new Vote(state.term(), false, true) : newVoteRequest(state.term(), reason, voter));
         }
     }
 
     // Builds a vote request that names the voter's disk. A node that lost its disk has also lost its votes, so only the
     // disk recorded in the membership may answer.
-    private RequestVote voteRequest(long term, Reason reason, NodeId voter) {
-        long disk = state.membership().member(voter).map(Member::disk).orElse(0L);
-        return new RequestVote(term, state.log().last(), reason, disk);
+    private RequestVote newVoteRequest(long term, Reason reason, NodeId voter) {
+        long diskId = state.membership().member(voter).map(Member::disk).orElse(0L);
+        return new RequestVote(term, state.log().lastPosition(), reason, diskId);
     }
 
     /**
@@ -130,7 +130,7 @@ final class Election {
     // Checks that the candidate's log is at least as up to date as this log, by last term and then by length (§5.4.1).
     // This ensures that a leader has every committed entry.
     private boolean isUpToDate(LogPosition candidateLast) {
-        return candidateLast.compareTo(state.log().last()) >= 0;
+        return candidateLast.compareTo(state.log().lastPosition()) >= 0;
     }
 
     /** Counts a vote. Votes of another term or of the other kind (vote or PreVote) are ignored. */
@@ -160,7 +160,7 @@ final class Election {
     private void countVote(RaftRole.Candidate candidate, NodeId voter) {
         if (addVoteAndCheckQuorum(candidate.granted(), voter)) {
             state.becomeLeader();
-            replication.begin();
+            replication.beginTerm();
         }
     }
 

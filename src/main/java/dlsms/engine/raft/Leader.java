@@ -37,28 +37,28 @@ final class Leader implements RaftRole {
 
     /** Applies a new membership. Replication to new members starts with a probe at {@code nextIndex}. */
     void applyMembership(Membership membership, long nextIndex, long nowTick) {
-        List<Progress> updated = new ArrayList<>();
+        List<Progress> updatedPeers = new ArrayList<>();
         for (Member member : membership.members()) {
             if (!member.id().equals(self)) {
                 var peer = peer(member.id()).orElseGet(() -> new Progress(member, nextIndex, nowTick));
                 peer.updateMember(member);
-                updated.add(peer);
+                updatedPeers.add(peer);
             }
         }
         for (Progress peer : peers) {
             if (!membership.contains(peer.id())) {
                 peer.markRemoved();
-                updated.add(peer);
+                updatedPeers.add(peer);
             }
         }
-        peers = updated;
+        peers = updatedPeers;
         isVoter = membership.isVoter(self);
         voterCount = membership.voters().size();
     }
 
     /** Stops replicating to removed members that know of their removal, or have had {@code ticks} to learn of it. */
-    void dropRemovedPeers(MembershipAt committed, int ticks, long nowTick) {
-        peers.removeIf(peer -> peer.isRemoved() && peer.mayBeDropped(committed.index(), ticks, nowTick));
+    void dropRemovedPeers(MembershipAt committedMembership, int ticks, long nowTick) {
+        peers.removeIf(peer -> peer.isRemoved() && peer.mayBeDropped(committedMembership.index(), ticks, nowTick));
     }
 
     /** Returns all other members, sorted by name, and removed members that may not know of their removal yet. */
@@ -89,7 +89,7 @@ final class Leader implements RaftRole {
         }
         for (Progress peer : peers) {
             if (peer.member().isVoter() && !peer.isRemoved()) {
-                indexes[next++] = peer.countedIndex();
+                indexes[next++] = peer.quorumMatchIndex();
             }
         }
         return Quorum.majorityIndex(indexes);
@@ -102,27 +102,27 @@ final class Leader implements RaftRole {
      * contact with this leader wait just as long.
      */
     boolean hasActiveMajority(int ticks, long nowTick) {
-        int active = isVoter ? 1 : 0;
+        int activeCount = isVoter ? 1 : 0;
         for (Progress peer : peers) {
             int timeoutTicks = peer.hasAnswered() ? ticks : 2 * ticks;
-            active += peer.countsForQuorum() && peer.isActiveWithin(timeoutTicks, nowTick) ? 1 : 0;
+            activeCount += peer.countsForQuorum() && peer.isActiveWithin(timeoutTicks, nowTick) ? 1 : 0;
         }
-        return Quorum.isMajority(active, voterCount);
+        return Quorum.isMajority(activeCount, voterCount);
     }
 
-    /** Returns the responsive voter with the longest log, avoiding {@code avoided} if there is an alternative. */
-    Optional<Progress> bestTransferTarget(Optional<NodeId> avoided, int ticks, long nowTick) {
+    /** Returns the responsive voter with the longest log, avoiding {@code nodeToAvoid} if there is an alternative. */
+    Optional<Progress> bestTransferTarget(Optional<NodeId> nodeToAvoid, int ticks, long nowTick) {
         Optional<Progress> best = Optional.empty();
         for (Progress peer : peers) {
-            boolean eligible = peer.countsForQuorum()
+            boolean isEligible = peer.countsForQuorum()
                     && peer.isActiveWithin(ticks, nowTick)
                     && peer.state() != Progress.State.REFUSING
-                    && avoided.filter(peer.id()::equals).isEmpty();
-            if (eligible && (best.isEmpty() || peer.matchIndex() > best.get().matchIndex())) {
+                    && nodeToAvoid.filter(peer.id()::equals).isEmpty();
+            if (isEligible && (best.isEmpty() || peer.matchIndex() > best.get().matchIndex())) {
                 best = Optional.of(peer);
             }
         }
-        return best.isEmpty() && avoided.isPresent() ? bestTransferTarget(Optional.empty(), ticks, nowTick) : best;
+        return best.isEmpty() && nodeToAvoid.isPresent() ? bestTransferTarget(Optional.empty(), ticks, nowTick) : best;
     }
 
     /** Returns the leadership transfer in progress, if any. */
@@ -135,9 +135,9 @@ final class Leader implements RaftRole {
         return lastTransferTarget;
     }
 
-    void beginTransfer(Transfer started) {
-        transfer = Optional.of(started);
-        lastTransferTarget = Optional.of(started.to());
+    void beginTransfer(Transfer newTransfer) {
+        transfer = Optional.of(newTransfer);
+        lastTransferTarget = Optional.of(newTransfer.to());
         timeoutNowSentTick = -1;
     }
 

@@ -18,9 +18,9 @@ final class LeadershipTransfer {
 
     /** Begins a transfer to a voter. A repeated request for the same target has no effect. */
     void onTransfer(NodeId to) {
-        boolean possible = state.membership().isVoter(to) && !to.equals(state.self());
+        boolean isValidTarget = state.membership().isVoter(to) && !to.equals(state.self());
         if (state.role() instanceof Leader leader
-                && possible
+                && isValidTarget
                 && leader.transfer().filter(it -> it.to().equals(to)).isEmpty()) {
             begin(leader, to);
         }
@@ -57,8 +57,9 @@ final class LeadershipTransfer {
     // Returns whether a leader that is no longer a voter must step down. It remains the leader until its removal and
     // the first entry of its term are both committed.
     private boolean mustStepDown(Leader leader) {
-        long until = Math.max(leader.firstIndex(), state.membershipAt().index());
-        return !state.isVoter() && until <= state.log().commitIndex();
+        long requiredCommitIndex =
+                Math.max(leader.firstIndex(), state.membershipAt().index());
+        return !state.isVoter() && requiredCommitIndex <= state.log().commitIndex();
     }
 
     // Steps down, and asks the most up-to-date voter, if any, to start an election.
@@ -68,8 +69,8 @@ final class LeadershipTransfer {
         state.stepDown();
     }
 
-    private Optional<Progress> bestTarget(Leader leader, Optional<NodeId> avoided) {
-        return leader.bestTransferTarget(avoided, state.settings().electionTicks(), state.nowTick());
+    private Optional<Progress> bestTarget(Leader leader, Optional<NodeId> nodeToAvoid) {
+        return leader.bestTransferTarget(nodeToAvoid, state.settings().electionTicks(), state.nowTick());
     }
 
     // Sends TimeoutNow once the target has all entries, and repeats it with each heartbeat in case it is lost.
@@ -80,7 +81,7 @@ final class LeadershipTransfer {
         }
         NodeId to = leader.transfer().get().to();
         boolean isCaughtUp = leader.peer(to)
-                .filter(peer -> peer.countedIndex() == state.log().lastIndex())
+                .filter(peer -> peer.quorumMatchIndex() == state.log().lastIndex())
                 .isPresent();
         if (isCaughtUp) {
             output.send(to, new Message.TimeoutNow(state.term()));

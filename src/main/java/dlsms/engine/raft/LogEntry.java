@@ -24,11 +24,15 @@ public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[]
         MEMBERS
     }
 
-    /** Creates an entry that follows the entry with the rolling hash {@code previousChain}. */
+    /** Creates an entry that follows the entry with the rolling hash {@code previousChainHash}. */
     public static LogEntry chained(
-            long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {
+            long previousChainHash, LogPosition position, Kind kind, long stampMicros, byte[] command) {
         return new LogEntry(
-                position, kind, stampMicros, command, chain(previousChain, position, kind, stampMicros, command));
+                position,
+                kind,
+                stampMicros,
+                command,
+                computeChainHash(previousChainHash, position, kind, stampMicros, command));
     }
 
     public long index() {
@@ -44,21 +48,22 @@ public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[]
         return command.length + 48;
     }
 
-    /** Returns whether this entry continues a log whose rolling hash is {@code previousChain}. */
-    public boolean follows(long previousChain) {
-        return chain == chain(previousChain, position, kind, stampMicros, command);
+    /** Returns whether this entry continues a log whose rolling hash is {@code previousChainHash}. */
+    public boolean follows(long previousChainHash) {
+        return chain == computeChainHash(previousChainHash, position, kind, stampMicros, command);
     }
 
-    /** Returns this entry with its rolling hash recomputed to follow {@code previousChain}. */
-    public LogEntry chainedAfter(long previousChain) {
-        long recomputed = chain(previousChain, position, kind, stampMicros, command);
-        return recomputed == chain ? this : new LogEntry(position, kind, stampMicros, command, recomputed);
+    /** Returns this entry with its rolling hash recomputed to follow {@code previousChainHash}. */
+    public LogEntry rehashAfter(long previousChainHash) {
+        long newHash = computeChainHash(previousChainHash, position, kind, stampMicros, command);
+        return newHash == chain ? this : new LogEntry(position, kind, stampMicros, command, newHash);
     }
 
-    private static long chain(long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {
+    private static long computeChainHash(
+            long previousChainHash, LogPosition position, Kind kind, long stampMicros, byte[] command) {
         var crc = new CRC32C();
         crc.update(command, 0, command.length);
-        long hash = mix(previousChain ^ position.index());
+        long hash = mix(previousChainHash ^ position.index());
         hash = mix(hash ^ position.term());
         hash = mix(hash ^ stampMicros);
         return mix(hash ^ (crc.getValue() << 2 | kind.ordinal()) ^ ((long) command.length << 33));

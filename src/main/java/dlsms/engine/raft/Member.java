@@ -51,15 +51,15 @@ public record Member(NodeId id, String address, Role role, long disk) {
                 + (disk == 0 ? "" : " " + Long.toHexString(disk));
     }
 
-    public Member withRole(Role other) {
-        return new Member(id, address, other, disk);
+    public Member withRole(Role newRole) {
+        return new Member(id, address, newRole, disk);
     }
 
-    public Member withAddress(String otherAddress) {
-        return new Member(id, otherAddress, role, disk);
+    public Member withAddress(String newAddress) {
+        return new Member(id, newAddress, role, disk);
     }
 
-    public Member withDisk(long otherDisk) {
-        return new Member(id, address, role, otherDisk);
+    public Member withDiskId(long newDiskId) {
+        return new Member(id, address, role, newDiskId);
     }
 }

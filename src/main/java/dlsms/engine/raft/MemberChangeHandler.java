@@ -39,14 +39,14 @@ final class MemberChangeHandler {
     }
 
     private Membership membershipAfter(MemberChange change) {
-        Membership now = state.membership();
+        Membership membership = state.membership();
         return switch (change) {
-            case MemberChange.Add add -> now.with(new Member(add.id(), add.address(), Member.Role.LEARNER, 0));
+            case MemberChange.Add add -> membership.with(new Member(add.id(), add.address(), Member.Role.LEARNER, 0));
             case MemberChange.Promote promote ->
-                now.with(now.member(promote.id()).orElseThrow().withRole(Member.Role.VOTER));
+                membership.with(membership.member(promote.id()).orElseThrow().withRole(Member.Role.VOTER));
             case MemberChange.Move move ->
-                now.with(now.member(move.id()).orElseThrow().withAddress(move.address()));
-            case MemberChange.Remove remove -> now.without(remove.id());
+                membership.with(membership.member(move.id()).orElseThrow().withAddress(move.address()));
+            case MemberChange.Remove remove -> membership.without(remove.id());
         };
     }
 
@@ -80,17 +80,17 @@ final class MemberChangeHandler {
     }
 
     private Optional<String> validate(MemberChange.Add add) {
-        Membership now = state.membership();
-        if (now.contains(add.id())) {
+        Membership membership = state.membership();
+        if (membership.contains(add.id())) {
             return Optional.of(add.id() + " is a member already");
         }
-        if (now.members().size() >= Membership.MEMBERS_MAX) {
+        if (membership.members().size() >= Membership.MEMBERS_MAX) {
             return Optional.of("there are " + Membership.MEMBERS_MAX + " members already, the most that there can be");
         }
         if (!Member.isAddress(add.address())) {
             return Optional.of("no address: " + add.address());
         }
-        for (Member member : now.members()) {
+        for (Member member : membership.members()) {
             if (!add.address().isEmpty() && member.address().equals(add.address())) {
                 return Optional.of(member.id() + " is at " + add.address() + " already");
             }
@@ -124,10 +124,10 @@ final class MemberChangeHandler {
 
     // Checks that the peer has caught up: it has the entry that records its current disk, and nearly all later entries.
     private Optional<String> checkCaughtUp(Progress peer) {
-        if (!peer.isActiveWithin(state.settings().electionTicks(), state.nowTick()) || peer.disk() < 0) {
+        if (!peer.isActiveWithin(state.settings().electionTicks(), state.nowTick()) || peer.diskId() < 0) {
             return Optional.of(peer.id() + " does not answer");
         }
-        if (peer.disk() != peer.member().disk()) {
+        if (peer.diskId() != peer.member().disk()) {
             return Optional.of(peer.id() + " answers from another disk than the one that is known; try again");
         }
         long lag = state.log().lastIndex() - peer.matchIndex();
@@ -139,25 +139,27 @@ final class MemberChangeHandler {
     }
 
     private Optional<String> validate(Leader leader, MemberChange.Remove remove) {
-        Membership now = state.membership();
-        if (!now.contains(remove.id())) {
+        Membership membership = state.membership();
+        if (!membership.contains(remove.id())) {
             return Optional.of(remove.id() + " is not a member");
         }
-        if (!now.isVoter(remove.id())) {
+        if (!membership.isVoter(remove.id())) {
             return Optional.empty();
         }
-        if (now.voters().size() == 1) {
+        if (membership.voters().size() == 1) {
             return Optional.of(remove.id() + " is the last voter");
         }
-        int activeVoters = remove.id().equals(state.self()) ? 0 : 1;
+        int activeVoterCount = remove.id().equals(state.self()) ? 0 : 1;
         for (Progress peer : leader.peers()) {
-            boolean stays = peer.countsForQuorum() && !peer.id().equals(remove.id());
-            activeVoters += stays && peer.isActiveWithin(state.settings().electionTicks(), state.nowTick()) ? 1 : 0;
+            boolean remainsVoter = peer.countsForQuorum() && !peer.id().equals(remove.id());
+            activeVoterCount +=
+                    remainsVoter && peer.isActiveWithin(state.settings().electionTicks(), state.nowTick()) ? 1 : 0;
         }
-        int voters = now.voters().size() - 1;
-        return Quorum.isMajority(activeVoters, voters)
+        int remainingVoterCount = membership.voters().size() - 1;
+        return Quorum.isMajority(activeVoterCount, remainingVoterCount)
                 ? Optional.empty()
-                : Optional.of("without " + remove.id() + " only " + activeVoters + " of " + voters + " voters answer");
+                : Optional.of("without " + remove.id() + " only " + activeVoterCount + " of " + remainingVoterCount
+                        + " voters answer");
     }
 
     /** Runs at the end of a step. Updates the membership if a member answers from a different disk than recorded. */
@@ -179,16 +181,16 @@ final class MemberChangeHandler {
     // conditions.
     private Optional<Member> updatedMember(Progress peer) {
         Member member = peer.member();
-        boolean otherDisk = peer.disk() > 0 && peer.disk() != member.disk();
+        boolean hasNewDisk = peer.diskId() > 0 && peer.diskId() != member.disk();
         return switch (member.role()) {
             case VOTER ->
-                otherDisk && member.disk() != 0
-                        ? Optional.of(member.withRole(Member.Role.RETURNING).withDisk(peer.disk()))
+                hasNewDisk && member.disk() != 0
+                        ? Optional.of(member.withRole(Member.Role.RETURNING).withDiskId(peer.diskId()))
                         : Optional.empty();
-            case LEARNER -> otherDisk ? Optional.of(member.withDisk(peer.disk())) : Optional.empty();
+            case LEARNER -> hasNewDisk ? Optional.of(member.withDiskId(peer.diskId())) : Optional.empty();
             case RETURNING -> {
-                if (otherDisk) {
-                    yield Optional.of(member.withDisk(peer.disk()));
+                if (hasNewDisk) {
+                    yield Optional.of(member.withDiskId(peer.diskId()));
                 }
                 yield checkCaughtUp(peer).isEmpty()
                         ? Optional.of(member.withRole(Member.Role.VOTER))

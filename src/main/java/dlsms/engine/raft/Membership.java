@@ -34,13 +34,13 @@ public final class Membership {
             throw new IllegalArgumentException(byId.size() + " members are more than " + MEMBERS_MAX);
         }
         this.members = Collections.unmodifiableSortedMap(byId);
-        SortedSet<NodeId> voting = new TreeSet<>();
+        SortedSet<NodeId> voterIds = new TreeSet<>();
         for (Member member : byId.values()) {
             if (member.isVoter()) {
-                voting.add(member.id());
+                voterIds.add(member.id());
             }
         }
-        this.voters = Collections.unmodifiableSortedSet(voting);
+        this.voters = Collections.unmodifiableSortedSet(voterIds);
     }
 
     /** Creates a membership of voters without addresses, which may answer from any disk. */
@@ -77,16 +77,16 @@ public final class Membership {
     }
 
     /**
-     * Returns whether {@code id} is a voter whose votes and acknowledgements count when they come from {@code disk}.
+     * Returns whether {@code id} is a voter whose votes and acknowledgements count when they come from {@code diskId}.
      */
-    public boolean isVoterOnDisk(NodeId id, long disk) {
-        return isVoter(id) && isMemberOnDisk(id, disk);
+    public boolean isVoterOnDisk(NodeId id, long diskId) {
+        return isVoter(id) && isMemberOnDisk(id, diskId);
     }
 
-    /** Returns whether {@code id} is a member (in any role) and its recorded disk is {@code disk} or unknown. */
-    boolean isMemberOnDisk(NodeId id, long disk) {
+    /** Returns whether {@code id} is a member (in any role) and its recorded disk is {@code diskId} or unknown. */
+    boolean isMemberOnDisk(NodeId id, long diskId) {
         Member member = members.get(id);
-        return member != null && (member.disk() == 0 || member.disk() == disk);
+        return member != null && (member.disk() == 0 || member.disk() == diskId);
     }
 
     /** Returns whether {@code ids} contains a majority of the voters. */
@@ -100,16 +100,16 @@ public final class Membership {
 
     /** Returns a copy with {@code member} added, or replaced if its name exists. */
     public Membership with(Member member) {
-        List<Member> changed = new ArrayList<>(without(member.id()).members());
-        changed.add(member);
-        return new Membership(changed);
+        List<Member> newMembers = new ArrayList<>(without(member.id()).members());
+        newMembers.add(member);
+        return new Membership(newMembers);
     }
 
     /** Returns a copy without {@code id}. */
     public Membership without(NodeId id) {
-        List<Member> changed = new ArrayList<>(members.values());
-        changed.removeIf(member -> member.id().equals(id));
-        return new Membership(changed);
+        List<Member> newMembers = new ArrayList<>(members.values());
+        newMembers.removeIf(member -> member.id().equals(id));
+        return new Membership(newMembers);
     }
 
     /** Encodes each member as one line of ASCII: role, name, disk, address. */

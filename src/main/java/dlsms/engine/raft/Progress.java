@@ -23,25 +23,25 @@ final class Progress {
 
     private record InflightAppend(long lastIndex, long bytes) {}
 
-    private static final long UNKNOWN = -1;
+    private static final long UNKNOWN_DISK_ID = -1;
 
     private Member member; // as described by the current membership
     private boolean isRemoved; // removed from the membership, but still sent messages until it learns of its removal
     private long removalCommitTick = Long.MAX_VALUE;
-    private long disk = UNKNOWN; // id of the disk from which the peer last answered
+    private long diskId = UNKNOWN_DISK_ID; // id of the disk from which the peer last answered
     // A new disk id is accepted only in an answer to this round or a later one; 0 if no such check is pending.
-    private long diskRound;
+    private long diskCheckRound;
     private State state = State.PROBING;
     private long matchIndex; // last index known to be durable on the peer's disk
     private long nextIndex; // the next entry to send; always greater than matchIndex
-    private boolean probeDue = true; // the probe has not been sent yet
+    private boolean isProbeDue = true; // the probe has not been sent yet
     private boolean probeLikelyMatches = true; // the probe will probably match, so it may carry entries
     private final ArrayDeque<InflightAppend> inflight = new ArrayDeque<>();
     private long inflightBytes;
     private long lastResponseTick;
     private long sentCommitIndex;
     private long sentRound;
-    private boolean snapshotInFlight;
+    private boolean isSnapshotInFlight;
     private long nextSnapshotTick; // no snapshot starts before this tick
 
     Progress(Member member, long nextIndex, long nowTick) {
@@ -72,12 +72,12 @@ final class Progress {
 
     /** Returns whether the peer has ever answered this leader. */
     boolean hasAnswered() {
-        return disk != UNKNOWN;
+        return diskId != UNKNOWN_DISK_ID;
     }
 
     /** Returns the id of the disk from which the peer last answered; negative if it has never answered. */
-    long disk() {
-        return disk;
+    long diskId() {
+        return diskId;
     }
 
     /** Updates the peer's description from the current membership. */
@@ -107,11 +107,13 @@ final class Progress {
 
     /** Returns whether the peer counts towards majorities: it is a voter and answers from its recorded disk. */
     boolean countsForQuorum() {
-        return !isRemoved && member.isVoter() && (disk == UNKNOWN || member.disk() == 0 || member.disk() == disk);
+        return !isRemoved
+                && member.isVoter()
+                && (diskId == UNKNOWN_DISK_ID || member.disk() == 0 || member.disk() == diskId);
     }
 
     /** Returns the index that counts towards commits; 0 if this member doesn't count. */
-    long countedIndex() {
+    long quorumMatchIndex() {
         return countsForQuorum() ? matchIndex : 0;
     }
 
@@ -123,19 +125,19 @@ final class Progress {
      * @param round the round that the answer echoes
      * @return false if the answer must be ignored until the disk id is confirmed
      */
-    boolean recordResponse(long fromDisk, long round, RoundCounter rounds, long nowTick) {
-        long known = disk == UNKNOWN ? member.disk() : disk;
-        boolean isOtherDisk = known > 0 && known != fromDisk;
-        if (isOtherDisk && (diskRound == 0 || round < diskRound)) {
-            diskRound = diskRound == 0 ? rounds.next() : diskRound;
+    boolean recordResponse(long responseDiskId, long round, RoundCounter rounds, long nowTick) {
+        long known = diskId == UNKNOWN_DISK_ID ? member.disk() : diskId;
+        boolean isOtherDisk = known > 0 && known != responseDiskId;
+        if (isOtherDisk && (diskCheckRound == 0 || round < diskCheckRound)) {
+            diskCheckRound = diskCheckRound == 0 ? rounds.nextRound() : diskCheckRound;
             return false;
         }
-        if (disk != UNKNOWN && disk != fromDisk) {
+        if (diskId != UNKNOWN_DISK_ID && diskId != responseDiskId) {
             matchIndex = 0;
             probeAfter(nextIndex - 1, false);
         }
-        disk = fromDisk;
-        diskRound = 0;
+        diskId = responseDiskId;
+        diskCheckRound = 0;
         lastResponseTick = nowTick;
         return true;
     }
@@ -145,14 +147,14 @@ final class Progress {
     }
 
     /** Returns whether an Append with entries may be sent now. */
-    boolean mayCarryEntries(RaftSettings.Limits limits) {
+    boolean maySendEntries(RaftSettings.Limits limits) {
         return switch (state) {
-            case PROBING -> probeDue && probeLikelyMatches;
+            case PROBING -> isProbeDue && probeLikelyMatches;
             case REPLICATING ->
                 inflight.isEmpty()
                         || (inflight.size() < limits.inflightMessagesMax()
                                 && inflightBytes < limits.inflightBytesMax());
-            case REFUSING -> probeDue;
+            case REFUSING -> isProbeDue;
             case LOADING, SNAPSHOT -> false;
         };
     }
@@ -160,7 +162,7 @@ final class Progress {
     /** Returns whether an empty Append is due: as a probe, to report the commit index, or for a read round. */
     boolean needsEmptyAppend(long commitIndex, long round) {
         return switch (state) {
-            case PROBING -> probeDue || round > sentRound;
+            case PROBING -> isProbeDue || round > sentRound;
             case REPLICATING, LOADING, REFUSING ->
                 round > sentRound || Math.min(commitIndex, nextIndex - 1) > sentCommitIndex;
             case SNAPSHOT -> round > sentRound;
@@ -179,7 +181,7 @@ final class Progress {
 
     /** Records that an Append was sent, with or without entries. */
     void recordAppend(Message.Append append) {
-        probeDue = false;
+        isProbeDue = false;
         sentCommitIndex = Math.max(sentCommitIndex, Math.min(append.leaderCommit(), lastIndexOf(append)));
         sentRound = Math.max(sentRound, append.round());
     }
@@ -237,13 +239,13 @@ final class Progress {
     /** Probes again at {@code index}, or at matchIndex if that is later. */
     void probeAfter(long index, boolean likelyMatches) {
         resetTo(State.PROBING, index);
-        probeDue = true;
+        isProbeDue = true;
         probeLikelyMatches = likelyMatches;
         sentCommitIndex = 0;
     }
 
-    private void resetTo(State next, long index) {
-        state = next;
+    private void resetTo(State newState, long index) {
+        state = newState;
         nextIndex = Math.max(index, matchIndex) + 1;
         inflight.clear();
         inflightBytes = 0;
@@ -252,13 +254,13 @@ final class Progress {
     /** Records that the peer's log matches up to {@code index}, but that the peer refused the entries after it. */
     void onEntriesRefused(long index) {
         resetTo(State.REFUSING, index);
-        probeDue = false;
+        isProbeDue = false;
     }
 
     /** Makes the next heartbeat retry the entries that the peer refused. */
     void retryEntries(boolean inMemory) {
         if (state == State.REFUSING) {
-            probeDue = true;
+            isProbeDue = true;
             state = inMemory ? state : State.REPLICATING; // the entries must be read from the disk first
         }
     }
@@ -274,21 +276,21 @@ final class Progress {
     /** Records that the peer needs a snapshot, because its next entries were compacted. */
     void requireSnapshot() {
         resetTo(State.SNAPSHOT, nextIndex - 1);
-        nextSnapshotTick = snapshotInFlight ? 0 : nextSnapshotTick;
-        snapshotInFlight = false;
+        nextSnapshotTick = isSnapshotInFlight ? 0 : nextSnapshotTick;
+        isSnapshotInFlight = false;
     }
 
     /** Returns whether a snapshot transfer should start now. After each transfer there is a delay before the next. */
     boolean mayBeginSnapshot(int electionTicks, long nowTick) {
         // The peer must first have answered in this term, so that it won't acknowledge the snapshot to an earlier
         // leader.
-        boolean awaitsSnapshot = state == State.SNAPSHOT && !isRemoved && disk != UNKNOWN;
+        boolean awaitsSnapshot = state == State.SNAPSHOT && !isRemoved && diskId != UNKNOWN_DISK_ID;
         return awaitsSnapshot && nowTick >= nextSnapshotTick && isActiveWithin(electionTicks, nowTick);
     }
 
     /** Records that a snapshot was requested. If no result is reported by {@code retryTick}, it is requested again. */
     void onSnapshotStarted(long retryTick) {
-        snapshotInFlight = true;
+        isSnapshotInFlight = true;
         nextSnapshotTick = retryTick;
     }
 
@@ -297,8 +299,8 @@ final class Progress {
      * nextTick}.
      */
     void onSnapshotEnded(long nextTick) {
-        if (snapshotInFlight) {
-            snapshotInFlight = false;
+        if (isSnapshotInFlight) {
+            isSnapshotInFlight = false;
             nextSnapshotTick = nextTick;
         }
     }

@@ -7,9 +7,9 @@ final class Quorum {
 
     private Quorum() {}
 
-    /** Returns whether {@code count} is a majority of {@code members}. */
-    static boolean isMajority(int count, int members) {
-        return count > members / 2;
+    /** Returns whether {@code count} is a majority of {@code memberCount}. */
+    static boolean isMajority(int count, int memberCount) {
+        return count > memberCount / 2;
     }
 
     /**

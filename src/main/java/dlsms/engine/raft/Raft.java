@@ -16,7 +16,7 @@ public final class Raft {
     private final MemberChangeHandler memberChanges;
     private final LeadershipTransfer leadershipTransfer;
     private final Election election;
-    private final ReadIndex reads;
+    private final ReadIndex readIndex;
 
     /**
      * Starts as a follower with the recovered state, without a leader.
@@ -24,15 +24,15 @@ public final class Raft {
      * @param random the only source of randomness: for election timeouts and the number of the first round
      * @throws IllegalArgumentException if the recovered parts don't form one log
      */
-    public Raft(RaftSettings settings, RecoveredState restored, RandomGenerator random) {
-        state = new RaftState(settings, restored, output, random);
+    public Raft(RaftSettings settings, RecoveredState recoveredState, RandomGenerator random) {
+        state = new RaftState(settings, recoveredState, output, random);
         appendHandler = new AppendHandler(state, output);
         var rounds = new RoundCounter(random);
         replication = new Replication(state, output, rounds);
         memberChanges = new MemberChangeHandler(state, output, replication);
         leadershipTransfer = new LeadershipTransfer(state, output);
         election = new Election(state, output, replication);
-        reads = new ReadIndex(state, output, appendHandler, rounds);
+        readIndex = new ReadIndex(state, output, appendHandler, rounds);
     }
 
     /**
@@ -48,7 +48,7 @@ public final class Raft {
         }
         replication.commit();
         memberChanges.flush();
-        reads.flush();
+        readIndex.flush();
         replication.flush();
         leadershipTransfer.flush();
         var ready = output.take(
@@ -71,7 +71,7 @@ public final class Raft {
             case Input.Tick tick -> tick();
             case Input.Received received -> receive(received.from(), received.message());
             case Input.Propose proposal -> replication.onPropose(proposal);
-            case Input.Read read -> reads.onRead(read.ticket());
+            case Input.Read read -> readIndex.onRead(read.ticket());
             case Input.Transfer transfer -> leadershipTransfer.onTransfer(transfer.to());
             case Input.EntriesLoaded loaded -> replication.onLoaded(loaded.entries());
             case Input.ChangeMembers change -> memberChanges.onChange(change);
@@ -88,7 +88,7 @@ public final class Raft {
         replication.onTick();
         leadershipTransfer.onTick();
         election.onTick();
-        reads.onTick();
+        readIndex.onTick();
     }
 
     private void receive(NodeId from, Message message) {
@@ -103,15 +103,15 @@ public final class Raft {
             case Message.Vote vote -> election.onVote(from, vote);
             case Message.Append append -> appendHandler.onAppend(from, append);
             case Message.Appended answer -> {
-                reads.confirm(from, roundOf(answer.term(), answer.round()), answer.disk());
+                readIndex.confirm(from, roundIfCurrentTerm(answer.term(), answer.round()), answer.disk());
                 replication.onAppended(from, answer);
             }
             case Message.AppendRejected answer -> {
-                reads.confirm(from, roundOf(answer.term(), answer.round()), answer.disk());
+                readIndex.confirm(from, roundIfCurrentTerm(answer.term(), answer.round()), answer.disk());
                 replication.onRejected(from, answer);
             }
-            case Message.ReadRequest request -> reads.onReadRequest(from, request);
-            case Message.ReadGranted answer -> reads.onReadGranted(from, answer);
+            case Message.ReadRequest request -> readIndex.onReadRequest(from, request);
+            case Message.ReadGranted answer -> readIndex.onReadGranted(from, answer);
             case Message.TimeoutNow timeoutNow -> election.onTimeoutNow(timeoutNow);
         }
     }
@@ -148,7 +148,7 @@ public final class Raft {
         };
     }
 
-    private long roundOf(long answerTerm, long round) {
+    private long roundIfCurrentTerm(long answerTerm, long round) {
         return answerTerm == state.term() ? round : 0;
     }
 
@@ -160,8 +160,8 @@ public final class Raft {
                 roleName(),
                 state.leader(),
                 state.term(),
-                log.last(),
-                log.lastChain(),
+                log.lastPosition(),
+                log.lastChainHash(),
                 log.commitIndex(),
                 Math.max(log.commitIndex(), appendHandler.knownCommitIndex()),
                 log.base(),

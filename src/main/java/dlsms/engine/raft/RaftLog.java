@@ -15,38 +15,38 @@ final class RaftLog {
     private LogBase base; // the position before the oldest entry on disk
     private final ArrayList<LogEntry> suffix;
     private long evictedIndex; // index of the entry before the in-memory suffix; at least the base index
-    private long evictedChain; // rolling hash at evictedIndex; 0 if unknown
+    private long evictedChainHash; // rolling hash at evictedIndex; 0 if unknown
     private long commitIndex; // never decreases
     private long deliveredIndex; // last entry that was returned for applying; at most commitIndex
     private long firstUnwrittenIndex = Long.MAX_VALUE; // first index that must still be written to disk
     private long suffixBytes;
     private long uncommittedBytes;
-    private List<LogEntry> lastSlice = List.of(); // cached, because all up-to-date followers get the same entries
+    private List<LogEntry> cachedSlice = List.of(); // cached, because all up-to-date followers get the same entries
 
     /** @throws IllegalArgumentException if the restored parts don't form one log */
-    RaftLog(Membership founders, RecoveredState restored) {
-        base = restored.base();
-        terms = new TermRuns(base.position(), restored.terms());
-        memberships = new MembershipHistory(founders, restored.memberships());
-        suffix = new ArrayList<>(restored.suffix());
+    RaftLog(Membership founders, RecoveredState recoveredState) {
+        base = recoveredState.base();
+        terms = new TermRuns(base.position(), recoveredState.terms());
+        memberships = new MembershipHistory(founders, recoveredState.memberships());
+        suffix = new ArrayList<>(recoveredState.suffix());
         evictedIndex = suffix.isEmpty() ? base.index() : suffix.getFirst().index() - 1;
-        evictedChain = evictedIndex == base.index() ? base.chain() : 0;
-        commitIndex = restored.appliedIndex();
+        evictedChainHash = evictedIndex == base.index() ? base.chain() : 0;
+        commitIndex = recoveredState.appliedIndex();
         deliveredIndex = commitIndex;
-        validate(restored);
+        validate(recoveredState);
         for (LogEntry entry : suffix) {
             suffixBytes += entry.size();
             uncommittedBytes += entry.index() > commitIndex ? entry.size() : 0;
         }
     }
 
-    private void validate(RecoveredState restored) {
-        boolean gap = evictedIndex > base.index() && evictedIndex >= commitIndex;
-        if (lastIndex() < commitIndex || evictedIndex < base.index() || commitIndex < base.index() || gap) {
+    private void validate(RecoveredState recoveredState) {
+        boolean hasGap = evictedIndex > base.index() && evictedIndex >= commitIndex;
+        if (lastIndex() < commitIndex || evictedIndex < base.index() || commitIndex < base.index() || hasGap) {
             throw new IllegalArgumentException("the restored entries " + (evictedIndex + 1) + ".." + lastIndex()
                     + " don't reach from " + base.position() + " to the applied one, " + commitIndex);
         }
-        if (suffix.isEmpty() && !terms.last().equals(base.position())) {
+        if (suffix.isEmpty() && !terms.lastRunStart().equals(base.position())) {
             throw new IllegalArgumentException("the restored terms and entries disagree on whether the log is empty");
         }
         if (memberships.current().index() > lastIndex()) {
@@ -65,11 +65,11 @@ final class RaftLog {
         return evictedIndex + suffix.size();
     }
 
-    LogPosition last() {
+    LogPosition lastPosition() {
         return suffix.isEmpty() ? base.position() : suffix.getLast().position();
     }
 
-    long lastChain() {
+    long lastChainHash() {
         return suffix.isEmpty() ? base.chain() : suffix.getLast().chain();
     }
 
@@ -126,21 +126,21 @@ final class RaftLog {
     }
 
     /** Returns the rolling hash up to {@code index}; 0 if it isn't in memory, and before the first entry. */
-    long chainAt(long index) {
+    long chainHashAt(long index) {
         if (isInMemory(index)) {
             return entryAt(index).chain();
         }
         if (index == base.index()) {
             return base.chain();
         }
-        return index == evictedIndex ? evictedChain : 0;
+        return index == evictedIndex ? evictedChainHash : 0;
     }
 
     /**
      * Returns the last position whose index is at most {@code index} and whose term is at most {@code term}; NONE if
      * that is before the base.
      */
-    LogPosition lastAtMost(long index, long term) {
+    LogPosition lastPositionAtMost(long index, long term) {
         return terms.lastAtMost(Math.min(index, lastIndex()), term);
     }
 
@@ -158,8 +158,8 @@ final class RaftLog {
      * bytesMax}.
      */
     List<LogEntry> slice(long fromIndex, int bytesMax) {
-        if (!lastSlice.isEmpty() && lastSlice.getFirst().index() == fromIndex) {
-            return lastSlice;
+        if (!cachedSlice.isEmpty() && cachedSlice.getFirst().index() == fromIndex) {
+            return cachedSlice;
         }
         int from = (int) (fromIndex - evictedIndex - 1);
         int to = from + 1;
@@ -168,21 +168,21 @@ final class RaftLog {
             bytes += suffix.get(to).size();
             to++;
         }
-        lastSlice = List.copyOf(suffix.subList(from, to));
-        return lastSlice;
+        cachedSlice = List.copyOf(suffix.subList(from, to));
+        return cachedSlice;
     }
 
     /** Appends an entry, recomputing its rolling hash for this log. */
     void append(LogEntry entry) {
-        var chained = entry.chainedAfter(lastChain());
-        suffix.add(chained);
-        terms.append(chained.position());
-        if (chained.kind() == LogEntry.Kind.MEMBERS) {
-            memberships.append(new MembershipAt(chained.index(), Membership.decode(chained.command())));
+        var rehashedEntry = entry.rehashAfter(lastChainHash());
+        suffix.add(rehashedEntry);
+        terms.append(rehashedEntry.position());
+        if (rehashedEntry.kind() == LogEntry.Kind.MEMBERS) {
+            memberships.append(new MembershipAt(rehashedEntry.index(), Membership.decode(rehashedEntry.command())));
         }
-        suffixBytes += chained.size();
-        uncommittedBytes += chained.size();
-        markUnwritten(chained.index());
+        suffixBytes += rehashedEntry.size();
+        uncommittedBytes += rehashedEntry.size();
+        markUnwritten(rehashedEntry.index());
     }
 
     /**
@@ -208,7 +208,7 @@ final class RaftLog {
 
     private void markUnwritten(long index) {
         firstUnwrittenIndex = Math.min(firstUnwrittenIndex, index);
-        lastSlice = List.of();
+        cachedSlice = List.of();
     }
 
     /** Commits up to {@code index}, which must be in the log. The commit index never decreases. */
@@ -224,7 +224,7 @@ final class RaftLog {
         if (firstUnwrittenIndex == Long.MAX_VALUE) {
             return List.of();
         }
-        List<LogEntry> changed = copy(firstUnwrittenIndex, lastIndex());
+        List<LogEntry> changed = copyRange(firstUnwrittenIndex, lastIndex());
         firstUnwrittenIndex = Long.MAX_VALUE;
         return changed;
     }
@@ -234,12 +234,12 @@ final class RaftLog {
         if (deliveredIndex == commitIndex) {
             return List.of();
         }
-        List<LogEntry> committed = copy(deliveredIndex + 1, commitIndex);
+        List<LogEntry> committed = copyRange(deliveredIndex + 1, commitIndex);
         deliveredIndex = commitIndex;
         return committed;
     }
 
-    private List<LogEntry> copy(long from, long to) {
+    private List<LogEntry> copyRange(long from, long to) {
         return List.copyOf(suffix.subList((int) (from - evictedIndex - 1), (int) (to - evictedIndex)));
     }
 
@@ -248,50 +248,51 @@ final class RaftLog {
      * to three quarters of the limit, so that the remaining entries are rarely shifted.
      */
     void evict(long bytesMax, int entriesMax) {
-        if (!exceeds(bytesMax, entriesMax)) {
+        if (!exceedsMemoryLimit(bytesMax, entriesMax)) {
             return;
         }
         int count = 0;
-        while (exceeds(bytesMax - bytesMax / 4, entriesMax - entriesMax / 4) && evictedIndex + 1 < deliveredIndex) {
+        while (exceedsMemoryLimit(bytesMax - bytesMax / 4, entriesMax - entriesMax / 4)
+                && evictedIndex + 1 < deliveredIndex) {
             LogEntry oldest = suffix.get(count);
             suffixBytes -= oldest.size();
-            evictedChain = oldest.chain();
+            evictedChainHash = oldest.chain();
             evictedIndex++;
             count++;
         }
         suffix.subList(0, count).clear();
     }
 
-    private boolean exceeds(long bytesMax, int entriesMax) {
+    private boolean exceedsMemoryLimit(long bytesMax, int entriesMax) {
         return suffixBytes - uncommittedBytes > bytesMax || deliveredIndex - evictedIndex > entriesMax;
     }
 
     /**
-     * Records that the entries up to {@code newer} were deleted from disk. A base older than the current one is
+     * Records that the entries up to {@code newBase} were deleted from disk. A base older than the current one is
      * ignored.
      *
      * @throws IllegalArgumentException if that position was not yet returned for applying, or is not in the log
      */
-    void compactTo(LogBase newer) {
-        if (newer.index() <= base.index()) {
+    void compactTo(LogBase newBase) {
+        if (newBase.index() <= base.index()) {
             return;
         }
-        if (newer.index() > deliveredIndex || !contains(newer.position())) {
+        if (newBase.index() > deliveredIndex || !contains(newBase.position())) {
             throw new IllegalArgumentException(
-                    "compacted to " + newer.position() + ", but applied is " + positionAt(deliveredIndex));
+                    "compacted to " + newBase.position() + ", but applied is " + positionAt(deliveredIndex));
         }
-        base = newer;
-        terms.compactTo(newer.position());
-        memberships.compactTo(newer.index());
-        if (newer.index() > evictedIndex) {
-            List<LogEntry> removed = suffix.subList(0, (int) (newer.index() - evictedIndex));
+        base = newBase;
+        terms.compactTo(newBase.position());
+        memberships.compactTo(newBase.index());
+        if (newBase.index() > evictedIndex) {
+            List<LogEntry> removed = suffix.subList(0, (int) (newBase.index() - evictedIndex));
             for (LogEntry entry : removed) {
                 suffixBytes -= entry.size();
             }
             removed.clear();
-            evictedIndex = newer.index();
-            evictedChain = newer.chain();
-            lastSlice = List.of();
+            evictedIndex = newBase.index();
+            evictedChainHash = newBase.chain();
+            cachedSlice = List.of();
         }
     }
 
@@ -304,10 +305,10 @@ final class RaftLog {
         suffixBytes = 0;
         uncommittedBytes = 0;
         evictedIndex = base.index();
-        evictedChain = base.chain();
+        evictedChainHash = base.chain();
         commitIndex = base.index();
         deliveredIndex = base.index();
         firstUnwrittenIndex = Long.MAX_VALUE;
-        lastSlice = List.of();
+        cachedSlice = List.of();
     }
 }

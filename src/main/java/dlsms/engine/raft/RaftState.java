@@ -18,7 +18,7 @@ final class RaftState {
     private final StepOutput output;
     private final RandomGenerator random;
     private HardState hardState; // the term never decreases, and the vote never changes within a term
-    private boolean hardStateChanged;
+    private boolean isHardStateDirty;
     private RaftRole role = new RaftRole.Follower(Optional.empty());
     private long roleEpoch; // counts the changes of role and leader
     private long nowTick;
@@ -26,26 +26,26 @@ final class RaftState {
     private int timeoutTicks;
     private long shortTimeoutsUntilTick; // this node uses short election timeouts until this tick
     private DiskHealth health = DiskHealth.GOOD;
-    private boolean waitedFullTimeout; // a timeout has passed in which a healthier node could have been elected
+    private boolean hasWaitedFullTimeout; // a timeout has passed in which a healthier node could have been elected
     // Whether, since the last contact with a leader, a candidate with an outdated log has asked for this node's vote.
-    private boolean voteNeeded;
+    private boolean isVoteNeeded;
 
-    RaftState(RaftSettings settings, RecoveredState restored, StepOutput output, RandomGenerator random) {
+    RaftState(RaftSettings settings, RecoveredState recoveredState, StepOutput output, RandomGenerator random) {
         this.settings = settings;
-        this.log = new RaftLog(settings.founders(), restored);
+        this.log = new RaftLog(settings.founders(), recoveredState);
         this.output = output;
         this.random = random;
-        this.hardState = restored.hardState();
-        boolean snapshotOnly = log.last().equals(log.base().position());
-        if (log.last().term() > hardState.term() && snapshotOnly) {
+        this.hardState = recoveredState.hardState();
+        boolean hasOnlySnapshot = log.lastPosition().equals(log.base().position());
+        if (log.lastPosition().term() > hardState.term() && hasOnlySnapshot) {
             // The node crashed after installing a snapshot but before writing the term, so it has not acted in that
             // term.
-            hardState = new HardState(log.last().term(), Optional.empty());
-            hardStateChanged = true;
+            hardState = new HardState(log.lastPosition().term(), Optional.empty());
+            isHardStateDirty = true;
         }
-        if (log.last().term() > hardState.term()) {
-            throw new IllegalArgumentException(
-                    "the restored log ends at " + log.last() + ", later than the restored term " + hardState.term());
+        if (log.lastPosition().term() > hardState.term()) {
+            throw new IllegalArgumentException("the restored log ends at " + log.lastPosition()
+                    + ", later than the restored term " + hardState.term());
         }
         randomizeTimeout(false);
     }
@@ -83,7 +83,7 @@ final class RaftState {
     boolean mayCampaign() {
         return switch (health) {
             case GOOD -> mayLead();
-            case FULL -> mayLead() && waitedFullTimeout;
+            case FULL -> mayLead() && hasWaitedFullTimeout;
             case SICK -> false;
         };
     }
@@ -104,23 +104,23 @@ final class RaftState {
         }
         Membership committed = log.committedMembership();
         return committed.isVoterOnDisk(self(), settings.disk())
-                || voteNeeded
+                || isVoteNeeded
                         && (membership().isMemberOnDisk(self(), settings.disk())
                                 || committed.isMemberOnDisk(self(), settings.disk()));
     }
 
     /** Records that a candidate needs this node's vote but can't get it, because the candidate's log is behind. */
     void markVoteNeeded() {
-        voteNeeded = true;
+        isVoteNeeded = true;
     }
 
     DiskHealth health() {
         return health;
     }
 
-    void setDiskHealth(DiskHealth now) {
-        health = now;
-        waitedFullTimeout = false;
+    void setDiskHealth(DiskHealth newHealth) {
+        health = newHealth;
+        hasWaitedFullTimeout = false;
     }
 
     long term() {
@@ -194,18 +194,18 @@ final class RaftState {
 
     /** Handles a message from the leader of this term. */
     void onLeaderContact(NodeId leader) {
-        waitedFullTimeout = false;
-        voteNeeded = false;
+        hasWaitedFullTimeout = false;
+        isVoteNeeded = false;
         if (usesShortTimeouts()) {
             shortTimeoutsUntilTick = 0; // the leader that was presumed dead is alive
             randomizeTimeout(false);
         }
         switch (role) {
-            case RaftRole.Follower(Optional<NodeId> known) -> {
-                if (known.isEmpty()) {
+            case RaftRole.Follower(Optional<NodeId> knownLeader) -> {
+                if (knownLeader.isEmpty()) {
                     becomeFollower(Optional.of(leader));
-                } else if (!known.get().equals(leader)) {
-                    throw new IllegalStateException(twoLeadersMessage(known.get(), leader));
+                } else if (!knownLeader.get().equals(leader)) {
+                    throw new IllegalStateException(twoLeadersMessage(knownLeader.get(), leader));
                 }
             }
             case RaftRole.PreCandidate candidate -> becomeFollower(Optional.of(leader));
@@ -226,7 +226,7 @@ final class RaftState {
 
     /** Forgets the leader after a timeout and waits for a new leader. Used when this node may not campaign. */
     void waitForLeader() {
-        waitedFullTimeout = !usesShortTimeouts();
+        hasWaitedFullTimeout = !usesShortTimeouts();
         if (leader().isPresent() || !(role instanceof RaftRole.Follower)) {
             become(new RaftRole.Follower(Optional.empty()));
         }
@@ -251,9 +251,9 @@ final class RaftState {
 
     // Returns this node's place in the campaign order. All nodes notice a lost leader at the same time, so with random
     // timeouts two of four would often campaign at once and split the vote.
-    private int campaignRank(NodeId lost) {
+    private int campaignRank(NodeId lostLeader) {
         List<NodeId> voters = List.copyOf(membership().voters());
-        int distance = voters.indexOf(self()) - voters.indexOf(lost);
+        int distance = voters.indexOf(self()) - voters.indexOf(lostLeader);
         return Math.floorMod(distance - 1, voters.size());
     }
 
@@ -268,7 +268,7 @@ final class RaftState {
         }
         if (vote().isEmpty()) {
             hardState = new HardState(term(), Optional.of(candidate));
-            hardStateChanged = true;
+            isHardStateDirty = true;
         }
         timerStartTick = nowTick;
         if (usesShortTimeouts()) {
@@ -299,18 +299,18 @@ final class RaftState {
         if (!mayLead()) {
             throw new IllegalStateException(self() + " was elected, but is no voter on its disk: " + membership());
         }
-        voteNeeded = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
+        isVoteNeeded = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
         var leader = new Leader(self(), log.lastIndex() + 1);
         leader.applyMembership(membership(), log.lastIndex() + 1, nowTick);
         shortTimeoutsUntilTick = 0;
-        waitedFullTimeout = false;
+        hasWaitedFullTimeout = false;
         become(leader);
         return leader;
     }
 
     private void beginTerm(long newerTerm, Optional<NodeId> vote) {
         hardState = new HardState(newerTerm, vote);
-        hardStateChanged = true;
+        isHardStateDirty = true;
         output.dropMessagesAfterWrite();
     }
 
@@ -324,8 +324,8 @@ final class RaftState {
         }
     }
 
-    private void become(RaftRole next) {
-        role = next;
+    private void become(RaftRole newRole) {
+        role = newRole;
         roleEpoch++;
     }
 
@@ -337,11 +337,11 @@ final class RaftState {
     // Picks a random election timeout for each campaign (§9.3). A sole voter need not wait. A node that lost its leader
     // uses short timeouts; they are a little longer after it has voted or campaigned, because an election takes two
     // writes and two messages.
-    private void randomizeTimeout(boolean electing) {
+    private void randomizeTimeout(boolean isElectionRunning) {
         if (membership().voters().size() == 1 && isVoter()) {
             timeoutTicks = 1;
         } else if (usesShortTimeouts()) {
-            timeoutTicks = (electing ? SHORT_TIMEOUT_TICKS : 0) + 1 + random.nextInt(SHORT_TIMEOUT_TICKS);
+            timeoutTicks = (isElectionRunning ? SHORT_TIMEOUT_TICKS : 0) + 1 + random.nextInt(SHORT_TIMEOUT_TICKS);
         } else {
             timeoutTicks = settings.electionTicks() + random.nextInt(settings.electionTicks());
         }
@@ -349,10 +349,10 @@ final class RaftState {
 
     /** Returns term and vote if they changed since the last call and must be made durable. */
     Optional<HardState> takeHardState() {
-        if (!hardStateChanged) {
+        if (!isHardStateDirty) {
             return Optional.empty();
         }
-        hardStateChanged = false;
+        isHardStateDirty = false;
         return Optional.of(hardState);
     }
 }

@@ -23,9 +23,9 @@ final class ReadIndex {
     private final AppendHandler appendHandler;
     private final RoundCounter rounds;
 
-    private List<Long> waiting = new ArrayList<>(); // reads that are not yet part of a round or batch
+    private List<Long> waitingTickets = new ArrayList<>(); // reads that are not yet part of a round or batch
     private long waitingSinceTick;
-    private List<Long> inFlight = new ArrayList<>(); // reads in the current round (leader) or batch (follower)
+    private List<Long> inFlightTickets = new ArrayList<>(); // reads in the current round (leader) or batch (follower)
     private long roundStartTick;
     private long currentRound; // number of the current round or batch; 0 if there is none
     private long roleEpoch; // the epoch in which the round or batch began; a later epoch invalidates it
@@ -35,7 +35,7 @@ final class ReadIndex {
     private SortedMap<NodeId, Long> waitingFollowers = new TreeMap<>();
     private SortedMap<NodeId, Long> inFlightFollowers = new TreeMap<>();
     private final SortedSet<NodeId> confirmedBy = new TreeSet<>();
-    private long roundIndex;
+    private long roundCommitIndex;
 
     ReadIndex(RaftState state, StepOutput output, AppendHandler appendHandler, RoundCounter rounds) {
         this.state = state;
@@ -45,10 +45,10 @@ final class ReadIndex {
     }
 
     void onRead(long ticket) {
-        if (waiting.isEmpty()) {
+        if (waitingTickets.isEmpty()) {
             waitingSinceTick = state.nowTick();
         }
-        waiting.add(ticket);
+        waitingTickets.add(ticket);
     }
 
     /**
@@ -59,8 +59,8 @@ final class ReadIndex {
         if (state.role() instanceof Leader
                 && request.term() == state.term()
                 && state.membership().contains(follower)) {
-            Long inRound = inFlightFollowers.get(follower);
-            if (inRound == null || inRound != request.round()) {
+            Long inFlightBatch = inFlightFollowers.get(follower);
+            if (inFlightBatch == null || inFlightBatch != request.round()) {
                 waitingFollowers.put(follower, request.round());
             }
         }
@@ -69,11 +69,11 @@ final class ReadIndex {
     /** Handles the leader's answer to this follower's batch. */
     void onReadGranted(NodeId leader, ReadGranted answer) {
         dropIfEpochChanged();
-        boolean matches = answer.round() == currentRound && answer.term() == state.term();
+        boolean isCurrentAnswer = answer.round() == currentRound && answer.term() == state.term();
         if (currentRound != 0
-                && matches
+                && isCurrentAnswer
                 && state.leader().filter(leader::equals).isPresent()) {
-            appendHandler.learnCommit(answer.index());
+            appendHandler.onLeaderCommit(answer.index());
             grant(answer.index());
         }
     }
@@ -83,10 +83,10 @@ final class ReadIndex {
      * knew of no newer leader when it answered. An answer from an unexpected disk proves nothing, because the follower
      * may have known of a newer leader before losing its old disk.
      */
-    void confirm(NodeId follower, long round, long disk) {
+    void confirm(NodeId follower, long round, long diskId) {
         dropIfEpochChanged();
         boolean answersCurrentRound = currentRound != 0 && round >= currentRound && state.role() instanceof Leader;
-        if (answersCurrentRound && state.membership().isVoterOnDisk(follower, disk)) {
+        if (answersCurrentRound && state.membership().isVoterOnDisk(follower, diskId)) {
             confirmedBy.add(follower);
             grantIfConfirmed();
         }
@@ -97,16 +97,16 @@ final class ReadIndex {
             return;
         }
         inFlightFollowers.forEach(
-                (follower, batch) -> output.send(follower, new ReadGranted(state.term(), batch, roundIndex)));
+                (follower, batch) -> output.send(follower, new ReadGranted(state.term(), batch, roundCommitIndex)));
         inFlightFollowers.clear();
-        grant(roundIndex);
+        grant(roundCommitIndex);
     }
 
     private void grant(long index) {
-        for (long ticket : inFlight) {
+        for (long ticket : inFlightTickets) {
             output.addReadAnswer(new ReadAnswer.Confirmed(ticket, index));
         }
-        inFlight.clear();
+        inFlightTickets.clear();
         currentRound = 0;
     }
 
@@ -114,8 +114,8 @@ final class ReadIndex {
     void onTick() {
         dropIfEpochChanged();
         int timeoutTicks = 2 * state.settings().electionTicks();
-        if (!waiting.isEmpty() && state.nowTick() - waitingSinceTick >= timeoutTicks) {
-            fail(waiting);
+        if (!waitingTickets.isEmpty() && state.nowTick() - waitingSinceTick >= timeoutTicks) {
+            fail(waitingTickets);
         }
         if (currentRound == 0) {
             return;
@@ -140,8 +140,8 @@ final class ReadIndex {
         }
         switch (state.role()) {
             case RaftRole.Follower(Optional<NodeId> leader) -> {
-                if (leader.isPresent() && !waiting.isEmpty()) {
-                    begin();
+                if (leader.isPresent() && !waitingTickets.isEmpty()) {
+                    beginBatch();
                     sendRequest();
                 }
             }
@@ -154,23 +154,23 @@ final class ReadIndex {
     // Starts a confirmation round, but only once an entry of the leader's own term is committed. Before that, the
     // leader may not know the newest commit index (§8).
     private void beginRound(Leader leader) {
-        boolean nobodyWaits = waiting.isEmpty() && waitingFollowers.isEmpty();
-        if (nobodyWaits || state.log().commitIndex() < leader.firstIndex()) {
+        boolean isIdle = waitingTickets.isEmpty() && waitingFollowers.isEmpty();
+        if (isIdle || state.log().commitIndex() < leader.firstIndex()) {
             return;
         }
-        begin();
+        beginBatch();
         inFlightFollowers = waitingFollowers;
         waitingFollowers = new TreeMap<>();
         confirmedBy.clear();
         confirmedBy.add(state.self()); // counts only if this node is a voter
-        roundIndex = state.log().commitIndex();
+        roundCommitIndex = state.log().commitIndex();
         grantIfConfirmed(); // succeeds immediately if this node is the only voter
     }
 
-    private void begin() {
-        inFlight = waiting;
-        waiting = new ArrayList<>();
-        currentRound = rounds.next();
+    private void beginBatch() {
+        inFlightTickets = waitingTickets;
+        waitingTickets = new ArrayList<>();
+        currentRound = rounds.nextRound();
         roundStartTick = state.nowTick();
     }
 
@@ -183,7 +183,7 @@ final class ReadIndex {
     }
 
     private void failInFlight() {
-        fail(inFlight);
+        fail(inFlightTickets);
         inFlightFollowers.clear();
         currentRound = 0;
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The actions that a step requires, to be performed in this order (see {@code NodeLoop.turn}).
+ * The actions that a step requires, to be performed in this order (see {@code NodeLoop.runTurn}).
  *
  * @param messages messages that don't depend on this step's writes, so they may be sent first
  * @param hardState to be made durable together with the entries

@@ -17,14 +17,14 @@ final class Replication {
     private final StepOutput output;
     private final RaftSettings settings;
     private final RoundCounter rounds;
-    private boolean heartbeatDue;
+    private boolean isHeartbeatDue;
     // Whether to send peers a new commit index even if there are no entries to send. Once per tick is enough, because
     // no caller waits for this update: the leader answers writes, and followers request the index for reads. Sending it
     // after each commit would double the number of messages.
-    private boolean commitUpdateDue;
+    private boolean isCommitUpdateDue;
     // Whether entries were appended since the last flush. If so, the leader acknowledges them to itself once they are
     // durable.
-    private boolean appended;
+    private boolean hasNewEntries;
 
     Replication(RaftState state, StepOutput output, RoundCounter rounds) {
         this.state = state;
@@ -35,9 +35,9 @@ final class Replication {
     }
 
     /** Begins the leader's term with a NOOP entry, which commits the entries of earlier terms (§8, §5.4.2). */
-    void begin() {
+    void beginTerm() {
         append(LogEntry.Kind.NOOP, 0, EMPTY);
-        heartbeatDue = false;
+        isHeartbeatDue = false;
     }
 
     /** Appends a new membership, which takes effect immediately (T§4.1). */
@@ -47,10 +47,10 @@ final class Replication {
         return position;
     }
 
-    private LogPosition append(LogEntry.Kind kind, long stampMicros, byte[] command) {
+    private LogPosition append(LogEntry.Kind kind, long timestampMicros, byte[] command) {
         var position = new LogPosition(state.term(), log.lastIndex() + 1);
-        log.append(new LogEntry(position, kind, stampMicros, command, 0));
-        appended = true;
+        log.append(new LogEntry(position, kind, timestampMicros, command, 0));
+        hasNewEntries = true;
         return position;
     }
 
@@ -76,7 +76,7 @@ final class Replication {
     }
 
     void onTick() {
-        commitUpdateDue = true;
+        isCommitUpdateDue = true;
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
@@ -84,14 +84,14 @@ final class Replication {
             state.stepDown(); // CheckQuorum (T§6.2)
             return;
         }
-        heartbeatDue |= state.nowTick() % settings.heartbeatTicks() == 0;
+        isHeartbeatDue |= state.nowTick() % settings.heartbeatTicks() == 0;
         for (Progress peer : leader.peers()) {
             boolean isProbingOrSnapshot =
                     peer.state() == Progress.State.PROBING || peer.state() == Progress.State.SNAPSHOT;
             if (!isProbingOrSnapshot && !peer.isActiveWithin(settings.electionTicks(), state.nowTick())) {
                 peer.probeAfter(peer.matchIndex(), false);
             }
-            if (heartbeatDue) {
+            if (isHeartbeatDue) {
                 peer.retryEntries(log.isInMemory(peer.nextIndex()));
             }
         }
@@ -102,8 +102,8 @@ final class Replication {
 
     /** Handles an acknowledgement from a peer or from this node's own disk. */
     void onAppended(NodeId from, Appended answer) {
-        boolean current = answer.term() == state.term() && answer.matchIndex() <= log.lastIndex();
-        if (!(state.role() instanceof Leader leader) || !current) {
+        boolean isCurrent = answer.term() == state.term() && answer.matchIndex() <= log.lastIndex();
+        if (!(state.role() instanceof Leader leader) || !isCurrent) {
             return;
         }
         if (from.equals(state.self())) {
@@ -119,8 +119,8 @@ final class Replication {
 
     /** Handles a rejection: the logs differ before the request's entries, or the peer accepts no entries now. */
     void onRejected(NodeId from, AppendRejected answer) {
-        boolean current = answer.term() == state.term() && !from.equals(state.self());
-        if (!(state.role() instanceof Leader leader) || !current) {
+        boolean isCurrent = answer.term() == state.term() && !from.equals(state.self());
+        if (!(state.role() instanceof Leader leader) || !isCurrent) {
             return;
         }
         leader.peer(from).ifPresent(peer -> {
@@ -133,13 +133,14 @@ final class Replication {
     // Moves the peer's next index back, a whole term at a time (§5.3). If the hint is in this log and not before the
     // rejected index, the logs match and the peer merely refused the entries.
     private void backtrack(Progress peer, AppendRejected answer) {
-        boolean refused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
-        if (refused && peer.state() != Progress.State.SNAPSHOT) {
+        boolean wasRefused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
+        if (wasRefused && peer.state() != Progress.State.SNAPSHOT) {
             peer.onEntriesRefused(answer.hint().index());
         } else if (peer.isCurrentRejection(answer.rejectedIndex())) {
-            long before = Math.min(answer.hint().index(), answer.rejectedIndex() - 1);
-            LogPosition agreeing = log.lastAtMost(before, answer.hint().term());
-            peer.onRejected(answer.rejectedIndex(), agreeing.index(), agreeing.equals(answer.hint()));
+            long previousIndex = Math.min(answer.hint().index(), answer.rejectedIndex() - 1);
+            LogPosition probePosition =
+                    log.lastPositionAtMost(previousIndex, answer.hint().term());
+            peer.onRejected(answer.rejectedIndex(), probePosition.index(), probePosition.equals(answer.hint()));
         }
     }
 
@@ -204,23 +205,23 @@ final class Replication {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
-        long commitToReport = commitUpdateDue ? log.commitIndex() : 0;
+        long commitToReport = isCommitUpdateDue ? log.commitIndex() : 0;
         for (Progress peer : leader.peers()) {
             sendSnapshotIfNeeded(peer);
-            boolean sent = sendMissing(peer);
-            if (!sent && (heartbeatDue || peer.needsEmptyAppend(commitToReport, rounds.last()))) {
-                var append = appendOf(peer, List.of());
+            boolean hasSentEntries = sendMissingEntries(peer);
+            if (!hasSentEntries && (isHeartbeatDue || peer.needsEmptyAppend(commitToReport, rounds.lastRound()))) {
+                var append = newAppend(peer, List.of());
                 peer.recordAppend(append);
                 output.send(peer.id(), append);
             }
         }
-        loadForSlowest(leader);
-        if (appended) {
+        loadForSlowestPeer(leader);
+        if (hasNewEntries) {
             output.sendAfterWrite(state.self(), new Appended(state.term(), log.lastIndex(), 0, settings.disk()));
         }
-        appended = false;
-        heartbeatDue = false;
-        commitUpdateDue = false;
+        hasNewEntries = false;
+        isHeartbeatDue = false;
+        isCommitUpdateDue = false;
     }
 
     private void sendSnapshotIfNeeded(Progress peer) {
@@ -233,13 +234,13 @@ final class Replication {
         }
     }
 
-    private boolean sendMissing(Progress peer) {
-        boolean sent = false;
-        while (peer.mayCarryEntries(settings.limits()) && log.isInMemory(peer.nextIndex())) {
+    private boolean sendMissingEntries(Progress peer) {
+        boolean hasSentEntries = false;
+        while (peer.maySendEntries(settings.limits()) && log.isInMemory(peer.nextIndex())) {
             sendEntries(peer, log.slice(peer.nextIndex(), settings.limits().appendBytesMax()));
-            sent = true;
+            hasSentEntries = true;
         }
-        return sent;
+        return hasSentEntries;
     }
 
     private void sendEntries(Progress peer, List<LogEntry> entries) {
@@ -247,21 +248,26 @@ final class Replication {
         for (LogEntry entry : entries) {
             bytes += entry.size();
         }
-        var append = appendOf(peer, entries);
+        var append = newAppend(peer, entries);
         peer.onEntriesSent(entries.getLast().index(), bytes, append);
         output.send(peer.id(), append);
     }
 
-    private Append appendOf(Progress peer, List<LogEntry> entries) {
+    private Append newAppend(Progress peer, List<LogEntry> entries) {
         // If the peer needs a snapshot, use the log's base, which will match once the snapshot is installed.
-        long before = Math.max(peer.nextIndex() - 1, log.base().index());
+        long previousIndex = Math.max(peer.nextIndex() - 1, log.base().index());
         return new Append(
-                state.term(), log.positionAt(before), log.chainAt(before), entries, log.commitIndex(), rounds.last());
+                state.term(),
+                log.positionAt(previousIndex),
+                log.chainHashAt(previousIndex),
+                entries,
+                log.commitIndex(),
+                rounds.lastRound());
     }
 
     // Requests one disk read per step, for the slowest follower. When that follower catches up with the second slowest,
     // one read serves both.
-    private void loadForSlowest(Leader leader) {
+    private void loadForSlowestPeer(Leader leader) {
         long fromIndex = Long.MAX_VALUE;
         for (Progress peer : leader.peers()) {
             if (needsLoad(peer)) {
@@ -281,7 +287,7 @@ final class Replication {
 
     private boolean needsLoad(Progress peer) {
         return peer.state() == Progress.State.REPLICATING
-                && peer.mayCarryEntries(settings.limits())
+                && peer.maySendEntries(settings.limits())
                 && peer.nextIndex() <= log.lastIndex()
                 && !log.isInMemory(peer.nextIndex());
     }

@@ -8,18 +8,18 @@ import java.util.random.RandomGenerator;
  */
 final class RoundCounter {
 
-    private long last;
+    private long lastRound;
 
     /** @param random picks the first number, so that an answer from before a restart doesn't match a new round */
     RoundCounter(RandomGenerator random) {
-        last = random.nextLong(1L << 62);
+        lastRound = random.nextLong(1L << 62);
     }
 
-    long next() {
-        return ++last;
+    long nextRound() {
+        return ++lastRound;
     }
 
-    long last() {
-        return last;
+    long lastRound() {
+        return lastRound;
     }
 }

@@ -10,9 +10,9 @@ final class StepOutput {
     private List<Envelope> messages = new ArrayList<>();
     private List<Envelope> messagesAfterWrite = new ArrayList<>();
     private List<ProposalResult> proposalResults = new ArrayList<>();
-    private List<ReadAnswer> reads = new ArrayList<>();
-    private Optional<LogReadRequest> logRead = Optional.empty();
-    private Optional<SnapshotMeta> install = Optional.empty();
+    private List<ReadAnswer> readAnswers = new ArrayList<>();
+    private Optional<LogReadRequest> logReadRequest = Optional.empty();
+    private Optional<SnapshotMeta> snapshotToInstall = Optional.empty();
     private List<NodeId> snapshotTargets = new ArrayList<>();
 
     void send(NodeId to, Message message) {
@@ -37,16 +37,16 @@ final class StepOutput {
     }
 
     void addReadAnswer(ReadAnswer answer) {
-        reads.add(answer);
+        readAnswers.add(answer);
     }
 
     void requestLogRead(LogReadRequest entries) {
-        logRead = Optional.of(entries);
+        logReadRequest = Optional.of(entries);
     }
 
     /** Requests that a received snapshot replace the log and the state. */
-    void install(SnapshotMeta meta) {
-        install = Optional.of(meta);
+    void requestInstall(SnapshotMeta meta) {
+        snapshotToInstall = Optional.of(meta);
     }
 
     /** Requests a snapshot for the follower {@code to}, whose next entries were compacted. */
@@ -55,24 +55,24 @@ final class StepOutput {
     }
 
     /** Returns the collected output, together with the data to write and apply, and resets this collector. */
-    Ready take(Optional<HardState> hardState, List<LogEntry> entries, List<LogEntry> committed) {
+    Ready take(Optional<HardState> hardState, List<LogEntry> entries, List<LogEntry> committedEntries) {
         var ready = new Ready(
                 messages,
                 hardState,
                 entries,
                 messagesAfterWrite,
-                committed,
+                committedEntries,
                 proposalResults,
-                reads,
-                logRead,
-                install,
+                readAnswers,
+                logReadRequest,
+                snapshotToInstall,
                 snapshotTargets);
         messages = new ArrayList<>();
         messagesAfterWrite = new ArrayList<>();
         proposalResults = new ArrayList<>();
-        reads = new ArrayList<>();
-        logRead = Optional.empty();
-        install = Optional.empty();
+        readAnswers = new ArrayList<>();
+        logReadRequest = Optional.empty();
+        snapshotToInstall = Optional.empty();
         snapshotTargets = new ArrayList<>();
         return ready;
     }

@@ -9,13 +9,13 @@ import java.util.List;
  */
 final class TermRuns {
 
-    private final ArrayList<LogPosition> starts;
+    private final ArrayList<LogPosition> runStarts;
 
-    /** @param starts the first position of each term, in order; positions at or before {@code base} are ignored */
-    TermRuns(LogPosition base, List<LogPosition> starts) {
-        this.starts = new ArrayList<>();
+    /** @param runStarts the first position of each term, in order; positions at or before {@code base} are ignored */
+    TermRuns(LogPosition base, List<LogPosition> runStarts) {
+        this.runStarts = new ArrayList<>();
         compactTo(base);
-        for (LogPosition start : starts) {
+        for (LogPosition start : runStarts) {
             if (start.index() > base.index()) {
                 append(start);
             }
@@ -24,41 +24,41 @@ final class TermRuns {
 
     /** Drops the runs before {@code base}, the log's new base. */
     void compactTo(LogPosition base) {
-        starts.removeIf(start -> start.index() <= base.index());
+        runStarts.removeIf(start -> start.index() <= base.index());
         if (base.index() > 0) {
-            starts.addFirst(base);
+            runStarts.addFirst(base);
         }
     }
 
     /** Drops all runs and starts again at {@code base}. */
     void resetTo(LogPosition base) {
-        starts.clear();
+        runStarts.clear();
         compactTo(base);
     }
 
     /** Records that the log's last entry is now at {@code position}. */
     void append(LogPosition position) {
-        if (starts.isEmpty() || starts.getLast().term() != position.term()) {
-            starts.add(position);
+        if (runStarts.isEmpty() || runStarts.getLast().term() != position.term()) {
+            runStarts.add(position);
         }
     }
 
     /** Drops the runs that start at or after {@code index}. */
     void truncateFrom(long index) {
-        while (!starts.isEmpty() && starts.getLast().index() >= index) {
-            starts.removeLast();
+        while (!runStarts.isEmpty() && runStarts.getLast().index() >= index) {
+            runStarts.removeLast();
         }
     }
 
     /** Returns the start of the last run; NONE if the log is empty. */
-    LogPosition last() {
-        return starts.isEmpty() ? LogPosition.NONE : starts.getLast();
+    LogPosition lastRunStart() {
+        return runStarts.isEmpty() ? LogPosition.NONE : runStarts.getLast();
     }
 
     /** Returns the term at {@code index}, which is the base or in the log; 0 before the base. */
     long termAt(long index) {
-        int run = runOf(index);
-        return run < 0 ? 0 : starts.get(run).term();
+        int run = findRunIndex(index);
+        return run < 0 ? 0 : runStarts.get(run).term();
     }
 
     /**
@@ -67,8 +67,8 @@ final class TermRuns {
      */
     LogPosition lastAtMost(long index, long term) {
         long end = index;
-        for (int run = runOf(index); run >= 0; run--) {
-            LogPosition start = starts.get(run);
+        for (int run = findRunIndex(index); run >= 0; run--) {
+            LogPosition start = runStarts.get(run);
             if (start.term() <= term) {
                 return new LogPosition(start.term(), end);
             }
@@ -78,12 +78,12 @@ final class TermRuns {
     }
 
     // Binary search for the last run that starts at or before the index; -1 if there is none.
-    private int runOf(long index) {
+    private int findRunIndex(long index) {
         int low = 0;
-        int high = starts.size() - 1;
+        int high = runStarts.size() - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (starts.get(middle).index() <= index) {
+            if (runStarts.get(middle).index() <= index) {
                 low = middle + 1;
             } else {
                 high = middle - 1;

@@ -42,16 +42,17 @@ public record ClockAgreement(long offsetMicros, int clocks) {
         if (!clocks.isMajority()) {
             return Optional.empty();
         }
-        List<ClockReading> all = new ArrayList<>(clocks.others());
-        clocks.own().ifPresent(all::add);
-        List<ClockReading> agreeing = largestOverlap(all, clocks.own(), skewMicrosMax / 2);
-        int agreed = agreeing.size() + clocks.silent();
-        if (agreeing.isEmpty() || agreed <= clocks.voters() / 2) {
+        List<ClockReading> allReadings = new ArrayList<>(clocks.others());
+        clocks.own().ifPresent(allReadings::add);
+        List<ClockReading> agreeingReadings = largestOverlap(allReadings, clocks.own(), skewMicrosMax / 2);
+        int agreeingCount = agreeingReadings.size() + clocks.silent();
+        if (agreeingReadings.isEmpty() || agreeingCount <= clocks.voters() / 2) {
             return Optional.empty();
         }
         // Every node computes the same median over all clocks, and that median lies within the agreeing majority.
-        boolean isMajorityWithoutSilent = agreeing.size() > clocks.voters() / 2;
-        return Optional.of(new ClockAgreement(median(isMajorityWithoutSilent ? all : agreeing), agreed));
+        boolean hasReportingMajority = agreeingReadings.size() > clocks.voters() / 2;
+        return Optional.of(
+                new ClockAgreement(median(hasReportingMajority ? allReadings : agreeingReadings), agreeingCount));
     }
 
     /**
@@ -59,20 +60,20 @@ public record ClockAgreement(long offsetMicros, int clocks) {
      * those points are tried.
      */
     private static List<ClockReading> largestOverlap(
-            List<ClockReading> all, Optional<ClockReading> own, long toleranceMicros) {
-        List<ClockReading> largest = List.of();
-        for (ClockReading first : all) {
+            List<ClockReading> allReadings, Optional<ClockReading> own, long toleranceMicros) {
+        List<ClockReading> largestGroup = List.of();
+        for (ClockReading first : allReadings) {
             long point = first.minOffsetMicros() - toleranceMicros;
-            List<ClockReading> overlapping = all.stream()
+            List<ClockReading> overlapping = allReadings.stream()
                     .filter(each -> each.minOffsetMicros() - toleranceMicros <= point)
                     .filter(each -> each.maxOffsetMicros() + toleranceMicros >= point)
                     .toList();
-            boolean winsTie = own.isPresent() && overlapping.contains(own.get()) && !largest.contains(own.get());
-            if (overlapping.size() > largest.size() || overlapping.size() == largest.size() && winsTie) {
-                largest = overlapping;
+            boolean winsTie = own.isPresent() && overlapping.contains(own.get()) && !largestGroup.contains(own.get());
+            if (overlapping.size() > largestGroup.size() || overlapping.size() == largestGroup.size() && winsTie) {
+                largestGroup = overlapping;
             }
         }
-        return largest;
+        return largestGroup;
     }
 
     private static long median(List<ClockReading> readings) {

@@ -4,11 +4,11 @@ package dlsms.engine.time;
  * One reading of a wall clock, compared with the monotonic clock of the node that took it. All values are in
  * microseconds.
  *
- * @param atMicros when it was read, on the monotonic clock
+ * @param readTimeMicros when it was read, on the monotonic clock
  * @param offsetMicros offset of the wall clock from the monotonic clock
  * @param errorMicros the offset may be wrong by this much in either direction
  */
-public record ClockReading(long atMicros, long offsetMicros, long errorMicros) {
+public record ClockReading(long readTimeMicros, long offsetMicros, long errorMicros) {
 
     private static final long PARTS_PER_MILLION = 1_000_000;
 
@@ -20,8 +20,8 @@ public record ClockReading(long atMicros, long offsetMicros, long errorMicros) {
      * @param responseMicros when the response arrived, on the same clock
      */
     public static ClockReading of(long requestMicros, long responseMicros, long reportedMicros) {
-        long error = (responseMicros - requestMicros + 1) / 2;
-        return new ClockReading(responseMicros, reportedMicros - requestMicros - error, error);
+        long uncertaintyMicros = (responseMicros - requestMicros + 1) / 2;
+        return new ClockReading(responseMicros, reportedMicros - requestMicros - uncertaintyMicros, uncertaintyMicros);
     }
 
     /**
@@ -29,8 +29,8 @@ public record ClockReading(long atMicros, long offsetMicros, long errorMicros) {
      * since.
      */
     public ClockReading extrapolate(long nowMicros, long driftPerMillion) {
-        long drift = Math.max(0, nowMicros - atMicros) * driftPerMillion / PARTS_PER_MILLION;
-        return new ClockReading(nowMicros, offsetMicros, errorMicros + drift);
+        long driftMicros = Math.max(0, nowMicros - readTimeMicros) * driftPerMillion / PARTS_PER_MILLION;
+        return new ClockReading(nowMicros, offsetMicros, errorMicros + driftMicros);
     }
 
     long minOffsetMicros() {

@@ -29,7 +29,7 @@ public final class ClockReadings {
     }
 
     public void add(ClockReading newest) {
-        readings.removeIf(older -> !extrapolate(older, newest.atMicros()).agreesWith(newest));
+        readings.removeIf(older -> !extrapolate(older, newest.readTimeMicros()).agreesWith(newest));
         readings.addLast(newest);
         if (readings.size() > READINGS_MAX) {
             readings.removeFirst();
@@ -38,7 +38,7 @@ public final class ClockReadings {
 
     /** Returns the most precise reading, extrapolated to now; empty if the clock was not read recently. */
     public Optional<ClockReading> best(long nowMicros) {
-        readings.removeIf(reading -> nowMicros - reading.atMicros() > limits.ageMicrosMax());
+        readings.removeIf(reading -> nowMicros - reading.readTimeMicros() > limits.ageMicrosMax());
         return readings.stream()
                 .map(reading -> extrapolate(reading, nowMicros))
                 .min(Comparator.comparingLong(ClockReading::errorMicros));

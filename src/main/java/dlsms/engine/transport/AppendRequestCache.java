@@ -13,22 +13,22 @@ final class AppendRequestCache {
 
     private final String self;
     // A cache of encoded entries, shared by the Appends for different peers.
-    private final IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> entries = new IdentityHashMap<>();
-    private Optional<Encoded> last = Optional.empty();
+    private final IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> encodedEntries = new IdentityHashMap<>();
+    private Optional<EncodedAppend> lastAppend = Optional.empty();
 
-    private record Encoded(Message.Append append, AppendEntriesRequest request) {}
+    private record EncodedAppend(Message.Append append, AppendEntriesRequest request) {}
 
     AppendRequestCache(String self) {
         this.self = self;
     }
 
-    AppendEntriesRequest of(Message.Append append) {
-        return last.filter(encoded -> encoded.append.equals(append)).orElseGet(() -> encode(append)).request;
+    AppendEntriesRequest toRequest(Message.Append append) {
+        return lastAppend.filter(encoded -> encoded.append.equals(append)).orElseGet(() -> encode(append)).request;
     }
 
-    private Encoded encode(Message.Append append) {
-        var encoded = new Encoded(append, WireMessages.appendRequest(append, self, entries));
-        last = Optional.of(encoded);
+    private EncodedAppend encode(Message.Append append) {
+        var encoded = new EncodedAppend(append, WireMessages.encodeAppendRequest(append, self, encodedEntries));
+        lastAppend = Optional.of(encoded);
         return encoded;
     }
 }

@@ -9,26 +9,26 @@ import java.util.random.RandomGenerator;
  */
 final class Backoff {
 
-    private final Duration min;
-    private final Duration max;
+    private final Duration delayMin;
+    private final Duration delayMax;
     private final RandomGenerator random;
-    private int failures;
+    private int failureCount;
 
     Backoff(TransportSettings.Timeouts timeouts, RandomGenerator random) {
-        this.min = timeouts.backoffMin();
-        this.max = timeouts.backoffMax();
+        this.delayMin = timeouts.backoffMin();
+        this.delayMax = timeouts.backoffMax();
         this.random = random;
     }
 
     /** Returns the delay after a failure. */
-    synchronized Duration next() {
-        long nanos = Math.min(max.toNanos(), min.toNanos() << Math.min(failures, 16));
-        failures += 1;
+    synchronized Duration nextDelay() {
+        long nanos = Math.min(delayMax.toNanos(), delayMin.toNanos() << Math.min(failureCount, 16));
+        failureCount += 1;
         return Duration.ofNanos(nanos - (long) (random.nextDouble() * nanos / 2));
     }
 
     /** Resets the delay after a success. */
     synchronized void reset() {
-        failures = 0;
+        failureCount = 0;
     }
 }

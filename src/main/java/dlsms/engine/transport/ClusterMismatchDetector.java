@@ -16,9 +16,9 @@ final class ClusterMismatchDetector {
     private final MemberAddresses members;
     private final Supplier<List<String>> formerClusterIds;
     private final SortedMap<NodeId, String> clusterIdsByPeer = new ConcurrentSkipListMap<>();
-    private final CompletableFuture<String> foreignMajority = new CompletableFuture<>();
+    private final CompletableFuture<String> majorityClusterId = new CompletableFuture<>();
 
-    private final CompletableFuture<String> superseded = new CompletableFuture<>();
+    private final CompletableFuture<String> supersededClusterId = new CompletableFuture<>();
 
     ClusterMismatchDetector(MemberAddresses members) {
         this(members, List::of);
@@ -38,27 +38,27 @@ final class ClusterMismatchDetector {
             return;
         }
         clusterIdsByPeer.put(peer, clusterId);
-        long agreeing = clusterIdsByPeer.entrySet().stream()
+        long memberCount = clusterIdsByPeer.entrySet().stream()
                 .filter(each ->
                         members.contains(each.getKey()) && each.getValue().equals(clusterId))
                 .count();
-        if (agreeing > members.size() / 2) {
-            foreignMajority.complete(clusterId);
+        if (memberCount > members.size() / 2) {
+            majorityClusterId.complete(clusterId);
         }
     }
 
     /** Records that this node's cluster {@code clusterId} was recovered on other nodes, without this node. */
-    void superseded(String clusterId) {
-        superseded.complete(clusterId);
+    void markSuperseded(String clusterId) {
+        supersededClusterId.complete(clusterId);
     }
 
     /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
-    CompletableFuture<String> superseded() {
-        return superseded;
+    CompletableFuture<String> whenSuperseded() {
+        return supersededClusterId;
     }
 
     /** Returns a future that completes with the id of another cluster if a majority of the members belong to it. */
-    CompletableFuture<String> foreignMajority() {
-        return foreignMajority;
+    CompletableFuture<String> whenInWrongCluster() {
+        return majorityClusterId;
     }
 }

@@ -28,16 +28,16 @@ final class DiscoveryRules {
     }
 
     static State evaluate(Hello self, SortedMap<NodeId, Hello> answers) {
-        Optional<DiscoveryOutcome> decided = refuseDifferentClusters(answers)
+        Optional<DiscoveryOutcome> earlyOutcome = refuseDifferentClusters(answers)
                 .or(() -> existingMembership(answers))
                 .or(() -> refuseDifferentPeerLists(self, answers));
-        if (decided.isPresent()) {
-            return new State.Decided(decided.get());
+        if (earlyOutcome.isPresent()) {
+            return new State.Decided(earlyOutcome.get());
         }
         SortedSet<NodeId> silent = new TreeSet<>(self.peers().keySet());
         silent.removeAll(answers.keySet());
         silent.remove(self.id());
-        return silent.isEmpty() ? new State.Decided(foundCluster(self, answers)) : new State.Waiting(silent);
+        return silent.isEmpty() ? new State.Decided(formNewCluster(self, answers)) : new State.Waiting(silent);
     }
 
     private static Optional<DiscoveryOutcome> refuseDifferentClusters(SortedMap<NodeId, Hello> answers) {
@@ -70,12 +70,12 @@ final class DiscoveryRules {
                         + answer.peers().keySet() + ": nodes that found a cluster together need the same list"));
     }
 
-    private static DiscoveryOutcome foundCluster(Hello self, SortedMap<NodeId, Hello> answers) {
-        SortedMap<NodeId, Hello> all = new TreeMap<>(answers);
-        all.put(self.id(), self);
+    private static DiscoveryOutcome formNewCluster(Hello self, SortedMap<NodeId, Hello> answers) {
+        SortedMap<NodeId, Hello> hellosByNode = new TreeMap<>(answers);
+        hellosByNode.put(self.id(), self);
         List<Member> members = new ArrayList<>();
-        for (Hello each : all.values()) {
-            members.add(new Member(each.id(), address(each.id(), all), Member.Role.VOTER, each.disk()));
+        for (Hello each : hellosByNode.values()) {
+            members.add(new Member(each.id(), agreedAddress(each.id(), hellosByNode), Member.Role.VOTER, each.disk()));
         }
         return new DiscoveryOutcome.Known(new Membership(members), Optional.empty());
     }
@@ -84,8 +84,8 @@ final class DiscoveryRules {
      * Returns the address to store for a founder. All founders must store the same address; if they disagree, no
      * address is stored and each node uses its own options.
      */
-    private static String address(NodeId id, SortedMap<NodeId, Hello> all) {
-        List<String> addresses = all.values().stream()
+    private static String agreedAddress(NodeId id, SortedMap<NodeId, Hello> hellosByNode) {
+        List<String> addresses = hellosByNode.values().stream()
                 .map(each -> each.peers().get(id))
                 .distinct()
                 .toList();

@@ -16,22 +16,22 @@ final class DiskIdHistory {
     private static final int IDS_PER_NODE_MAX = 100;
 
     // The disk ids of each node, newest last. Guarded by this object's lock.
-    private final SortedMap<NodeId, List<Long>> seen = new TreeMap<>();
+    private final SortedMap<NodeId, List<Long>> diskIdsByNode = new TreeMap<>();
 
     /** Records a node's disk id. Returns an error message if two nodes use the same name. */
-    synchronized Optional<String> register(NodeId id, long disk) {
-        List<Long> disks = seen.computeIfAbsent(id, unseen -> new ArrayList<>());
-        if (!disks.isEmpty() && disks.getLast() == disk) {
+    synchronized Optional<String> register(NodeId id, long diskId) {
+        List<Long> diskIds = diskIdsByNode.computeIfAbsent(id, unseen -> new ArrayList<>());
+        if (!diskIds.isEmpty() && diskIds.getLast() == diskId) {
             return Optional.empty();
         }
-        if (disks.contains(disk)) {
-            return Optional.of("two nodes call themselves " + id + ", with data folders number " + disk + " and "
-                    + disks.getLast() + ": each node needs a name of its own");
+        if (diskIds.contains(diskId)) {
+            return Optional.of("two nodes call themselves " + id + ", with data folders number " + diskId + " and "
+                    + diskIds.getLast() + ": each node needs a name of its own");
         }
-        if (disks.size() >= IDS_PER_NODE_MAX) {
-            disks.removeFirst();
+        if (diskIds.size() >= IDS_PER_NODE_MAX) {
+            diskIds.removeFirst();
         }
-        disks.add(disk);
+        diskIds.add(diskId);
         return Optional.empty();
     }
 }

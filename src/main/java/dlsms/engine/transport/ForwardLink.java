@@ -43,20 +43,20 @@ final class ForwardLink {
     private final Clock clock = Clock.system();
     private final Backoff backoff;
 
-    private final ConcurrentLinkedQueue<Forwarded> queued = new ConcurrentLinkedQueue<>();
-    private final ConcurrentHashMap<Long, Forwarded> sent = new ConcurrentHashMap<>();
-    private final AtomicReference<Optional<ReadIndexRequest>> read = new AtomicReference<>(Optional.empty());
-    private final AtomicLong tickets = new AtomicLong();
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final ConcurrentLinkedQueue<PendingForward> queuedProposals = new ConcurrentLinkedQueue<>();
+    private final ConcurrentHashMap<Long, PendingForward> sentProposals = new ConcurrentHashMap<>();
+    private final AtomicReference<Optional<ReadIndexRequest>> pendingRead = new AtomicReference<>(Optional.empty());
+    private final AtomicLong ticketCounter = new AtomicLong();
+    private final AtomicInteger waitingCount = new AtomicInteger();
     private final AtomicLong waitingBytes = new AtomicLong();
-    private final AtomicBoolean flushScheduled = new AtomicBoolean();
-    private volatile boolean closed;
+    private final AtomicBoolean isFlushScheduled = new AtomicBoolean();
+    private volatile boolean isClosed;
 
     // The fields below are confined to the I/O thread.
     private Optional<ForwardStream> stream = Optional.empty();
     private long reopenAtNanos = System.nanoTime();
 
-    private record Forwarded(
+    private record PendingForward(
             long ticket, byte[] command, Deadline deadline, CompletableFuture<ProposalOutcome> answer) {}
 
     ForwardLink(
@@ -78,17 +78,18 @@ final class ForwardLink {
         if (!channel.isReady()) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Refused("no connection to " + peer));
         }
-        if (waiting.get() >= limits.forwardsMax()) {
+        if (waitingCount.get() >= limits.forwardsMax()) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Busy("forwardsMax"));
         }
         if (waitingBytes.get() + command.length > limits.forwardsBytesMax()) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Busy("forwardsBytesMax"));
         }
-        var forwarded = new Forwarded(tickets.incrementAndGet(), command, deadline, new CompletableFuture<>());
-        waiting.incrementAndGet();
+        var forwarded =
+                new PendingForward(ticketCounter.incrementAndGet(), command, deadline, new CompletableFuture<>());
+        waitingCount.incrementAndGet();
         waitingBytes.addAndGet(command.length);
-        queued.add(forwarded);
-        if (closed) {
+        queuedProposals.add(forwarded);
+        if (isClosed) {
             finish(forwarded, new ProposalOutcome.Refused("the link to " + peer + " is closing"));
         }
         scheduleFlush();
@@ -96,94 +97,96 @@ final class ForwardLink {
     }
 
     /** Sends a read request, replacing any earlier request that has not been sent yet. */
-    void read(ReadIndexRequest request) {
+    void sendReadRequest(ReadIndexRequest request) {
         if (channel.isReady()) {
-            read.set(Optional.of(request));
+            pendingRead.set(Optional.of(request));
             scheduleFlush();
         }
     }
 
     /** Answers proposals whose deadline has passed. Must be called on the I/O thread. */
-    void expire() {
-        sent.values()
+    void failExpired() {
+        sentProposals
+                .values()
                 .removeIf(forwarded -> forwarded.deadline.isExpired(clock)
                         && finish(
                                 forwarded,
                                 new ProposalOutcome.Unknown("no answer from " + peer + " before the deadline")));
-        for (Forwarded forwarded : queued) {
+        for (PendingForward forwarded : queuedProposals) {
             if (forwarded.deadline.isExpired(clock)) {
                 finish(forwarded, new ProposalOutcome.Refused("not sent to " + peer + " before the deadline"));
             }
         }
-        queued.removeIf(forwarded -> forwarded.answer.isDone());
+        queuedProposals.removeIf(forwarded -> forwarded.answer.isDone());
     }
 
     /** Closes the link asynchronously, failing all waiting and future proposals. Thread-safe. */
     Future<?> close() {
-        closed = true;
+        isClosed = true;
         return loop.submit(() -> {
-            stream.ifPresent(open -> open.cancel("the link is closing"));
+            stream.ifPresent(openStream -> openStream.cancel("the link is closing"));
             failAll("the link to " + peer + " is closing");
         });
     }
 
     private void scheduleFlush() {
-        if (flushScheduled.compareAndSet(false, true)) {
+        if (isFlushScheduled.compareAndSet(false, true)) {
             loop.execute(this::flush);
         }
     }
 
     private void flush() {
-        flushScheduled.set(false);
-        if (stream.isEmpty() && (closed || System.nanoTime() - reopenAtNanos < 0)) {
-            read.set(Optional.empty());
+        isFlushScheduled.set(false);
+        if (stream.isEmpty() && (isClosed || System.nanoTime() - reopenAtNanos < 0)) {
+            pendingRead.set(Optional.empty());
             refuseQueued("no stream to " + peer);
             return;
         }
         if (stream.isEmpty()) {
-            var opened = new ForwardStream();
-            stream = Optional.of(opened);
-            RaftServiceGrpc.newStub(channel.channel()).forward(opened);
+            var newStream = new ForwardStream();
+            stream = Optional.of(newStream);
+            RaftServiceGrpc.newStub(channel.channel()).forward(newStream);
         }
         stream.ifPresent(this::sendQueued);
     }
 
-    private void sendQueued(ForwardStream open) {
-        while (open.call.isReady() && !(queued.isEmpty() && read.get().isEmpty())) {
+    private void sendQueued(ForwardStream openStream) {
+        while (openStream.call.isReady()
+                && !(queuedProposals.isEmpty() && pendingRead.get().isEmpty())) {
             var request = ForwardRequest.newBuilder();
-            read.getAndSet(Optional.empty()).ifPresent(request::setRead);
+            pendingRead.getAndSet(Optional.empty()).ifPresent(request::setRead);
             takeQueued(request);
-            open.call.onNext(request.build());
+            openStream.call.onNext(request.build());
         }
     }
 
     private void takeQueued(ForwardRequest.Builder request) {
         int bytes = 0;
         while (request.getProposalsCount() < limits.forwardsPerMessageMax()) {
-            Forwarded next = queued.peek();
-            if (next == null || bytes > 0 && bytes + next.command.length > MESSAGE_BYTES_MAX) {
+            PendingForward proposal = queuedProposals.peek();
+            if (proposal == null || bytes > 0 && bytes + proposal.command.length > MESSAGE_BYTES_MAX) {
                 return;
             }
-            queued.poll();
-            if (next.deadline.isExpiredOrCancelled(clock)) {
-                finish(next, new ProposalOutcome.Refused("nobody waits for it any more"));
+            queuedProposals.poll();
+            if (proposal.deadline.isExpiredOrCancelled(clock)) {
+                finish(proposal, new ProposalOutcome.Refused("nobody waits for it any more"));
             }
-            if (!next.answer.isDone()) {
-                bytes += next.command.length;
-                sent.put(next.ticket, next);
+            if (!proposal.answer.isDone()) {
+                bytes += proposal.command.length;
+                sentProposals.put(proposal.ticket, proposal);
                 request.addProposals(ForwardedProposal.newBuilder()
-                        .setTicket(next.ticket)
-                        .setCommand(WireMessages.wrap(next.command))
+                        .setTicket(proposal.ticket)
+                        .setCommand(WireMessages.wrap(proposal.command))
                         .setTimeoutMillis(
-                                Math.max(1, next.deadline.remaining(clock).toMillis())));
+                                Math.max(1, proposal.deadline.remaining(clock).toMillis())));
             }
         }
     }
 
-    private void onStreamBroken(ForwardStream broken) {
-        if (stream.filter(current -> current == broken).isPresent()) {
+    private void onStreamBroken(ForwardStream brokenStream) {
+        if (stream.filter(current -> current == brokenStream).isPresent()) {
             stream = Optional.empty();
-            reopenAtNanos = System.nanoTime() + backoff.next().toNanos();
+            reopenAtNanos = System.nanoTime() + backoff.nextDelay().toNanos();
             failAll("the link to " + peer + " broke");
         }
     }
@@ -192,21 +195,21 @@ final class ForwardLink {
      * Fails all proposals. Sent proposals get an unknown outcome. Queued proposals are refused, because they can't have
      * been appended.
      */
-    private void failAll(String why) {
-        sent.values().removeIf(forwarded -> finish(forwarded, new ProposalOutcome.Unknown(why)));
-        refuseQueued(why);
+    private void failAll(String reason) {
+        sentProposals.values().removeIf(forwarded -> finish(forwarded, new ProposalOutcome.Unknown(reason)));
+        refuseQueued(reason);
     }
 
-    private void refuseQueued(String why) {
-        for (Forwarded next = queued.poll(); next != null; next = queued.poll()) {
-            finish(next, new ProposalOutcome.Refused(why));
+    private void refuseQueued(String reason) {
+        for (PendingForward proposal = queuedProposals.poll(); proposal != null; proposal = queuedProposals.poll()) {
+            finish(proposal, new ProposalOutcome.Refused(reason));
         }
     }
 
     /** Completes a proposal unless it is already complete. Always returns true, for use in {@code removeIf}. */
-    private boolean finish(Forwarded forwarded, ProposalOutcome result) {
+    private boolean finish(PendingForward forwarded, ProposalOutcome result) {
         if (forwarded.answer.complete(result)) {
-            waiting.decrementAndGet();
+            waitingCount.decrementAndGet();
             waitingBytes.addAndGet(-forwarded.command.length);
         }
         return true;
@@ -217,13 +220,13 @@ final class ForwardLink {
         private ClientCallStreamObserver<ForwardRequest> call;
 
         @Override
-        public void beforeStart(ClientCallStreamObserver<ForwardRequest> started) {
-            call = started;
+        public void beforeStart(ClientCallStreamObserver<ForwardRequest> requestStream) {
+            call = requestStream;
             call.setOnReadyHandler(ForwardLink.this::scheduleFlush);
         }
 
-        void cancel(String why) {
-            call.cancel(why, null);
+        void cancel(String reason) {
+            call.cancel(reason, null);
         }
 
         @Override
@@ -232,11 +235,11 @@ final class ForwardLink {
             channel.resetBackoff();
             try {
                 for (ForwardedAnswer answer : response.getAnswersList()) {
-                    Optional.ofNullable(sent.remove(answer.getTicket()))
-                            .ifPresent(forwarded -> finish(forwarded, WireMessages.answer(answer)));
+                    Optional.ofNullable(sentProposals.remove(answer.getTicket()))
+                            .ifPresent(forwarded -> finish(forwarded, WireMessages.decodeAnswer(answer)));
                 }
                 if (response.hasRead()) {
-                    receiver.accept(peer, WireMessages.readResponse(response.getRead()));
+                    receiver.accept(peer, WireMessages.convertReadResponse(response.getRead()));
                 }
             } catch (IllegalArgumentException e) {
                 cancel("an answer that can't be: " + e.getMessage());
@@ -244,7 +247,7 @@ final class ForwardLink {
         }
 
         @Override
-        public void onError(Throwable why) {
+        public void onError(Throwable reason) {
             loop.execute(() -> onStreamBroken(this));
         }
 

@@ -32,27 +32,28 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
     private static final int MESSAGE_BYTES_MAX = 256 << 10;
     private static final long TIMEOUT_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
-    private final NodeId from;
+    private final NodeId peer;
     private final Node node;
     private final TransportSettings.Limits limits;
     private final ServerCallStreamObserver<ForwardResponse> call;
     private final EventLoop loop;
 
-    private final ConcurrentLinkedQueue<Answered> answers = new ConcurrentLinkedQueue<>();
-    private final AtomicReference<Optional<ReadIndexResponse>> granted = new AtomicReference<>(Optional.empty());
-    private final AtomicInteger inFlight = new AtomicInteger();
-    private final AtomicBoolean flushScheduled = new AtomicBoolean();
-    private volatile boolean ended;
+    private final ConcurrentLinkedQueue<QueuedAnswer> answers = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<Optional<ReadIndexResponse>> pendingReadGrant =
+            new AtomicReference<>(Optional.empty());
+    private final AtomicInteger inFlightCount = new AtomicInteger();
+    private final AtomicBoolean isFlushScheduled = new AtomicBoolean();
+    private volatile boolean hasEnded;
 
-    private record Answered(long ticket, ProposalOutcome result) {}
+    private record QueuedAnswer(long ticket, ProposalOutcome result) {}
 
     ForwardSession(
-            NodeId from,
+            NodeId peer,
             Node node,
             TransportSettings.Limits limits,
             ServerCallStreamObserver<ForwardResponse> call,
             EventLoop loop) {
-        this.from = from;
+        this.peer = peer;
         this.node = node;
         this.limits = limits;
         this.call = call;
@@ -62,10 +63,10 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
 
     @Override
     public void onNext(ForwardRequest request) {
-        if (ended) {
+        if (hasEnded) {
             return;
         }
-        if (inFlight.addAndGet(request.getProposalsCount()) > limits.forwardsMax()) {
+        if (inFlightCount.addAndGet(request.getProposalsCount()) > limits.forwardsMax()) {
             end(Status.RESOURCE_EXHAUSTED.withDescription(
                     "more than forwardsMax proposals under way: " + limits.forwardsMax()));
             return;
@@ -74,13 +75,13 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
             propose(proposal);
         }
         if (request.hasRead()) {
-            readIndex(request);
+            handleReadRequest(request);
         }
     }
 
     @Override
     public void onError(Throwable cause) {
-        ended = true;
+        hasEnded = true;
     }
 
     @Override
@@ -92,16 +93,16 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
      * Sends Raft's answer to the peer's read request, replacing any earlier answer that has not been sent yet.
      * Thread-safe.
      */
-    void grant(Message.ReadGranted answer) {
-        granted.set(Optional.of(WireMessages.readResponse(answer)));
+    void sendReadGrant(Message.ReadGranted answer) {
+        pendingReadGrant.set(Optional.of(WireMessages.convertReadResponse(answer)));
         scheduleFlush();
     }
 
     /** Ends the stream unless it has already ended. Thread-safe. */
     void end(Status status) {
         loop.execute(() -> {
-            if (!ended) {
-                ended = true;
+            if (!hasEnded) {
+                hasEnded = true;
                 endNow(status);
             }
         });
@@ -119,33 +120,35 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
         long timeoutMillis = Math.clamp(proposal.getTimeoutMillis(), 0, TIMEOUT_MILLIS_MAX);
         Deadline deadline = Deadline.in(Duration.ofMillis(timeoutMillis), node.clock());
         node.proposeLocally(proposal.getCommand().toByteArray(), deadline)
-                .thenAccept(result -> answer(new Answered(proposal.getTicket(), result)));
+                .thenAccept(result -> enqueueAnswer(new QueuedAnswer(proposal.getTicket(), result)));
     }
 
-    private void readIndex(ForwardRequest request) {
+    private void handleReadRequest(ForwardRequest request) {
         try {
-            node.receive(from, WireMessages.readRequest(request.getRead()));
+            node.receive(peer, WireMessages.convertReadRequest(request.getRead()));
         } catch (IllegalArgumentException e) {
             end(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
         }
     }
 
-    private void answer(Answered answered) {
-        answers.add(answered);
+    private void enqueueAnswer(QueuedAnswer queuedAnswer) {
+        answers.add(queuedAnswer);
         scheduleFlush();
     }
 
     private void scheduleFlush() {
-        if (flushScheduled.compareAndSet(false, true)) {
+        if (isFlushScheduled.compareAndSet(false, true)) {
             loop.execute(this::flush);
         }
     }
 
     private void flush() {
-        flushScheduled.set(false);
-        while (!ended && call.isReady() && !(answers.isEmpty() && granted.get().isEmpty())) {
+        isFlushScheduled.set(false);
+        while (!hasEnded
+                && call.isReady()
+                && !(answers.isEmpty() && pendingReadGrant.get().isEmpty())) {
             var response = ForwardResponse.newBuilder();
-            granted.getAndSet(Optional.empty()).ifPresent(response::setRead);
+            pendingReadGrant.getAndSet(Optional.empty()).ifPresent(response::setRead);
             takeAnswers(response);
             call.onNext(response.build());
         }
@@ -154,12 +157,12 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
     private void takeAnswers(ForwardResponse.Builder response) {
         int bytes = 0;
         while (response.getAnswersCount() < limits.forwardsPerMessageMax() && bytes < MESSAGE_BYTES_MAX) {
-            Answered next = answers.poll();
+            QueuedAnswer next = answers.poll();
             if (next == null) {
                 return;
             }
-            inFlight.decrementAndGet();
-            ForwardedAnswer answer = WireMessages.answer(next.ticket, next.result);
+            inFlightCount.decrementAndGet();
+            ForwardedAnswer answer = WireMessages.encodeAnswer(next.ticket, next.result);
             ByteString encoded = answer.getApplied().getAnswer();
             bytes += encoded.size();
             response.addAnswers(answer);

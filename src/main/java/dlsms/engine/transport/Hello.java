@@ -55,8 +55,8 @@ record Hello(
     static Hello of(HelloRequest wire) {
         return new Hello(
                 new NodeId(wire.getNodeId()),
-                disk(wire.getDisk()),
-                peers(wire.getPeersMap()),
+                requireValidDiskId(wire.getDisk()),
+                decodePeers(wire.getPeersMap()),
                 new MembershipAt(0, Membership.NONE),
                 Optional.empty());
     }
@@ -64,24 +64,25 @@ record Hello(
     /** @throws IllegalArgumentException if the message is malformed */
     static Hello of(HelloResponse wire) {
         boolean knowsMembers = !wire.getMembership().isEmpty();
-        Membership members =
-                knowsMembers ? WireMessages.membership(wire.getMembership().toByteArray()) : Membership.NONE;
+        Membership members = knowsMembers
+                ? WireMessages.decodeMembership(wire.getMembership().toByteArray())
+                : Membership.NONE;
         return new Hello(
                 new NodeId(wire.getNodeId()),
-                knowsMembers ? 0 : disk(wire.getDisk()),
-                peers(wire.getPeersMap()),
+                knowsMembers ? 0 : requireValidDiskId(wire.getDisk()),
+                decodePeers(wire.getPeersMap()),
                 new MembershipAt(Math.max(0, wire.getMembershipIndex()), members),
                 Optional.of(wire.getClusterId()).filter(id -> !id.isEmpty()));
     }
 
-    private static long disk(long disk) {
+    private static long requireValidDiskId(long disk) {
         if (disk < 1) {
             throw new IllegalArgumentException("a disk's number is above 0, not " + disk);
         }
         return disk;
     }
 
-    private static SortedMap<NodeId, String> peers(Map<String, String> wire) {
+    private static SortedMap<NodeId, String> decodePeers(Map<String, String> wire) {
         if (wire.size() > PEERS_MAX) {
             throw new IllegalArgumentException(wire.size() + " peers are more than " + PEERS_MAX);
         }
@@ -91,8 +92,8 @@ record Hello(
     }
 
     private SortedMap<String, String> peersByName() {
-        SortedMap<String, String> texts = new TreeMap<>();
-        peers.forEach((id, address) -> texts.put(id.value(), address));
-        return texts;
+        SortedMap<String, String> addressesByName = new TreeMap<>();
+        peers.forEach((id, address) -> addressesByName.put(id.value(), address));
+        return addressesByName;
     }
 }

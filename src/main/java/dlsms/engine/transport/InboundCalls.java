@@ -19,16 +19,17 @@ final class InboundCalls {
 
     private static final int VOTES_PER_PEER_MAX = 8;
 
-    private final ConcurrentHashMap<NodeId, StreamSender<AppendEntriesResponse>> appends = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<NodeId, ForwardSession> forwards = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<NodeId, StreamSender<AppendEntriesResponse>> appendStreams =
+            new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<NodeId, ForwardSession> forwardSessions = new ConcurrentHashMap<>();
     // The vote requests that wait for an answer. Guarded by the deque's own lock.
-    private final ArrayDeque<PendingVote> votes = new ArrayDeque<>();
+    private final ArrayDeque<PendingVote> pendingVotes = new ArrayDeque<>();
 
     record PendingVote(NodeId from, long term, boolean preVote, StreamObserver<VoteResponse> call) {}
 
     /** Registers a peer's stream and closes its previous stream, because the peer reads only the newest. */
     void register(NodeId from, StreamSender<AppendEntriesResponse> stream) {
-        Optional.ofNullable(appends.put(from, stream))
+        Optional.ofNullable(appendStreams.put(from, stream))
                 .ifPresent(old -> old.fail(Status.ABORTED
                         .withDescription("a newer stream took its place")
                         .asRuntimeException()));
@@ -36,30 +37,31 @@ final class InboundCalls {
 
     /** Unregisters a stream, and returns whether it was the peer's newest. */
     boolean unregister(NodeId from, StreamSender<AppendEntriesResponse> stream) {
-        return appends.remove(from, stream);
+        return appendStreams.remove(from, stream);
     }
 
     void register(NodeId from, ForwardSession session) {
-        Optional.ofNullable(forwards.put(from, session))
+        Optional.ofNullable(forwardSessions.put(from, session))
                 .ifPresent(old -> old.end(Status.ABORTED.withDescription("a newer stream took its place")));
     }
 
     void unregister(NodeId from, ForwardSession session) {
-        forwards.remove(from, session);
+        forwardSessions.remove(from, session);
     }
 
     /** Registers a vote request. If the peer has too many open requests, its oldest is aborted. */
     void register(PendingVote vote) {
         Optional<PendingVote> evicted = Optional.empty();
-        synchronized (votes) {
-            votes.add(vote);
-            long peerVotes =
-                    votes.stream().filter(each -> each.from.equals(vote.from)).count();
-            if (peerVotes > VOTES_PER_PEER_MAX) {
-                evicted = votes.stream()
+        synchronized (pendingVotes) {
+            pendingVotes.add(vote);
+            long peerVoteCount = pendingVotes.stream()
+                    .filter(each -> each.from.equals(vote.from))
+                    .count();
+            if (peerVoteCount > VOTES_PER_PEER_MAX) {
+                evicted = pendingVotes.stream()
                         .filter(each -> each.from.equals(vote.from))
                         .findFirst();
-                evicted.ifPresent(votes::remove);
+                evicted.ifPresent(pendingVotes::remove);
             }
         }
         evicted.ifPresent(old -> old.call.onError(
@@ -67,17 +69,17 @@ final class InboundCalls {
     }
 
     void unregister(PendingVote vote) {
-        synchronized (votes) {
-            votes.removeIf(each -> each == vote);
+        synchronized (pendingVotes) {
+            pendingVotes.removeIf(each -> each == vote);
         }
     }
 
     void answer(NodeId to, AppendEntriesResponse response) {
-        Optional.ofNullable(appends.get(to)).ifPresent(stream -> stream.offer(response));
+        Optional.ofNullable(appendStreams.get(to)).ifPresent(stream -> stream.offer(response));
     }
 
     void answer(NodeId to, Message.ReadGranted granted) {
-        Optional.ofNullable(forwards.get(to)).ifPresent(session -> session.grant(granted));
+        Optional.ofNullable(forwardSessions.get(to)).ifPresent(session -> session.sendReadGrant(granted));
     }
 
     /**
@@ -85,24 +87,24 @@ final class InboundCalls {
      * term.
      */
     void answer(NodeId to, Message.Vote vote) {
-        take(to, vote).ifPresent(pending -> {
-            pending.call.onNext(WireMessages.voteResponse(vote));
+        removeMatchingVote(to, vote).ifPresent(pending -> {
+            pending.call.onNext(WireMessages.convertVoteResponse(vote));
             pending.call.onCompleted();
         });
     }
 
-    private Optional<PendingVote> take(NodeId to, Message.Vote vote) {
-        synchronized (votes) {
-            Optional<PendingVote> found = Optional.empty();
-            for (Iterator<PendingVote> newest = votes.descendingIterator(); newest.hasNext(); ) {
-                PendingVote each = newest.next();
+    private Optional<PendingVote> removeMatchingVote(NodeId to, Message.Vote vote) {
+        synchronized (pendingVotes) {
+            Optional<PendingVote> match = Optional.empty();
+            for (Iterator<PendingVote> newestFirst = pendingVotes.descendingIterator(); newestFirst.hasNext(); ) {
+                PendingVote each = newestFirst.next();
                 boolean matches = each.from.equals(to) && each.preVote == vote.preVote();
-                if (matches && (each.term == vote.term() || found.isEmpty() && !vote.granted())) {
-                    found = Optional.of(each);
+                if (matches && (each.term == vote.term() || match.isEmpty() && !vote.granted())) {
+                    match = Optional.of(each);
                 }
             }
-            found.ifPresent(votes::remove);
-            return found;
+            match.ifPresent(pendingVotes::remove);
+            return match;
         }
     }
 }

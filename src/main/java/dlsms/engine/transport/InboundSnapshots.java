@@ -33,11 +33,11 @@ final class InboundSnapshots implements AutoCloseable {
     private final Snapshots snapshots;
     private final Supplier<PeerEvents> events;
     private final NodeId self;
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong receivedBytes = new AtomicLong();
     private final ThreadPoolExecutor writer;
 
     // Guarded by this object's lock.
-    private Optional<SnapshotSession> current = Optional.empty();
+    private Optional<SnapshotSession> currentSession = Optional.empty();
     private Optional<AwaitingInstall> awaitingInstall = Optional.empty();
 
     private record AwaitingInstall(SnapshotMeta meta, long untilNanos) {}
@@ -60,30 +60,32 @@ final class InboundSnapshots implements AutoCloseable {
 
     /** Starts a transfer from a peer. */
     synchronized StreamObserver<SnapshotRequest> open(NodeId from, ServerCallStreamObserver<SnapshotResponse> call) {
-        Optional<String> busy = refusalReason(from);
-        if (busy.isPresent()) {
-            call.onError(Status.RESOURCE_EXHAUSTED.withDescription(busy.get()).asRuntimeException());
+        Optional<String> refusal = refusalReason(from);
+        if (refusal.isPresent()) {
+            call.onError(
+                    Status.RESOURCE_EXHAUSTED.withDescription(refusal.get()).asRuntimeException());
             return new IgnoringObserver();
         }
-        current.ifPresent(older -> older.fail(Status.ABORTED.withDescription("a newer stream took its place")));
+        currentSession.ifPresent(older -> older.fail(Status.ABORTED.withDescription("a newer stream took its place")));
         var session = new SnapshotSession(this, from, call);
-        current = Optional.of(session);
+        currentSession = Optional.of(session);
         return session;
     }
 
-    long bytes() {
-        return bytes.get();
+    long receivedBytes() {
+        return receivedBytes.get();
     }
 
-    synchronized List<SnapshotTraffic.Transfer> running() {
-        return current.flatMap(SnapshotSession::progress).stream().toList();
+    synchronized List<SnapshotTraffic.Transfer> activeTransfers() {
+        return currentSession.flatMap(SnapshotSession::progress).stream().toList();
     }
 
     /** Aborts the current transfer. Nothing is written after this method returns. */
     @Override
     public void close() {
         synchronized (this) {
-            current.ifPresent(session -> session.fail(Status.UNAVAILABLE.withDescription("the node is closing")));
+            currentSession.ifPresent(
+                    session -> session.fail(Status.UNAVAILABLE.withDescription("the node is closing")));
         }
         writer.shutdown();
         try {
@@ -112,7 +114,7 @@ final class InboundSnapshots implements AutoCloseable {
     }
 
     void countBytes(int chunkBytes) {
-        bytes.addAndGet(chunkBytes);
+        receivedBytes.addAndGet(chunkBytes);
     }
 
     /** Reports a complete snapshot. */
@@ -122,7 +124,7 @@ final class InboundSnapshots implements AutoCloseable {
     }
 
     synchronized void onSessionEnded(SnapshotSession session) {
-        current = current.filter(each -> each != session);
+        currentSession = currentSession.filter(each -> each != session);
     }
 
     // Returns the reason to refuse a new transfer, if any. A new transfer would discard a snapshot that is being
@@ -133,8 +135,9 @@ final class InboundSnapshots implements AutoCloseable {
         if (awaitingInstall.isPresent()) {
             return Optional.of("a snapshot is about to be installed");
         }
-        return current.filter(session -> !session.from().equals(from) && !session.isSilent(limits.idleTimeout()))
-                .map(session -> "a snapshot from " + session.from() + " is being received");
+        return currentSession
+                .filter(session -> !session.sender().equals(from) && !session.isIdleFor(limits.idleTimeout()))
+                .map(session -> "a snapshot from " + session.sender() + " is being received");
     }
 
     /** Ignores the messages of a refused stream. */
@@ -144,7 +147,7 @@ final class InboundSnapshots implements AutoCloseable {
         public void onNext(SnapshotRequest request) {}
 
         @Override
-        public void onError(Throwable why) {}
+        public void onError(Throwable cause) {}
 
         @Override
         public void onCompleted() {}

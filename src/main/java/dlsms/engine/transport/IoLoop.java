@@ -33,7 +33,7 @@ public final class IoLoop implements IoThread, AutoCloseable {
     private static final boolean EPOLL_AVAILABLE = Epoll.isAvailable();
 
     private final EventLoopGroup group =
-            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("io", true), handler());
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("io", true), newHandlerFactory());
     private final EventLoop loop = group.next();
     private final Optional<SecurePorts> tls;
 
@@ -47,7 +47,7 @@ public final class IoLoop implements IoThread, AutoCloseable {
         this.tls = tls;
     }
 
-    private static IoHandlerFactory handler() {
+    private static IoHandlerFactory newHandlerFactory() {
         return EPOLL_AVAILABLE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
@@ -72,17 +72,18 @@ public final class IoLoop implements IoThread, AutoCloseable {
      */
     public NettyServerBuilder serve(NettyServerBuilder server, UnaryOperator<ServerChannel> limiter) {
         // The connection limits are checked before TLS, so a refused connection causes no handshake.
-        return serveAs(
+        return configureServer(
                 server,
                 port -> limiter.apply(tls.map(each -> each.forCallers(port)).orElse(port)));
     }
 
     /** Serves the peer port on this thread. */
     NettyServerBuilder servePeers(NettyServerBuilder server) {
-        return serveAs(server, port -> tls.map(each -> each.forPeers(port)).orElse(port));
+        return configureServer(
+                server, port -> tls.map(each -> each.forPeers(port)).orElse(port));
     }
 
-    private NettyServerBuilder serveAs(NettyServerBuilder server, UnaryOperator<ServerChannel> initializer) {
+    private NettyServerBuilder configureServer(NettyServerBuilder server, UnaryOperator<ServerChannel> initializer) {
         return server.bossEventLoopGroup(group)
                 .workerEventLoopGroup(group)
                 .channelFactory(() -> initializer.apply(

@@ -40,19 +40,19 @@ final class MemberAddresses {
 
     /** Replaces the members. Returns the addresses of the other members that are new or have changed. */
     SortedMap<NodeId, InetSocketAddress> update(Membership membership) {
-        SortedSet<NodeId> changed = new TreeSet<>();
-        SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
+        SortedSet<NodeId> memberIds = new TreeSet<>();
+        SortedMap<NodeId, InetSocketAddress> peerAddresses = new TreeMap<>();
         for (Member member : membership.members()) {
-            changed.add(member.id());
+            memberIds.add(member.id());
             if (!member.id().equals(settings.self())) {
-                address(member).ifPresent(address -> others.put(member.id(), address));
+                findAddress(member).ifPresent(address -> peerAddresses.put(member.id(), address));
             }
         }
-        SortedMap<NodeId, InetSocketAddress> before = logAddresses;
-        ids = Collections.unmodifiableSortedSet(changed);
-        logAddresses = Collections.unmodifiableSortedMap(new TreeMap<>(others));
-        others.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
-        return others;
+        SortedMap<NodeId, InetSocketAddress> previousAddresses = logAddresses;
+        ids = Collections.unmodifiableSortedSet(memberIds);
+        logAddresses = Collections.unmodifiableSortedMap(new TreeMap<>(peerAddresses));
+        peerAddresses.entrySet().removeIf(each -> each.getValue().equals(previousAddresses.get(each.getKey())));
+        return peerAddresses;
     }
 
     /**
@@ -79,13 +79,15 @@ final class MemberAddresses {
      * call also names its target.
      */
     Optional<InetSocketAddress> nextAddress(NodeId id, InetSocketAddress address) {
-        List<InetSocketAddress> known = Stream.of(
+        List<InetSocketAddress> candidates = Stream.of(
                         logAddresses.get(id), settings.members().get(id), reportedAddresses.get(id))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
-        int next = (known.indexOf(address) + 1) % Math.max(1, known.size());
-        return known.isEmpty() || known.get(next).equals(address) ? Optional.empty() : Optional.of(known.get(next));
+        int nextIndex = (candidates.indexOf(address) + 1) % Math.max(1, candidates.size());
+        return candidates.isEmpty() || candidates.get(nextIndex).equals(address)
+                ? Optional.empty()
+                : Optional.of(candidates.get(nextIndex));
     }
 
     boolean contains(NodeId id) {
@@ -97,7 +99,7 @@ final class MemberAddresses {
         return ids.size();
     }
 
-    private Optional<InetSocketAddress> address(Member member) {
+    private Optional<InetSocketAddress> findAddress(Member member) {
         if (member.address().isEmpty()) {
             return Optional.ofNullable(settings.members().get(member.id()));
         }
@@ -115,8 +117,8 @@ final class MemberAddresses {
     /** Formats an address for {@link #parse}; empty if other nodes could not use it. */
     static Optional<String> format(InetSocketAddress address) {
         String host = address.getHostString();
-        String written = host.contains(":") ? "[" + host + "]" : host;
-        return address.getPort() == 0 ? Optional.empty() : Optional.of(written + ":" + address.getPort());
+        String hostPart = host.contains(":") ? "[" + host + "]" : host;
+        return address.getPort() == 0 ? Optional.empty() : Optional.of(hostPart + ":" + address.getPort());
     }
 
     /** Parses {@code HOST:PORT}, as in a {@link Member}. Names are resolved at each connection. */
@@ -127,8 +129,8 @@ final class MemberAddresses {
             return Optional.empty();
         }
         String host = address.substring(0, colon);
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        String plain = bracketed ? host.substring(1, host.length() - 1) : host;
-        return Optional.of(InetSocketAddress.createUnresolved(plain, Integer.parseInt(port)));
+        boolean hasBrackets = host.startsWith("[") && host.endsWith("]");
+        String bareHost = hasBrackets ? host.substring(1, host.length() - 1) : host;
+        return Optional.of(InetSocketAddress.createUnresolved(bareHost, Integer.parseInt(port)));
     }
 }

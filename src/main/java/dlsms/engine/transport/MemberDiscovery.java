@@ -43,36 +43,37 @@ public final class MemberDiscovery implements AutoCloseable {
 
     private static final int ROUNDS_PER_LOG_LINE = 50;
 
-    private final Hello self;
+    private final Hello ownHello;
     private final IoLoop io;
     private final PeerServer server;
     private final SortedMap<NodeId, PeerChannel> peers = new TreeMap<>();
     private final ConcurrentSkipListMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
-    private final Set<NodeId> inFlight = ConcurrentHashMap.newKeySet();
-    private final DiskIdHistory disks = new DiskIdHistory();
+    private final Set<NodeId> peersBeingPolled = ConcurrentHashMap.newKeySet();
+    private final DiskIdHistory diskIdHistory = new DiskIdHistory();
     private final CompletableFuture<DiscoveryOutcome> outcome = new CompletableFuture<>();
     private final long startedNanos = System.nanoTime();
     private Optional<ScheduledFuture<?>> pollTask = Optional.empty();
-    private int round;
-    private volatile int level;
+    private int waitingRoundCount;
+    private volatile int highestLevel;
 
     private record Answer(Hello hello, long atNanos) {}
 
     /**
      * @param settings the settings, with the nodes from the options
-     * @param disk id of this node's data folder, greater than 0
-     * @param listen address of the peer port
+     * @param diskId id of this node's data folder, greater than 0
+     * @param listenAddress address of the peer port
      */
-    public MemberDiscovery(TransportSettings settings, long disk, InetSocketAddress listen, IoLoop io) {
+    public MemberDiscovery(TransportSettings settings, long diskId, InetSocketAddress listenAddress, IoLoop io) {
         this.io = io;
         SortedMap<NodeId, String> addresses = new TreeMap<>();
         settings.members()
                 .forEach((id, address) ->
                         addresses.put(id, MemberAddresses.format(address).orElse("")));
-        this.self = new Hello(settings.self(), disk, addresses, DiscoveryRules.unknownMembership(), Optional.empty());
+        this.ownHello =
+                new Hello(settings.self(), diskId, addresses, DiscoveryRules.unknownMembership(), Optional.empty());
         var memberAddresses = new MemberAddresses(settings);
         var hello = ServerInterceptors.intercept(new HelloService(), new PeerIdentity(settings, memberAddresses));
-        this.server = new PeerServer(listen, hello, io, settings.limits());
+        this.server = new PeerServer(listenAddress, hello, io, settings.limits());
         var mismatches = new ClusterMismatchDetector(memberAddresses);
         settings.members().forEach((id, address) -> {
             if (!id.equals(settings.self())) {
@@ -93,7 +94,7 @@ public final class MemberDiscovery implements AutoCloseable {
         }
         peers.values().forEach(PeerChannel::start);
         long millis = POLL_INTERVAL.toMillis();
-        pollTask = Optional.of(io.loop().scheduleWithFixedDelay(this::round, 0, millis, TimeUnit.MILLISECONDS));
+        pollTask = Optional.of(io.loop().scheduleWithFixedDelay(this::pollPeers, 0, millis, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -108,7 +109,7 @@ public final class MemberDiscovery implements AutoCloseable {
      * Returns the highest cluster level that another node reported, or 0. Used to detect that this release is too old.
      */
     public int level() {
-        return level;
+        return highestLevel;
     }
 
     @Override
@@ -119,56 +120,58 @@ public final class MemberDiscovery implements AutoCloseable {
         peers.values().forEach(PeerChannel::close);
     }
 
-    private void round() {
+    private void pollPeers() {
         if (outcome.isDone()) {
             return;
         }
         peers.forEach(this::poll);
-        SortedMap<NodeId, Hello> fresh = new TreeMap<>();
+        SortedMap<NodeId, Hello> recentAnswers = new TreeMap<>();
         answers.forEach((id, answer) -> {
             if (System.nanoTime() - answer.atNanos < ANSWER_LIFETIME.toNanos()) {
-                fresh.put(id, answer.hello);
+                recentAnswers.put(id, answer.hello);
             }
         });
-        boolean allAnswered = fresh.size() == peers.size();
+        boolean allAnswered = recentAnswers.size() == peers.size();
         if (!allAnswered && System.nanoTime() - startedNanos < ANSWER_LIFETIME.toNanos()) {
             return;
         }
-        switch (DiscoveryRules.evaluate(self, fresh)) {
-            case DiscoveryRules.State.Decided(DiscoveryOutcome decided) -> complete(decided);
-            case DiscoveryRules.State.Waiting(SortedSet<NodeId> silent) -> logWaiting(silent);
+        switch (DiscoveryRules.evaluate(ownHello, recentAnswers)) {
+            case DiscoveryRules.State.Decided(DiscoveryOutcome result) -> complete(result);
+            case DiscoveryRules.State.Waiting(SortedSet<NodeId> missingNodes) -> logWaiting(missingNodes);
         }
     }
 
     private void poll(NodeId id, PeerChannel peer) {
         if (!peer.isReady()) {
             answers.remove(id);
-        } else if (inFlight.add(id)) {
+        } else if (peersBeingPolled.add(id)) {
             RaftServiceGrpc.newStub(peer.channel())
                     .withDeadlineAfter(ANSWER_LIFETIME.toMillis(), TimeUnit.MILLISECONDS)
-                    .hello(self.toRequest(), new HelloObserver(id));
+                    .hello(ownHello.toRequest(), new HelloObserver(id));
         }
     }
 
-    private void logWaiting(SortedSet<NodeId> silent) {
-        if (round % ROUNDS_PER_LOG_LINE == 0) {
+    private void logWaiting(SortedSet<NodeId> missingNodes) {
+        if (waitingRoundCount % ROUNDS_PER_LOG_LINE == 0) {
             LOG.info(
                     "event=founding-waiting node={} for={} why=\"no members are known yet, and these were not heard\"",
-                    self.id(),
-                    silent);
+                    ownHello.id(),
+                    missingNodes);
         }
-        round += 1;
+        waitingRoundCount += 1;
     }
 
     private void checkDiskId(Hello hello) {
         if (!hello.knowsMembers()) {
-            disks.register(hello.id(), hello.disk()).ifPresent(error -> complete(new DiscoveryOutcome.Refused(error)));
+            diskIdHistory
+                    .register(hello.id(), hello.disk())
+                    .ifPresent(error -> complete(new DiscoveryOutcome.Refused(error)));
         }
     }
 
-    private void complete(DiscoveryOutcome decided) {
-        if (outcome.complete(decided)) {
-            LOG.info("event=founding-decided node={} outcome=\"{}\"", self.id(), decided);
+    private void complete(DiscoveryOutcome result) {
+        if (outcome.complete(result)) {
+            LOG.info("event=founding-decided node={} outcome=\"{}\"", ownHello.id(), result);
         }
     }
 
@@ -183,10 +186,10 @@ public final class MemberDiscovery implements AutoCloseable {
         public void hello(HelloRequest request, StreamObserver<HelloResponse> response) {
             try {
                 Hello caller = Hello.of(request);
-                if (self.peers().containsKey(caller.id())) {
+                if (ownHello.peers().containsKey(caller.id())) {
                     checkDiskId(caller);
                 }
-                response.onNext(self.toResponse());
+                response.onNext(ownHello.toResponse());
                 response.onCompleted();
             } catch (IllegalArgumentException e) {
                 response.onError(
@@ -196,8 +199,8 @@ public final class MemberDiscovery implements AutoCloseable {
 
         @Override
         public void readClock(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
-            response.onNext(
-                    WireMessages.clock(new Peers.ClockReport(Clock.system().wallMicros(), false)));
+            response.onNext(WireMessages.convertClockReport(
+                    new Peers.ClockReport(Clock.system().wallMicros(), false)));
             response.onCompleted();
         }
     }
@@ -214,24 +217,24 @@ public final class MemberDiscovery implements AutoCloseable {
         public void onNext(HelloResponse response) {
             try {
                 Hello hello = Hello.of(response);
-                level = Math.max(level, response.getLevel());
+                highestLevel = Math.max(highestLevel, response.getLevel());
                 checkDiskId(hello);
                 answers.put(from, new Answer(hello, System.nanoTime()));
             } catch (IllegalArgumentException e) {
-                LOG.warn("event=hello-unreadable node={} peer={} why=\"{}\"", self.id(), from, e.getMessage());
+                LOG.warn("event=hello-unreadable node={} peer={} why=\"{}\"", ownHello.id(), from, e.getMessage());
             }
         }
 
         @Override
         public void onError(Throwable cause) {
-            LOG.debug("event=no-hello node={} peer={} why=\"{}\"", self.id(), from, cause.toString());
+            LOG.debug("event=no-hello node={} peer={} why=\"{}\"", ownHello.id(), from, cause.toString());
             answers.remove(from);
-            inFlight.remove(from);
+            peersBeingPolled.remove(from);
         }
 
         @Override
         public void onCompleted() {
-            inFlight.remove(from);
+            peersBeingPolled.remove(from);
         }
     }
 }

@@ -64,21 +64,21 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     }
 
     private Optional<Answer> ask(NodeId id, InetSocketAddress address) {
-        Optional<SecurePorts.Peer> secure = io.tlsFor(id.value(), address);
+        Optional<SecurePorts.Peer> tls = io.tlsFor(id.value(), address);
         ManagedChannel channel = io.connect(
                         NettyChannelBuilder.forAddress(address.getHostString(), address.getPort()),
-                        attempt -> secure.map(each -> each.secure(attempt)).orElse(attempt))
+                        attempt -> tls.map(each -> each.secure(attempt)).orElse(attempt))
                 .usePlaintext() // plain text for gRPC, because TLS is applied below it
                 .proxyDetector(target -> null)
                 .build();
         try {
-            Hello hello = helloWithRetries(channel, id);
+            Hello hello = sendHelloWithRetries(channel, id);
             if (!hello.knowsMembers()) {
                 return Optional.empty();
             }
-            return hello.clusterId().map(theirs -> {
-                boolean isSameCluster = cluster.isEmpty() || cluster.get().equals(theirs);
-                return new Answer(hello.membership(), theirs, !isSameCluster && isSuccessor(channel, id));
+            return hello.clusterId().map(peerClusterId -> {
+                boolean isSameCluster = cluster.isEmpty() || cluster.get().equals(peerClusterId);
+                return new Answer(hello.membership(), peerClusterId, !isSameCluster && isSuccessor(channel, id));
             });
         } catch (StatusRuntimeException | IllegalArgumentException e) {
             return Optional.empty();
@@ -88,10 +88,10 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     }
 
     // Sends a Hello, with retries. If both TLS and plain text are allowed, the attempts alternate between them.
-    private Hello helloWithRetries(ManagedChannel channel, NodeId id) {
+    private Hello sendHelloWithRetries(ManagedChannel channel, NodeId id) {
         for (int attempt = 1; ; attempt++) {
             try {
-                return hello(channel, id, Optional.empty());
+                return sendHello(channel, id, Optional.empty());
             } catch (StatusRuntimeException e) {
                 if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || attempt == ATTEMPTS_MAX) {
                     throw e;
@@ -106,7 +106,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     // it refuses a call from that former cluster.
     private boolean isSuccessor(ManagedChannel channel, NodeId id) {
         try {
-            hello(channel, id, cluster);
+            sendHello(channel, id, cluster);
             return false;
         } catch (StatusRuntimeException e) {
             return Optional.ofNullable(e.getTrailers())
@@ -115,7 +115,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
         }
     }
 
-    private Hello hello(ManagedChannel channel, NodeId id, Optional<String> claimedClusterId) {
+    private Hello sendHello(ManagedChannel channel, NodeId id, Optional<String> claimedClusterId) {
         var headers = new Metadata();
         headers.put(PeerIdentity.NODE_ID, self.value());
         headers.put(PeerIdentity.TARGET_ID, id.value());

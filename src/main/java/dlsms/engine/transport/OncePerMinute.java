@@ -9,16 +9,16 @@ final class OncePerMinute {
     private static final int KEYS_MAX = 1_000;
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final ConcurrentHashMap<String, Long> lastNanos = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, Long> lastRunNanosByKey = new ConcurrentHashMap<>();
 
-    void run(String key, Runnable log) {
+    void run(String key, Runnable task) {
         long now = System.nanoTime();
-        if (lastNanos.size() >= KEYS_MAX) {
-            lastNanos.clear();
+        if (lastRunNanosByKey.size() >= KEYS_MAX) {
+            lastRunNanosByKey.clear();
         }
-        long kept = lastNanos.merge(key, now, (last, next) -> next - last < MINUTE_NANOS ? last : next);
-        if (kept == now) {
-            log.run();
+        long lastRunNanos = lastRunNanosByKey.merge(key, now, (last, next) -> next - last < MINUTE_NANOS ? last : next);
+        if (lastRunNanos == now) {
+            task.run();
         }
     }
 }

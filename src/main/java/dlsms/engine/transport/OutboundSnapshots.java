@@ -35,16 +35,16 @@ final class OutboundSnapshots implements AutoCloseable {
     private final IoLoop io;
     private final Snapshots snapshots;
     private final BiConsumer<NodeId, Boolean> onOutcome;
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong sentBytes = new AtomicLong();
     private final OncePerMinute logThrottle = new OncePerMinute();
 
     // The fields below are guarded by this object's lock. A peer is never in both {@code waiting} and {@code sending}.
-    private final Map<NodeId, InetSocketAddress> waiting = new LinkedHashMap<>();
-    private final SortedMap<NodeId, Sender> sending = new TreeMap<>();
-    private final SortedMap<NodeId, Resumable> resumable = new TreeMap<>();
-    private boolean closed;
+    private final Map<NodeId, InetSocketAddress> waitingPeers = new LinkedHashMap<>();
+    private final SortedMap<NodeId, Sender> sendersByPeer = new TreeMap<>();
+    private final SortedMap<NodeId, ResumableSnapshot> resumableSnapshots = new TreeMap<>();
+    private boolean isClosed;
 
-    private record Resumable(SnapshotReader reader, long untilNanos) {}
+    private record ResumableSnapshot(SnapshotReader reader, long untilNanos) {}
 
     /** A thread that sends a snapshot. {@code transfer} is set after the thread has started. */
     private static final class Sender {
@@ -68,15 +68,15 @@ final class OutboundSnapshots implements AutoCloseable {
 
     /** Queues a snapshot transfer, unless one to this peer is already running. */
     synchronized void send(PeerChannel.Peer to) {
-        if (!closed && !sending.containsKey(to.id())) {
-            waiting.put(to.id(), to.address());
+        if (!isClosed && !sendersByPeer.containsKey(to.id())) {
+            waitingPeers.put(to.id(), to.address());
             startNext();
         }
     }
 
     /** Closes the snapshots of interrupted transfers that were not resumed in time. */
-    synchronized void expire() {
-        resumable.values().removeIf(each -> {
+    synchronized void closeExpired() {
+        resumableSnapshots.values().removeIf(each -> {
             boolean expired = System.nanoTime() - each.untilNanos > 0;
             if (expired) {
                 each.reader.close();
@@ -85,15 +85,16 @@ final class OutboundSnapshots implements AutoCloseable {
         });
     }
 
-    long bytes() {
-        return bytes.get();
+    long sentBytes() {
+        return sentBytes.get();
     }
 
-    synchronized List<SnapshotTraffic.Transfer> running() {
-        List<SnapshotTraffic.Transfer> running = new ArrayList<>();
-        sending.forEach((to, each) -> each.transfer.ifPresent(transfer -> running.add(
-                new SnapshotTraffic.Transfer(to, true, transfer.index(), transfer.bytes(), transfer.startedAt()))));
-        return running;
+    synchronized List<SnapshotTraffic.Transfer> activeTransfers() {
+        List<SnapshotTraffic.Transfer> transfers = new ArrayList<>();
+        sendersByPeer.forEach(
+                (to, each) -> each.transfer.ifPresent(transfer -> transfers.add(new SnapshotTraffic.Transfer(
+                        to, true, transfer.snapshotIndex(), transfer.bytes(), transfer.startedAt()))));
+        return transfers;
     }
 
     /** Cancels all transfers. No snapshot is read after this method returns. */
@@ -101,53 +102,53 @@ final class OutboundSnapshots implements AutoCloseable {
     public void close() {
         List<Sender> senders;
         synchronized (this) {
-            closed = true;
-            waiting.clear();
-            senders = List.copyOf(sending.values());
+            isClosed = true;
+            waitingPeers.clear();
+            senders = List.copyOf(sendersByPeer.values());
         }
         for (Sender each : senders) {
             each.transfer.ifPresent(SnapshotTransfer::cancel);
             join(each.thread);
         }
         synchronized (this) {
-            resumable.values().forEach(each -> each.reader.close());
-            resumable.clear();
+            resumableSnapshots.values().forEach(each -> each.reader.close());
+            resumableSnapshots.clear();
         }
     }
 
     private void startNext() {
-        while (!waiting.isEmpty() && sending.size() < limits.concurrentSendsMax() && !closed) {
-            var next = waiting.entrySet().iterator().next();
-            waiting.remove(next.getKey());
+        while (!waitingPeers.isEmpty() && sendersByPeer.size() < limits.concurrentSendsMax() && !isClosed) {
+            var next = waitingPeers.entrySet().iterator().next();
+            waitingPeers.remove(next.getKey());
             var to = new PeerChannel.Peer(next.getKey(), next.getValue());
             Thread thread = Threads.named("snapshot-to-" + to.id()).unstarted(() -> run(to));
-            sending.put(to.id(), new Sender(thread));
+            sendersByPeer.put(to.id(), new Sender(thread));
             thread.start();
         }
     }
 
     private void run(PeerChannel.Peer to) {
-        boolean arrived = false;
+        boolean wasDelivered = false;
         try {
-            arrived = send(to, reader(to.id()));
+            wasDelivered = send(to, resumeOrOpenReader(to.id()));
         } catch (RuntimeException e) {
             LOG.warn("event=snapshot-unreadable node={} peer={} why=\"{}\"", settings.self(), to.id(), e.toString());
         } finally {
             onTransferEnded(to.id());
-            onOutcome.accept(to.id(), arrived);
+            onOutcome.accept(to.id(), wasDelivered);
         }
     }
 
     private synchronized void onTransferEnded(NodeId to) {
-        sending.remove(to);
+        sendersByPeer.remove(to);
         startNext();
     }
 
-    private SnapshotReader reader(NodeId to) {
+    private SnapshotReader resumeOrOpenReader(NodeId to) {
         synchronized (this) {
-            Optional<Resumable> before = Optional.ofNullable(resumable.remove(to));
-            if (before.isPresent()) {
-                return before.get().reader;
+            Optional<ResumableSnapshot> retainedSnapshot = Optional.ofNullable(resumableSnapshots.remove(to));
+            if (retainedSnapshot.isPresent()) {
+                return retainedSnapshot.get().reader;
             }
         }
         return snapshots.open();
@@ -155,12 +156,12 @@ final class OutboundSnapshots implements AutoCloseable {
 
     private boolean send(PeerChannel.Peer to, SnapshotReader reader) {
         boolean mayResume = false;
-        var transfer = new SnapshotTransfer(reader, limits, bytes);
+        var transfer = new SnapshotTransfer(reader, limits, sentBytes);
         try (var channel = new PeerChannel(
                 settings, to, io, new ClusterMismatchDetector(new MemberAddresses(settings)), peer -> {})) {
             registerTransfer(to.id(), transfer);
-            long first = transfer.run(channel.channel());
-            logSent(to.id(), transfer, first);
+            long firstChunk = transfer.run(channel.channel());
+            logSent(to.id(), transfer, firstChunk);
             return true;
         } catch (TransferAbortedException e) {
             mayResume = e.mayResume();
@@ -174,32 +175,32 @@ final class OutboundSnapshots implements AutoCloseable {
     }
 
     private synchronized void registerTransfer(NodeId to, SnapshotTransfer transfer) {
-        Optional.ofNullable(sending.get(to)).ifPresent(each -> each.transfer = Optional.of(transfer));
-        if (closed) {
+        Optional.ofNullable(sendersByPeer.get(to)).ifPresent(each -> each.transfer = Optional.of(transfer));
+        if (isClosed) {
             transfer.cancel();
         }
     }
 
     private synchronized void keepOrClose(NodeId to, SnapshotReader reader, boolean mayResume) {
-        if (mayResume && !closed) {
-            resumable.put(
+        if (mayResume && !isClosed) {
+            resumableSnapshots.put(
                     to,
-                    new Resumable(
+                    new ResumableSnapshot(
                             reader, System.nanoTime() + limits.resumeWindow().toNanos()));
         } else {
             reader.close();
         }
     }
 
-    private void logSent(NodeId to, SnapshotTransfer transfer, long first) {
+    private void logSent(NodeId to, SnapshotTransfer transfer, long firstChunk) {
         LOG.info(
                 "event=snapshot-sent node={} peer={} index={} bytes={} seconds={} from-chunk={}",
                 settings.self(),
                 to,
-                transfer.index(),
+                transfer.snapshotIndex(),
                 transfer.bytes(),
                 Duration.between(transfer.startedAt(), Instant.now()).toMillis() / 1e3,
-                first);
+                firstChunk);
     }
 
     private void logAborted(NodeId to, SnapshotTransfer transfer, TransferAbortedException cause) {
@@ -209,7 +210,7 @@ final class OutboundSnapshots implements AutoCloseable {
                         "event=snapshot-broke-off node={} peer={} index={} bytes={} why=\"{}\"",
                         settings.self(),
                         to,
-                        transfer.index(),
+                        transfer.snapshotIndex(),
                         transfer.bytes(),
                         cause.getMessage()));
     }

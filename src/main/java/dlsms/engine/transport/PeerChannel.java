@@ -41,16 +41,16 @@ final class PeerChannel implements AutoCloseable {
     private final TransportSettings.Timeouts timeouts;
     private final IoLoop io;
     private final Optional<SecurePorts.Peer> tls;
-    private final ManagedChannel managed;
+    private final ManagedChannel managedChannel;
     private final Channel channel;
     private final Backoff backoff;
-    private final AtomicLong stateChanges = new AtomicLong();
+    private final AtomicLong stateChangeCount = new AtomicLong();
     private final Consumer<NodeId> onBroken;
-    private final AtomicBoolean started = new AtomicBoolean();
-    private volatile boolean ready;
-    private volatile boolean closedLocally;
+    private final AtomicBoolean isStarted = new AtomicBoolean();
+    private volatile boolean isReady;
+    private volatile boolean wasClosedLocally;
     private volatile long stateSinceNanos;
-    private volatile boolean wrongNodeAnswered;
+    private volatile boolean hasReachedWrongNode;
     private volatile long readinessChangedNanos = System.nanoTime();
 
     /** A peer's name and address. */
@@ -61,7 +61,7 @@ final class PeerChannel implements AutoCloseable {
             TransportSettings settings,
             Peer peer,
             IoLoop io,
-            ClusterMismatchDetector mismatches,
+            ClusterMismatchDetector mismatchDetector,
             Consumer<NodeId> onBroken) {
         this.self = settings.self();
         this.peer = peer.id;
@@ -70,18 +70,19 @@ final class PeerChannel implements AutoCloseable {
         this.io = io;
         this.backoff = new Backoff(timeouts, new SplittableRandom());
         this.tls = io.tlsFor(peer.id.value(), peer.address);
-        this.managed = build(settings, io, peer.address);
+        this.managedChannel = build(settings, io, peer.address);
         this.channel = ClientInterceptors.intercept(
-                managed, PeerIdentity.clientInterceptor(peer.id, settings, mismatches, () -> wrongNodeAnswered = true));
+                managedChannel,
+                PeerIdentity.clientInterceptor(peer.id, settings, mismatchDetector, () -> hasReachedWrongNode = true));
     }
 
     /** Starts to connect. Later calls have no effect. */
     void start() {
-        if (started.compareAndSet(false, true)) {
+        if (isStarted.compareAndSet(false, true)) {
             // Another thread may already have connected through connectNow, so watch for changes from the initial state
             // rather than the current one.
-            managed.notifyWhenStateChanged(ConnectivityState.IDLE, this::onStateChanged);
-            managed.getState(true);
+            managedChannel.notifyWhenStateChanged(ConnectivityState.IDLE, this::onStateChanged);
+            managedChannel.getState(true);
         }
     }
 
@@ -91,7 +92,7 @@ final class PeerChannel implements AutoCloseable {
 
     /** Returns whether the connection is established. Nothing should be sent otherwise. */
     boolean isReady() {
-        return ready;
+        return isReady;
     }
 
     /**
@@ -99,7 +100,7 @@ final class PeerChannel implements AutoCloseable {
      * connection or a different node answers.
      */
     boolean isUnreachable(Duration duration) {
-        return (!ready || wrongNodeAnswered) && System.nanoTime() - readinessChangedNanos > duration.toNanos();
+        return (!isReady || hasReachedWrongNode) && System.nanoTime() - readinessChangedNanos > duration.toNanos();
     }
 
     /** Records an answer from the peer, which resets the back-off. */
@@ -112,14 +113,14 @@ final class PeerChannel implements AutoCloseable {
      * peer may have just restarted.
      */
     void connectNow() {
-        if (started.get() && !ready) {
+        if (isStarted.get() && !isReady) {
             backoff.reset();
-            if (managed.getState(false) == ConnectivityState.CONNECTING && isStuck()) {
+            if (managedChannel.getState(false) == ConnectivityState.CONNECTING && isStuck()) {
                 // The peer's machine was down, so the first packet was lost, and TCP would wait a second to retransmit
                 // it.
-                managed.enterIdle();
+                managedChannel.enterIdle();
             }
-            managed.getState(true);
+            managedChannel.getState(true);
         }
     }
 
@@ -129,14 +130,14 @@ final class PeerChannel implements AutoCloseable {
 
     /** Closes the connection and opens a new one. */
     void reconnect() {
-        closedLocally = true;
-        managed.enterIdle();
+        wasClosedLocally = true;
+        managedChannel.enterIdle();
     }
 
     @Override
     public void close() {
-        closedLocally = true;
-        managed.shutdownNow();
+        wasClosedLocally = true;
+        managedChannel.shutdownNow();
     }
 
     private ManagedChannel build(TransportSettings settings, IoLoop io, InetSocketAddress address) {
@@ -159,46 +160,46 @@ final class PeerChannel implements AutoCloseable {
     }
 
     private void onStateChanged() {
-        ConnectivityState state = managed.getState(false);
-        long change = stateChanges.incrementAndGet();
-        boolean wasReady = ready;
-        ready = state == ConnectivityState.READY;
-        if (ready != wasReady) {
+        ConnectivityState state = managedChannel.getState(false);
+        long changeNumber = stateChangeCount.incrementAndGet();
+        boolean wasReady = isReady;
+        isReady = state == ConnectivityState.READY;
+        if (isReady != wasReady) {
             onReadinessChanged();
         }
         stateSinceNanos = System.nanoTime();
         switch (state) {
-            case IDLE -> scheduleUnlessChanged(backoff.next(), change, () -> managed.getState(true));
+            case IDLE -> scheduleUnlessChanged(backoff.nextDelay(), changeNumber, () -> managedChannel.getState(true));
             // Left alone, gRPC would stay in this state and retry with a growing back-off.
-            case TRANSIENT_FAILURE -> scheduleUnlessChanged(Duration.ZERO, change, managed::enterIdle);
-            case CONNECTING -> scheduleUnlessChanged(timeouts.connect(), change, managed::enterIdle);
+            case TRANSIENT_FAILURE -> scheduleUnlessChanged(Duration.ZERO, changeNumber, managedChannel::enterIdle);
+            case CONNECTING -> scheduleUnlessChanged(timeouts.connect(), changeNumber, managedChannel::enterIdle);
             case READY -> tls.ifPresent(SecurePorts.Peer::recordSuccess);
             case SHUTDOWN -> {
                 return;
             }
         }
-        managed.notifyWhenStateChanged(state, this::onStateChanged);
+        managedChannel.notifyWhenStateChanged(state, this::onStateChanged);
     }
 
     private void onReadinessChanged() {
         readinessChangedNanos = System.nanoTime();
-        if (!ready && !closedLocally) {
+        if (!isReady && !wasClosedLocally) {
             onBroken.accept(peer);
         }
-        closedLocally = false;
-        if (managed.isShutdown()) {
+        wasClosedLocally = false;
+        if (managedChannel.isShutdown()) {
             return;
         }
-        LOG.info(ready ? "event=peer-connected node={} peer={}" : "event=peer-lost node={} peer={}", self, peer);
+        LOG.info(isReady ? "event=peer-connected node={} peer={}" : "event=peer-lost node={} peer={}", self, peer);
     }
 
     /** Runs the action after the delay, unless the connection's state has changed by then. */
-    private void scheduleUnlessChanged(Duration delay, long change, Runnable action) {
-        Runnable unlessChanged = () -> {
-            if (stateChanges.get() == change) {
+    private void scheduleUnlessChanged(Duration delay, long changeNumber, Runnable action) {
+        Runnable guardedAction = () -> {
+            if (stateChangeCount.get() == changeNumber) {
                 action.run();
             }
         };
-        io.loop().schedule(unlessChanged, delay.toNanos(), TimeUnit.NANOSECONDS);
+        io.loop().schedule(guardedAction, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -79,11 +79,11 @@ final class PeerIdentity implements ServerInterceptor {
     /**
      * Returns an interceptor that adds this node's identity to all calls to {@code target}.
      *
-     * @param mismatches receives the cluster id of a node that refuses a call
+     * @param mismatchDetector receives the cluster id of a node that refuses a call
      * @param onWrongNode called if a node other than {@code target} answers
      */
     static ClientInterceptor clientInterceptor(
-            NodeId target, TransportSettings settings, ClusterMismatchDetector mismatches, Runnable onWrongNode) {
+            NodeId target, TransportSettings settings, ClusterMismatchDetector mismatchDetector, Runnable onWrongNode) {
         Optional<String> address = MemberAddresses.format(settings.members().get(settings.self()));
         return new ClientInterceptor() {
             @Override
@@ -98,7 +98,8 @@ final class PeerIdentity implements ServerInterceptor {
                         address.ifPresent(text -> headers.put(ADDRESS, text));
                         writeMetadata(settings.peerMetadata(), headers);
                         super.start(
-                                watchResponses(listener, target, mismatches, onWrongNode, settings.peerMetadata()),
+                                watchResponses(
+                                        listener, target, mismatchDetector, onWrongNode, settings.peerMetadata()),
                                 headers);
                     }
                 };
@@ -107,9 +108,9 @@ final class PeerIdentity implements ServerInterceptor {
     }
 
     private static void writeMetadata(PeerMetadata peerMetadata, Metadata headers) {
-        String own = peerMetadata.own().get();
-        if (!own.isEmpty()) {
-            headers.put(PEER_METADATA, own);
+        String ownMetadata = peerMetadata.own().get();
+        if (!ownMetadata.isEmpty()) {
+            headers.put(PEER_METADATA, ownMetadata);
         }
     }
 
@@ -121,7 +122,7 @@ final class PeerIdentity implements ServerInterceptor {
     private static <B> ClientCall.Listener<B> watchResponses(
             ClientCall.Listener<B> listener,
             NodeId target,
-            ClusterMismatchDetector mismatches,
+            ClusterMismatchDetector mismatchDetector,
             Runnable onWrongNode,
             PeerMetadata peerMetadata) {
         return new SimpleForwardingClientCallListener<>(listener) {
@@ -133,8 +134,9 @@ final class PeerIdentity implements ServerInterceptor {
 
             @Override
             public void onClose(Status status, Metadata trailers) {
-                Optional.ofNullable(trailers.get(OTHER_CLUSTER_ID)).ifPresent(id -> mismatches.onRefused(target, id));
-                Optional.ofNullable(trailers.get(SUPERSEDED_CLUSTER_ID)).ifPresent(mismatches::superseded);
+                Optional.ofNullable(trailers.get(OTHER_CLUSTER_ID))
+                        .ifPresent(id -> mismatchDetector.onRefused(target, id));
+                Optional.ofNullable(trailers.get(SUPERSEDED_CLUSTER_ID)).ifPresent(mismatchDetector::markSuperseded);
                 if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
                     onWrongNode.run();
                 }
@@ -188,12 +190,12 @@ final class PeerIdentity implements ServerInterceptor {
             return Optional.of(Status.FAILED_PRECONDITION.withDescription(
                     caller.get() + " means another node; this is " + settings.self() + ": check the peer addresses"));
         }
-        Optional<String> ours = settings.clusterId().get();
-        Optional<String> theirs = Optional.ofNullable(headers.get(CLUSTER_ID));
-        if (ours.isPresent() && theirs.isPresent() && !ours.equals(theirs)) {
-            trailers.put(OTHER_CLUSTER_ID, ours.get());
-            if (settings.formerClusterIds().get().contains(theirs.get())) {
-                trailers.put(SUPERSEDED_CLUSTER_ID, theirs.get());
+        Optional<String> ownClusterId = settings.clusterId().get();
+        Optional<String> callerClusterId = Optional.ofNullable(headers.get(CLUSTER_ID));
+        if (ownClusterId.isPresent() && callerClusterId.isPresent() && !ownClusterId.equals(callerClusterId)) {
+            trailers.put(OTHER_CLUSTER_ID, ownClusterId.get());
+            if (settings.formerClusterIds().get().contains(callerClusterId.get())) {
+                trailers.put(SUPERSEDED_CLUSTER_ID, callerClusterId.get());
             }
             return Optional.of(Status.FAILED_PRECONDITION.withDescription(
                     caller.get() + " belongs to another cluster than " + settings.self()));
@@ -205,9 +207,9 @@ final class PeerIdentity implements ServerInterceptor {
         if (memberAddresses.contains(caller) || method.equals(HELLO_METHOD)) {
             return Optional.empty();
         }
-        Optional<String> ours = settings.clusterId().get();
-        boolean sameCluster = ours.isEmpty() || ours.get().equals(headers.get(CLUSTER_ID));
-        if (sameCluster && !MEMBER_ONLY_METHODS.contains(method)) {
+        Optional<String> ownClusterId = settings.clusterId().get();
+        boolean isSameCluster = ownClusterId.isEmpty() || ownClusterId.get().equals(headers.get(CLUSTER_ID));
+        if (isSameCluster && !MEMBER_ONLY_METHODS.contains(method)) {
             return Optional.empty();
         }
         return Optional.of(Status.PERMISSION_DENIED.withDescription(

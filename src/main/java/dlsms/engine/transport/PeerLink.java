@@ -48,9 +48,9 @@ final class PeerLink {
     private final RaftServiceGrpc.RaftServiceStub stub;
     private final Backoff backoff;
     private final OncePerMinute logThrottle = new OncePerMinute();
-    private volatile Optional<AppendStream> appends = Optional.empty();
+    private volatile Optional<AppendStream> appendStream = Optional.empty();
     private volatile long reopenAtNanos = System.nanoTime();
-    private volatile boolean closed;
+    private volatile boolean isClosed;
 
     PeerLink(TransportSettings settings, NodeId peer, PeerChannel channel, BiConsumer<NodeId, Message> receiver) {
         this.settings = settings;
@@ -61,29 +61,29 @@ final class PeerLink {
         this.backoff = new Backoff(settings.limits().timeouts(), new SplittableRandom());
     }
 
-    void append(AppendEntriesRequest request) {
+    void sendAppend(AppendEntriesRequest request) {
         if (!channel.isReady()) {
             return;
         }
-        if (appends.isEmpty() && System.nanoTime() - reopenAtNanos >= 0) {
+        if (appendStream.isEmpty() && System.nanoTime() - reopenAtNanos >= 0) {
             var stream = new AppendStream();
-            appends = Optional.of(stream);
+            appendStream = Optional.of(stream);
             stub.appendEntries(stream);
         }
-        appends.ifPresent(stream -> stream.send(request));
+        appendStream.ifPresent(stream -> stream.send(request));
     }
 
     void requestVote(VoteRequest request) {
         if (channel.isReady()) {
-            long millis = settings.limits().timeouts().vote().toMillis();
-            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).requestVote(request, new VoteObserver());
+            long timeoutMillis = settings.limits().timeouts().vote().toMillis();
+            stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS).requestVote(request, new VoteObserver());
         }
     }
 
-    void timeoutNow(TimeoutNowRequest request) {
+    void sendTimeoutNow(TimeoutNowRequest request) {
         if (channel.isReady()) {
-            long millis = settings.limits().timeouts().vote().toMillis();
-            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).timeoutNow(request, new IgnoringObserver<>());
+            long timeoutMillis = settings.limits().timeouts().vote().toMillis();
+            stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS).timeoutNow(request, new IgnoringObserver<>());
         }
     }
 
@@ -91,8 +91,8 @@ final class PeerLink {
     CompletableFuture<Optional<Peers.ClockReport>> readClock() {
         var answer = new CompletableFuture<Optional<Peers.ClockReport>>();
         if (channel.isReady()) {
-            long millis = settings.limits().timeouts().vote().toMillis();
-            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
+            long timeoutMillis = settings.limits().timeouts().vote().toMillis();
+            stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
                     .readClock(ReadClockRequest.getDefaultInstance(), new ClockObserver(answer));
         } else {
             answer.completeExceptionally(new IllegalStateException("there is no connection to " + peer));
@@ -103,25 +103,26 @@ final class PeerLink {
     /** Asks the peer to count a sign-in attempt. Fails if the peer doesn't answer, or its release lacks this method. */
     CompletableFuture<CountAttemptResponse> countAttempt(CountAttemptRequest request) {
         var answer = new CompletableFuture<CountAttemptResponse>();
-        long millis = settings.limits().timeouts().vote().toMillis();
-        stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).countAttempt(request, new UnaryObserver<>(answer));
+        long timeoutMillis = settings.limits().timeouts().vote().toMillis();
+        stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS).countAttempt(request, new UnaryObserver<>(answer));
         return answer;
     }
 
     CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
         var answer = new CompletableFuture<DiagnoseResponse>();
         stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new UnaryObserver<>(answer));
-        return ifImplemented(
+        return emptyIfUnimplemented(
                 answer.thenApply(response -> response.getDiagnosis().toByteArray()));
     }
 
     CompletableFuture<Optional<byte[]>> readHealth(Duration timeout) {
         var answer = new CompletableFuture<ReadHealthResponse>();
         stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new UnaryObserver<>(answer));
-        return ifImplemented(answer.thenApply(response -> response.getRecord().toByteArray()));
+        return emptyIfUnimplemented(
+                answer.thenApply(response -> response.getRecord().toByteArray()));
     }
 
-    private static CompletableFuture<Optional<byte[]>> ifImplemented(CompletableFuture<byte[]> answer) {
+    private static CompletableFuture<Optional<byte[]>> emptyIfUnimplemented(CompletableFuture<byte[]> answer) {
         return answer.thenApply(Optional::of)
                 .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
                         ? CompletableFuture.completedFuture(Optional.empty())
@@ -134,25 +135,26 @@ final class PeerLink {
      */
     void checkStream() {
         long silenceNanos = settings.limits().timeouts().idle().toNanos();
-        appends.filter(stream -> stream.isSilent(silenceNanos)).ifPresent(stream -> {
+        appendStream.filter(stream -> stream.isUnresponsive(silenceNanos)).ifPresent(stream -> {
             warn("peer-silent", new IllegalStateException("it answers nothing, connecting anew"));
             stream.cancel("the peer answers nothing");
             channel.reconnect();
         });
-        appends.filter(stream ->
+        appendStream
+                .filter(stream ->
                         !stream.clusterIdAtOpen.equals(settings.clusterId().get()))
                 .ifPresent(AppendStream::complete);
     }
 
     /** Marks the link as closed, which suppresses warnings about later failures. */
     void close() {
-        closed = true;
+        isClosed = true;
     }
 
     private void onStreamBroken(AppendStream stream, Throwable cause) {
-        if (appends.filter(current -> current == stream).isPresent()) {
-            reopenAtNanos = System.nanoTime() + backoff.next().toNanos();
-            appends = Optional.empty();
+        if (appendStream.filter(current -> current == stream).isPresent()) {
+            reopenAtNanos = System.nanoTime() + backoff.nextDelay().toNanos();
+            appendStream = Optional.empty();
             logStreamEnd(cause);
         }
     }
@@ -168,7 +170,7 @@ final class PeerLink {
     }
 
     private void warn(String event, Throwable cause) {
-        if (closed) {
+        if (isClosed) {
             return;
         }
         logThrottle.run(
@@ -192,9 +194,9 @@ final class PeerLink {
         private volatile long unansweredSinceNanos;
 
         @Override
-        public void beforeStart(ClientCallStreamObserver<AppendEntriesRequest> started) {
-            call = started;
-            sender = new StreamSender<>(started, settings.limits());
+        public void beforeStart(ClientCallStreamObserver<AppendEntriesRequest> requestStream) {
+            call = requestStream;
+            sender = new StreamSender<>(requestStream, settings.limits());
         }
 
         void send(AppendEntriesRequest request) {
@@ -204,7 +206,7 @@ final class PeerLink {
             sender.offer(request);
         }
 
-        boolean isSilent(long nanos) {
+        boolean isUnresponsive(long nanos) {
             long since = unansweredSinceNanos;
             return since != 0 && System.nanoTime() - since > nanos;
         }
@@ -212,7 +214,7 @@ final class PeerLink {
         /** Ends the stream normally, so that the peer doesn't presume this node dead. */
         void complete() {
             sender.complete();
-            appends = Optional.empty();
+            appendStream = Optional.empty();
         }
 
         void cancel(String cause) {
@@ -224,7 +226,7 @@ final class PeerLink {
         public void onNext(AppendEntriesResponse response) {
             unansweredSinceNanos = 0;
             try {
-                deliver(WireMessages.appendResponse(response));
+                deliver(WireMessages.decodeAppendResponse(response));
             } catch (IllegalArgumentException e) {
                 cancel("an answer that can't be: " + e.getMessage());
             }
@@ -248,7 +250,7 @@ final class PeerLink {
         @Override
         public void onNext(VoteResponse response) {
             try {
-                deliver(WireMessages.voteResponse(response));
+                deliver(WireMessages.convertVoteResponse(response));
             } catch (IllegalArgumentException e) {
                 warn("vote-unreadable", e);
             }
@@ -286,7 +288,7 @@ final class PeerLink {
         @Override
         public void onNext(ReadClockResponse response) {
             try {
-                answer.complete(Optional.of(WireMessages.clock(response)));
+                answer.complete(Optional.of(WireMessages.convertClockReport(response)));
             } catch (IllegalArgumentException e) {
                 answer.completeExceptionally(e);
             }

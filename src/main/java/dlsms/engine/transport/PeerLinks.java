@@ -40,31 +40,32 @@ public final class PeerLinks implements Peers, AutoCloseable {
 
     private final TransportSettings settings;
     private final IoLoop io;
-    private final ClusterMismatchDetector mismatches;
+    private final ClusterMismatchDetector mismatchDetector;
     private final MemberAddresses memberAddresses;
     private final ConcurrentSkipListMap<NodeId, Link> links = new ConcurrentSkipListMap<>();
-    private final InboundCalls inbound = new InboundCalls();
+    private final InboundCalls inboundCalls = new InboundCalls();
     private final Optional<OutboundSnapshots> outboundSnapshots;
     private final Optional<InboundSnapshots> inboundSnapshots;
-    private final PeerLossDetector losses = new PeerLossDetector(
+    private final PeerLossDetector lossDetector = new PeerLossDetector(
             this::isConnected, peer -> events().onPeerLost().accept(peer));
     private final StateReports reports = new StateReports(
             () -> events().ownReport().get(), report -> events().onPeerReport().accept(report));
-    private final SignInAttemptCounter attempts = new SignInAttemptCounter(System::nanoTime);
+    private final SignInAttemptCounter attemptCounter = new SignInAttemptCounter(System::nanoTime);
     private volatile PeerEvents events = PeerEvents.NONE;
-    private volatile boolean started;
-    private volatile boolean closing;
+    private volatile boolean isStarted;
+    private volatile boolean isClosing;
     private Optional<ScheduledFuture<?>> checkTask = Optional.empty();
     private final OncePerMinute logThrottle = new OncePerMinute();
-    private final AtomicInteger queuedSends = new AtomicInteger(); // number of message lists queued for the I/O thread
+    private final AtomicInteger queuedSendCount =
+            new AtomicInteger(); // number of message lists queued for the I/O thread
 
     private record Link(InetSocketAddress address, PeerChannel channel, PeerLink peer, ForwardLink forward) {
 
         Future<?> close() {
             peer.close();
-            Future<?> answered = forward.close();
+            Future<?> closeFuture = forward.close();
             channel.close();
-            return answered;
+            return closeFuture;
         }
     }
 
@@ -84,7 +85,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         this.settings = settings;
         this.io = io;
         this.memberAddresses = new MemberAddresses(settings);
-        this.mismatches = new ClusterMismatchDetector(memberAddresses, settings.formerClusterIds());
+        this.mismatchDetector = new ClusterMismatchDetector(memberAddresses, settings.formerClusterIds());
         settings.members().forEach((id, address) -> {
             if (!id.equals(settings.self())) {
                 links.put(id, createLink(id, address));
@@ -95,7 +96,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     /** Starts to connect and to report events. */
     public void start(PeerEvents events) {
         this.events = events;
-        started = true;
+        isStarted = true;
         links.values().forEach(link -> link.channel.start());
         checkTask = Optional.of(io.loop()
                 .scheduleWithFixedDelay(
@@ -107,24 +108,24 @@ public final class PeerLinks implements Peers, AutoCloseable {
      */
     @Override
     public void send(List<Envelope> messages) {
-        if (queuedSends.incrementAndGet() > settings.limits().sendQueueMessagesMax()) {
-            queuedSends.decrementAndGet();
+        if (queuedSendCount.incrementAndGet() > settings.limits().sendQueueMessagesMax()) {
+            queuedSendCount.decrementAndGet();
             logThrottle.run(
                     "io-behind",
                     () -> LOG.warn("event=messages-dropped node={} why=\"the I/O thread is behind\"", settings.self()));
             return;
         }
         io.execute(() -> {
-            queuedSends.decrementAndGet();
+            queuedSendCount.decrementAndGet();
             sendNow(messages);
         });
     }
 
     private void sendNow(List<Envelope> messages) {
-        var appends = new AppendRequestCache(settings.self().value());
+        var requestCache = new AppendRequestCache(settings.self().value());
         for (Envelope envelope : messages) {
             NodeId to = envelope.to();
-            Optional.ofNullable(links.get(to)).ifPresent(link -> send(to, link, envelope.message(), appends));
+            Optional.ofNullable(links.get(to)).ifPresent(link -> send(to, link, envelope.message(), requestCache));
         }
     }
 
@@ -148,11 +149,11 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * attempt locally. The future never fails.
      */
     public CompletableFuture<Duration> countAttempt(Optional<NodeId> leader, SignInAttemptCounter.Attempt attempt) {
-        CountAttemptRequest request = attempt.request();
+        CountAttemptRequest request = attempt.toRequest();
         return leader.map(links::get)
                 .map(link -> link.peer.countAttempt(request))
-                .orElseGet(() -> CompletableFuture.completedFuture(attempts.count(request)))
-                .exceptionally(error -> attempts.count(request))
+                .orElseGet(() -> CompletableFuture.completedFuture(attemptCounter.count(request)))
+                .exceptionally(error -> attemptCounter.count(request))
                 .thenApply(answer -> Duration.ofMillis(answer.getWaitMillis()));
     }
 
@@ -173,8 +174,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
     }
 
-    SignInAttemptCounter attempts() {
-        return attempts;
+    SignInAttemptCounter attemptCounter() {
+        return attemptCounter;
     }
 
     @Override
@@ -189,17 +190,17 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * node then has the wrong data and must stop.
      */
     public CompletableFuture<String> foreignMajority() {
-        return mismatches.foreignMajority();
+        return mismatchDetector.whenInWrongCluster();
     }
 
     /** Returns the peers' current state reports, by node name. Nodes that don't report are omitted. Thread-safe. */
     public SortedMap<String, StateReport> reports() {
-        return reports.fresh();
+        return reports.recentReports();
     }
 
     /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
     public CompletableFuture<String> superseded() {
-        return mismatches.superseded();
+        return mismatchDetector.whenSuperseded();
     }
 
     /**
@@ -217,7 +218,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     /** Closes all connections and answers all forwarded proposals that are still open. */
     @Override
     public void close() {
-        closing = true;
+        isClosing = true;
         checkTask.ifPresent(check -> check.cancel(false));
         outboundSnapshots.ifPresent(OutboundSnapshots::close);
         inboundSnapshots.ifPresent(InboundSnapshots::close);
@@ -234,15 +235,15 @@ public final class PeerLinks implements Peers, AutoCloseable {
 
     /** Delivers a peer's message to this node. Thread-safe. */
     void receive(NodeId from, Message message) {
-        losses.onMessage(from);
+        lossDetector.onMessage(from);
         events.onMessage().accept(from, message);
     }
 
     /** Reports that a connection to or from a peer broke unexpectedly. Thread-safe. */
     void onConnectionBroken(NodeId peer) {
-        if (!closing) {
+        if (!isClosing) {
             settings.peerMetadata().onReceived().accept(peer, "");
-            losses.onConnectionBroken(peer);
+            lossDetector.onConnectionBroken(peer);
         }
     }
 
@@ -262,13 +263,13 @@ public final class PeerLinks implements Peers, AutoCloseable {
         return inboundSnapshots;
     }
 
-    InboundCalls inbound() {
-        return inbound;
+    InboundCalls inboundCalls() {
+        return inboundCalls;
     }
 
     private Link createLink(NodeId id, InetSocketAddress address) {
-        var channel =
-                new PeerChannel(settings, new PeerChannel.Peer(id, address), io, mismatches, this::onConnectionBroken);
+        var channel = new PeerChannel(
+                settings, new PeerChannel.Peer(id, address), io, mismatchDetector, this::onConnectionBroken);
         return new Link(
                 address,
                 channel,
@@ -276,33 +277,33 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 new ForwardLink(settings.limits(), id, channel, io.loop(), this::receive));
     }
 
-    private void send(NodeId to, Link link, Message message, AppendRequestCache appends) {
+    private void send(NodeId to, Link link, Message message, AppendRequestCache requestCache) {
         switch (message) {
-            case Message.Append append -> link.peer.append(appends.of(append));
+            case Message.Append append -> link.peer.sendAppend(requestCache.toRequest(append));
             case Message.RequestVote vote ->
                 link.peer.requestVote(
-                        WireMessages.voteRequest(vote, settings.self().value()));
+                        WireMessages.convertVoteRequest(vote, settings.self().value()));
             case Message.TimeoutNow(long term) ->
-                link.peer.timeoutNow(
+                link.peer.sendTimeoutNow(
                         TimeoutNowRequest.newBuilder().setTerm(term).build());
-            case Message.ReadRequest read -> link.forward.read(WireMessages.readRequest(read));
-            case Message.Appended appended -> inbound.answer(to, WireMessages.appended(appended));
-            case Message.AppendRejected rejected -> inbound.answer(to, WireMessages.rejected(rejected));
-            case Message.Vote vote -> inbound.answer(to, vote);
-            case Message.ReadGranted granted -> inbound.answer(to, granted);
+            case Message.ReadRequest read -> link.forward.sendReadRequest(WireMessages.convertReadRequest(read));
+            case Message.Appended appended -> inboundCalls.answer(to, WireMessages.encodeAppended(appended));
+            case Message.AppendRejected rejected -> inboundCalls.answer(to, WireMessages.encodeRejection(rejected));
+            case Message.Vote vote -> inboundCalls.answer(to, vote);
+            case Message.ReadGranted granted -> inboundCalls.answer(to, granted);
         }
     }
 
     private void checkLinks() {
         links.forEach((id, link) -> {
             link.peer.checkStream();
-            link.forward.expire();
+            link.forward.failExpired();
             reports.pollIfDue(id, link.channel);
             if (link.channel.isUnreachable(ADDRESS_TIMEOUT) && memberAddresses.contains(id)) {
                 memberAddresses.nextAddress(id, link.address).ifPresent(address -> connect(id, address));
             }
         });
-        outboundSnapshots.ifPresent(OutboundSnapshots::expire);
+        outboundSnapshots.ifPresent(OutboundSnapshots::closeExpired);
     }
 
     @Override
@@ -317,13 +318,13 @@ public final class PeerLinks implements Peers, AutoCloseable {
 
     /** Returns statistics of sent and received snapshots. Thread-safe. */
     public SnapshotTraffic snapshotTraffic() {
-        List<SnapshotTraffic.Transfer> running = new ArrayList<>();
-        outboundSnapshots.ifPresent(each -> running.addAll(each.running()));
-        inboundSnapshots.ifPresent(each -> running.addAll(each.running()));
+        List<SnapshotTraffic.Transfer> transfers = new ArrayList<>();
+        outboundSnapshots.ifPresent(each -> transfers.addAll(each.activeTransfers()));
+        inboundSnapshots.ifPresent(each -> transfers.addAll(each.activeTransfers()));
         return new SnapshotTraffic(
-                outboundSnapshots.map(OutboundSnapshots::bytes).orElse(0L),
-                inboundSnapshots.map(InboundSnapshots::bytes).orElse(0L),
-                List.copyOf(running));
+                outboundSnapshots.map(OutboundSnapshots::sentBytes).orElse(0L),
+                inboundSnapshots.map(InboundSnapshots::receivedBytes).orElse(0L),
+                List.copyOf(transfers));
     }
 
     private void onSnapshotSent(NodeId to, boolean arrived) {
@@ -346,16 +347,16 @@ public final class PeerLinks implements Peers, AutoCloseable {
      * are kept.
      */
     private synchronized void connect(NodeId id, InetSocketAddress address) {
-        Link before = links.get(id);
-        if (before != null && before.address.equals(address)) {
+        Link oldLink = links.get(id);
+        if (oldLink != null && oldLink.address.equals(address)) {
             return;
         }
         Link link = createLink(id, address);
         links.put(id, link);
-        if (before != null) {
-            before.close();
+        if (oldLink != null) {
+            oldLink.close();
         }
-        if (started) {
+        if (isStarted) {
             link.channel.start();
         }
     }

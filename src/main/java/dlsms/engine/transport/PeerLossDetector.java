@@ -14,25 +14,25 @@ import java.util.function.Predicate;
  */
 final class PeerLossDetector {
 
-    private final Set<NodeId> lost = ConcurrentHashMap.newKeySet();
-    private final Predicate<NodeId> connected;
+    private final Set<NodeId> lostPeers = ConcurrentHashMap.newKeySet();
+    private final Predicate<NodeId> isConnected;
     private final Consumer<NodeId> onLost;
 
-    /** @param connected whether a connection to a peer exists */
-    PeerLossDetector(Predicate<NodeId> connected, Consumer<NodeId> onLost) {
-        this.connected = connected;
+    /** @param isConnected whether a connection to a peer exists */
+    PeerLossDetector(Predicate<NodeId> isConnected, Consumer<NodeId> onLost) {
+        this.isConnected = isConnected;
         this.onLost = onLost;
     }
 
     void onConnectionBroken(NodeId peer) {
-        if (lost.add(peer)) {
+        if (lostPeers.add(peer)) {
             onLost.accept(peer);
         }
     }
 
     void onMessage(NodeId peer) {
-        if (!lost.isEmpty() && connected.test(peer)) {
-            lost.remove(peer);
+        if (!lostPeers.isEmpty() && isConnected.test(peer)) {
+            lostPeers.remove(peer);
         }
     }
 }

@@ -22,9 +22,9 @@ public final class PeerServer implements AutoCloseable {
     private static final int CALLS_PER_CONNECTION_MAX = 64;
     private static final int CLOSE_TIMEOUT_SECONDS = 2;
 
-    private static final Context.Key<AtomicBoolean> CLOSING = Context.key("dlsms-closing");
+    private static final Context.Key<AtomicBoolean> CLOSING_FLAG_KEY = Context.key("dlsms-closing");
 
-    private final AtomicBoolean closing = new AtomicBoolean();
+    private final AtomicBoolean isClosing = new AtomicBoolean();
     private final Server server;
 
     /** Creates the server; {@link #start} opens the port. */
@@ -50,7 +50,7 @@ public final class PeerServer implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(5, TimeUnit.SECONDS)
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
-                .intercept(this::withClosing)
+                .intercept(this::attachClosingFlag)
                 .addTransportFilter(new ServerTransportFilter() {
                     @Override
                     public Attributes transportReady(Attributes attributes) {
@@ -63,13 +63,13 @@ public final class PeerServer implements AutoCloseable {
     }
 
     /** Returns the flag that shows whether this node is closing the port. Valid only inside a call. */
-    static AtomicBoolean closing() {
-        return CLOSING.get();
+    static AtomicBoolean closingFlag() {
+        return CLOSING_FLAG_KEY.get();
     }
 
-    private <A, B> ServerCall.Listener<A> withClosing(
+    private <A, B> ServerCall.Listener<A> attachClosingFlag(
             ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-        return Contexts.interceptCall(Context.current().withValue(CLOSING, closing), call, headers, next);
+        return Contexts.interceptCall(Context.current().withValue(CLOSING_FLAG_KEY, isClosing), call, headers, next);
     }
 
     /** @throws IOException if the port is in use or can't be opened */
@@ -84,7 +84,7 @@ public final class PeerServer implements AutoCloseable {
 
     @Override
     public void close() {
-        closing.set(true);
+        isClosing.set(true);
         server.shutdownNow();
         try {
             server.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -51,8 +51,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     private final PeerLinks links;
     private final Node node;
     private final IoLoop io;
-    private final Supplier<CompletableFuture<byte[]>> diagnosis;
-    private final Supplier<byte[]> health;
+    private final Supplier<CompletableFuture<byte[]>> diagnosisRunner;
+    private final Supplier<byte[]> healthRecord;
 
     /** Creates the service of a node without daily health checks. */
     public PeerService(
@@ -60,24 +60,24 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             PeerLinks links,
             Node node,
             IoLoop io,
-            Supplier<CompletableFuture<byte[]>> diagnosis) {
-        this(settings, links, node, io, diagnosis, () -> new byte[0]);
+            Supplier<CompletableFuture<byte[]>> diagnosisRunner) {
+        this(settings, links, node, io, diagnosisRunner, () -> new byte[0]);
     }
 
-    /** @param diagnosis starts this node's health checks, without blocking */
+    /** @param diagnosisRunner starts this node's health checks, without blocking */
     public PeerService(
             TransportSettings settings,
             PeerLinks links,
             Node node,
             IoLoop io,
-            Supplier<CompletableFuture<byte[]>> diagnosis,
-            Supplier<byte[]> health) {
-        this.health = health;
+            Supplier<CompletableFuture<byte[]>> diagnosisRunner,
+            Supplier<byte[]> healthRecord) {
+        this.healthRecord = healthRecord;
         this.settings = settings;
         this.links = links;
         this.node = node;
         this.io = io;
-        this.diagnosis = diagnosis;
+        this.diagnosisRunner = diagnosisRunner;
     }
 
     /**
@@ -87,28 +87,28 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
      * @param operations a RaftService definition; only its SubmitOperation method is used
      */
     public ServerServiceDefinition combinedWith(ServerServiceDefinition operations) {
-        String submit = RaftServiceGrpc.getSubmitOperationMethod().getFullMethodName();
-        ServerServiceDefinition own =
+        String submitMethodName = RaftServiceGrpc.getSubmitOperationMethod().getFullMethodName();
+        ServerServiceDefinition peerService =
                 ServerInterceptors.intercept(this, new PeerIdentity(settings, links.memberAddresses()));
-        var all = ServerServiceDefinition.builder(RaftServiceGrpc.getServiceDescriptor());
-        for (ServerMethodDefinition<?, ?> method : own.getMethods()) {
-            if (!method.getMethodDescriptor().getFullMethodName().equals(submit)) {
-                all.addMethod(method);
+        var builder = ServerServiceDefinition.builder(RaftServiceGrpc.getServiceDescriptor());
+        for (ServerMethodDefinition<?, ?> method : peerService.getMethods()) {
+            if (!method.getMethodDescriptor().getFullMethodName().equals(submitMethodName)) {
+                builder.addMethod(method);
             }
         }
-        all.addMethod(operations.getMethod(submit));
-        return all.build();
+        builder.addMethod(operations.getMethod(submitMethodName));
+        return builder.build();
     }
 
     @Override
     public void requestVote(VoteRequest request, StreamObserver<VoteResponse> response) {
         NodeId from = PeerIdentity.caller();
         try {
-            Message.RequestVote message = WireMessages.voteRequest(request);
+            Message.RequestVote message = WireMessages.convertVoteRequest(request);
             var vote = new InboundCalls.PendingVote(from, request.getTerm(), request.getPreVote(), response);
             ((ServerCallStreamObserver<VoteResponse>) response)
-                    .setOnCancelHandler(() -> links.inbound().unregister(vote));
-            links.inbound().register(vote);
+                    .setOnCancelHandler(() -> links.inboundCalls().unregister(vote));
+            links.inboundCalls().register(vote);
             links.receive(from, message);
         } catch (IllegalArgumentException e) {
             response.onError(invalidArgument(e));
@@ -137,9 +137,9 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         NodeId from = PeerIdentity.caller();
         var call = (ServerCallStreamObserver<ForwardResponse>) response;
         var session = new ForwardSession(from, node, settings.limits(), call, io.loop());
-        call.setOnCancelHandler(() -> links.inbound().unregister(from, session));
-        call.setOnCloseHandler(() -> links.inbound().unregister(from, session));
-        links.inbound().register(from, session);
+        call.setOnCancelHandler(() -> links.inboundCalls().unregister(from, session));
+        call.setOnCloseHandler(() -> links.inboundCalls().unregister(from, session));
+        links.inboundCalls().register(from, session);
         return session;
     }
 
@@ -154,8 +154,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
     @Override
     public void report(StateReport request, StreamObserver<StateReport> response) {
-        links.stateReports().received(PeerIdentity.caller(), WireMessages.report(request));
-        response.onNext(WireMessages.report(node.stateReport()));
+        links.stateReports().storeReport(PeerIdentity.caller(), WireMessages.convertReport(request));
+        response.onNext(WireMessages.convertReport(node.stateReport()));
         response.onCompleted();
     }
 
@@ -164,13 +164,13 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         try {
             Hello caller = Hello.of(request);
             LOG.info("event=hello node={} peer={} disk={}", settings.self(), caller.id(), caller.disk());
-            var known = node.status().membership();
+            var membership = node.status().membership();
             var noPeers = new TreeMap<NodeId, String>();
             response.onNext(new Hello(
                             settings.self(),
                             0,
                             noPeers,
-                            known,
+                            membership,
                             settings.clusterId().get())
                     .toResponse().toBuilder()
                             .setLevel(node.stateReport().level())
@@ -183,19 +183,19 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
     @Override
     public void readClock(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
-        response.onNext(WireMessages.clock(node.clockReport()));
+        response.onNext(WireMessages.convertClockReport(node.clockReport()));
         response.onCompleted();
     }
 
     @Override
     public void countAttempt(CountAttemptRequest request, StreamObserver<CountAttemptResponse> response) {
-        response.onNext(links.attempts().count(request));
+        response.onNext(links.attemptCounter().count(request));
         response.onCompleted();
     }
 
     @Override
     public void diagnose(DiagnoseRequest request, StreamObserver<DiagnoseResponse> response) {
-        diagnosis.get().thenAccept(encoded -> {
+        diagnosisRunner.get().thenAccept(encoded -> {
             response.onNext(DiagnoseResponse.newBuilder()
                     .setDiagnosis(ByteString.copyFrom(encoded))
                     .build());
@@ -206,7 +206,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     @Override
     public void readHealth(ReadHealthRequest request, StreamObserver<ReadHealthResponse> response) {
         response.onNext(ReadHealthResponse.newBuilder()
-                .setRecord(ByteString.copyFrom(health.get()))
+                .setRecord(ByteString.copyFrom(healthRecord.get()))
                 .build());
         response.onCompleted();
     }
@@ -220,19 +220,19 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
         private final NodeId from;
         private final StreamSender<AppendEntriesResponse> answers;
-        private final AtomicBoolean closing = PeerServer.closing();
+        private final AtomicBoolean isClosing = PeerServer.closingFlag();
 
         AppendSession(NodeId from, ServerCallStreamObserver<AppendEntriesResponse> call) {
             this.from = from;
             this.answers = new StreamSender<>(call, settings.limits());
             call.setOnCancelHandler(this::onCancelled);
-            links.inbound().register(from, answers);
+            links.inboundCalls().register(from, answers);
         }
 
         @Override
         public void onNext(AppendEntriesRequest request) {
             try {
-                links.receive(from, WireMessages.appendRequest(request));
+                links.receive(from, WireMessages.decodeAppendRequest(request));
             } catch (IllegalArgumentException e) {
                 answers.fail(invalidArgument(e));
                 unregister();
@@ -255,15 +255,15 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
          * dead.
          */
         private void onCancelled() {
-            boolean newest = unregister();
-            if (newest && !closing.get()) {
+            boolean wasNewestStream = unregister();
+            if (wasNewestStream && !isClosing.get()) {
                 links.onConnectionBroken(from);
             }
         }
 
         private boolean unregister() {
             answers.discard();
-            return links.inbound().unregister(from, answers);
+            return links.inboundCalls().unregister(from, answers);
         }
     }
 }

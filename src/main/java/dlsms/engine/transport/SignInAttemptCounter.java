@@ -30,7 +30,7 @@ public final class SignInAttemptCounter {
         }
     };
 
-    private record Count(int attempts, long lastNanos) {}
+    private record Count(int attemptCount, long lastAttemptNanos) {}
 
     /**
      * A sign-in attempt, which must be counted before it is made.
@@ -39,7 +39,7 @@ public final class SignInAttemptCounter {
      */
     public record Attempt(String account, int attemptsMax, Duration lockout) {
 
-        CountAttemptRequest request() {
+        CountAttemptRequest toRequest() {
             return CountAttemptRequest.newBuilder()
                     .setAccount(ByteString.copyFrom(hash()))
                     .setAttemptsMax(attemptsMax)
@@ -68,15 +68,15 @@ public final class SignInAttemptCounter {
         }
         long now = nanoClock.getAsLong();
         long lockoutNanos = TimeUnit.MILLISECONDS.toNanos(request.getPauseMillis());
-        Count before = counts.get(request.getAccount());
-        long waitNanos = before == null ? 0 : before.lastNanos + lockoutNanos - now;
-        int attempts = waitNanos > 0 ? before.attempts : 0;
-        if (attempts >= request.getAttemptsMax()) {
+        Count previousCount = counts.get(request.getAccount());
+        long waitNanos = previousCount == null ? 0 : previousCount.lastAttemptNanos + lockoutNanos - now;
+        int attemptCount = waitNanos > 0 ? previousCount.attemptCount : 0;
+        if (attemptCount >= request.getAttemptsMax()) {
             return CountAttemptResponse.newBuilder()
                     .setWaitMillis(TimeUnit.NANOSECONDS.toMillis(waitNanos) + 1)
                     .build();
         }
-        counts.put(request.getAccount(), new Count(attempts + 1, now));
+        counts.put(request.getAccount(), new Count(attemptCount + 1, now));
         return CountAttemptResponse.getDefaultInstance();
     }
 }

@@ -26,34 +26,34 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
     private static final int MESSAGES_IN_FLIGHT_MAX = 4;
 
     private final InboundSnapshots inbound;
-    private final NodeId from;
+    private final NodeId sender;
     private final ServerCallStreamObserver<SnapshotResponse> call;
     private final Instant startedAt = Instant.now();
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong receivedBytes = new AtomicLong();
     private volatile Optional<SnapshotMeta> meta = Optional.empty();
     private volatile long lastMessageNanos = System.nanoTime();
-    private volatile boolean ended;
+    private volatile boolean hasEnded;
 
-    SnapshotSession(InboundSnapshots inbound, NodeId from, ServerCallStreamObserver<SnapshotResponse> call) {
+    SnapshotSession(InboundSnapshots inbound, NodeId sender, ServerCallStreamObserver<SnapshotResponse> call) {
         this.inbound = inbound;
-        this.from = from;
+        this.sender = sender;
         this.call = call;
         call.setOnCancelHandler(this::markEnded);
         call.disableAutoRequest();
         call.request(MESSAGES_IN_FLIGHT_MAX);
     }
 
-    NodeId from() {
-        return from;
+    NodeId sender() {
+        return sender;
     }
 
-    boolean isSilent(Duration timeout) {
+    boolean isIdleFor(Duration timeout) {
         return System.nanoTime() - lastMessageNanos > timeout.toNanos();
     }
 
     Optional<SnapshotTraffic.Transfer> progress() {
-        return meta.map(
-                each -> new SnapshotTraffic.Transfer(from, false, each.base().index(), bytes.get(), startedAt));
+        return meta.map(each ->
+                new SnapshotTraffic.Transfer(sender, false, each.base().index(), receivedBytes.get(), startedAt));
     }
 
     /** Ends the stream with an error, asynchronously. */
@@ -78,17 +78,17 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
     }
 
     private void markEnded() {
-        ended = true;
+        hasEnded = true;
         inbound.onSessionEnded(this);
     }
 
     private void handle(SnapshotRequest request) {
-        if (ended) {
+        if (hasEnded) {
             return;
         }
         try {
             switch (request.getPartCase()) {
-                case BEGIN -> begin(WireSnapshots.begin(request.getBegin()));
+                case BEGIN -> begin(WireSnapshots.convertHeader(request.getBegin()));
                 case CHUNK -> writeChunk(request.getChunk());
                 case CHUNKS -> complete(request.getChunks());
                 case PART_NOT_SET -> throw new IllegalArgumentException("a message without a part");
@@ -99,7 +99,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         } catch (DiskException e) {
             end(Status.UNAVAILABLE.withDescription("the disk takes it not: " + e.getMessage()));
         } catch (RuntimeException e) {
-            LOG.error("event=snapshot-failed node={} peer={}", inbound.self(), from, e);
+            LOG.error("event=snapshot-failed node={} peer={}", inbound.self(), sender, e);
             end(Status.INTERNAL.withDescription(e.toString()));
         }
     }
@@ -108,38 +108,38 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         meta = Optional.of(snapshot);
         // Skip the transfer if Raft would ignore the snapshot anyway.
         if (inbound.isNeeded(snapshot)) {
-            answer(inbound.snapshots().staging().begin(snapshot), false);
+            sendResponse(inbound.snapshots().staging().begin(snapshot), false);
         } else {
-            answer(0, true);
+            sendResponse(0, true);
             end(Status.OK);
         }
     }
 
     private void writeChunk(SnapshotChunk chunk) {
         requireMeta();
-        Optional<byte[]> received = WireSnapshots.chunk(chunk);
-        if (received.isEmpty()) {
+        Optional<byte[]> chunkData = WireSnapshots.decodeChunk(chunk);
+        if (chunkData.isEmpty()) {
             end(Status.DATA_LOSS.withDescription("chunk " + chunk.getNumber() + " is damaged"));
             return;
         }
-        inbound.snapshots().staging().write(chunk.getNumber(), received.get());
-        bytes.addAndGet(received.get().length);
-        inbound.countBytes(received.get().length);
-        answer(chunk.getNumber() + 1, false);
+        inbound.snapshots().staging().write(chunk.getNumber(), chunkData.get());
+        receivedBytes.addAndGet(chunkData.get().length);
+        inbound.countBytes(chunkData.get().length);
+        sendResponse(chunk.getNumber() + 1, false);
     }
 
-    private void complete(long chunks) {
+    private void complete(long chunkCount) {
         SnapshotMeta snapshot = requireMeta();
-        inbound.snapshots().staging().complete(chunks);
+        inbound.snapshots().staging().complete(chunkCount);
         inbound.onSnapshotComplete(snapshot);
         LOG.info(
                 "event=snapshot-received node={} peer={} index={} bytes={} seconds={}",
                 inbound.self(),
-                from,
+                sender,
                 snapshot.base().index(),
-                bytes.get(),
+                receivedBytes.get(),
                 Duration.between(startedAt, Instant.now()).toMillis() / 1e3);
-        answer(chunks, true);
+        sendResponse(chunkCount, true);
         end(Status.OK);
     }
 
@@ -147,15 +147,15 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         return meta.orElseThrow(() -> new IllegalArgumentException("a snapshot without a beginning"));
     }
 
-    private void answer(long nextChunk, boolean complete) {
+    private void sendResponse(long nextChunk, boolean isComplete) {
         call.onNext(SnapshotResponse.newBuilder()
                 .setNextChunk(nextChunk)
-                .setComplete(complete)
+                .setComplete(isComplete)
                 .build());
     }
 
     private void end(Status status) {
-        if (!ended) {
+        if (!hasEnded) {
             markEnded();
             if (status.isOk()) {
                 call.onCompleted();

@@ -27,10 +27,10 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     private final SnapshotReader reader;
     private final TransportSettings.SnapshotLimits limits;
     private final AtomicLong totalBytes;
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong sentBytes = new AtomicLong();
     private final Instant startedAt = Instant.now();
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final Condition stateChanged = lock.newCondition();
 
     // The three fields below are guarded by {@code lock}.
     private Optional<SnapshotResponse> answer = Optional.empty();
@@ -74,13 +74,13 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
             RaftServiceGrpc.newStub(channel)
                     .withOnReadyThreshold(READY_THRESHOLD_BYTES)
                     .installSnapshot(this);
-            call.onNext(WireSnapshots.begin(reader.meta()));
+            call.onNext(WireSnapshots.convertHeader(reader.meta()));
             await(() -> answer.isPresent());
-            long first = lastAnswer().getNextChunk();
+            long firstChunk = lastAnswer().getNextChunk();
             if (!lastAnswer().getComplete()) {
-                sendFrom(first);
+                sendFrom(firstChunk);
             }
-            return first;
+            return firstChunk;
         } finally {
             call.cancel("this node is done with it", null);
         }
@@ -93,7 +93,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
 
     /** Returns the number of chunk bytes sent on this stream so far. Thread-safe. */
     long bytes() {
-        return bytes.get();
+        return sentBytes.get();
     }
 
     Instant startedAt() {
@@ -101,24 +101,24 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     }
 
     /** Returns the index of the last entry in the snapshot. */
-    long index() {
+    long snapshotIndex() {
         return reader.meta().base().index();
     }
 
-    private void sendFrom(long first) throws TransferAbortedException, InterruptedException {
+    private void sendFrom(long firstChunk) throws TransferAbortedException, InterruptedException {
         long startNanos = System.nanoTime();
-        long number = first;
-        Optional<byte[]> chunk = reader.chunk(number);
+        long chunkNumber = firstChunk;
+        Optional<byte[]> chunk = reader.chunk(chunkNumber);
         while (chunk.isPresent()) {
             await(call::isReady);
-            call.onNext(WireSnapshots.chunk(number, chunk.get()));
+            call.onNext(WireSnapshots.encodeChunk(chunkNumber, chunk.get()));
             totalBytes.addAndGet(chunk.get().length);
-            bytes.addAndGet(chunk.get().length);
+            sentBytes.addAndGet(chunk.get().length);
             throttle(startNanos);
-            number += 1;
-            chunk = reader.chunk(number);
+            chunkNumber += 1;
+            chunk = reader.chunk(chunkNumber);
         }
-        call.onNext(WireSnapshots.end(number));
+        call.onNext(WireSnapshots.encodeEnd(chunkNumber));
         await(() -> answer.filter(SnapshotResponse::getComplete).isPresent());
     }
 
@@ -139,12 +139,13 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
                 if (endStatus.isPresent()) {
                     throw new TransferAbortedException(endStatus.get());
                 }
-                long silentNanos = System.nanoTime() - Math.max(sinceNanos, lastResponseNanos);
-                long leftNanos = limits.idleTimeout().toNanos() - silentNanos;
-                if (leftNanos <= 0) {
-                    throw new TransferAbortedException(Status.DEADLINE_EXCEEDED.withDescription("the peer says nothing"));
+                long idleNanos = System.nanoTime() - Math.max(sinceNanos, lastResponseNanos);
+                long remainingNanos = limits.idleTimeout().toNanos() - idleNanos;
+                if (remainingNanos <= 0) {
+                    throw new TransferAbortedException(
+                            Status.DEADLINE_EXCEEDED.withDescription("the peer says nothing"));
                 }
-                changed.awaitNanos(leftNanos);
+                stateChanged.awaitNanos(remainingNanos);
             }
         } finally {
             lock.unlock();
@@ -153,14 +154,14 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
 
     /** Throttles the transfer: waits until it is back within the configured rate, or the stream ends. */
     private void throttle(long startNanos) throws InterruptedException {
-        double seconds = (double) bytes.get() / limits.bytesPerSecond();
+        double seconds = (double) sentBytes.get() / limits.bytesPerSecond();
         long dueNanos = startNanos + (long) (seconds * TimeUnit.SECONDS.toNanos(1));
         lock.lock();
         try {
             for (long left = dueNanos - System.nanoTime();
                     left > 0 && endStatus.isEmpty();
                     left = dueNanos - System.nanoTime()) {
-                changed.awaitNanos(left);
+                stateChanged.awaitNanos(left);
             }
         } finally {
             lock.unlock();
@@ -171,7 +172,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         lock.lock();
         try {
             endStatus = endStatus.or(() -> Optional.of(status));
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
@@ -180,15 +181,15 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     private void signal() {
         lock.lock();
         try {
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     @Override
-    public void beforeStart(ClientCallStreamObserver<SnapshotRequest> started) {
-        call = started;
+    public void beforeStart(ClientCallStreamObserver<SnapshotRequest> requestStream) {
+        call = requestStream;
         call.setOnReadyHandler(this::signal);
     }
 
@@ -198,7 +199,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         try {
             answer = Optional.of(response);
             lastResponseNanos = System.nanoTime();
-            changed.signalAll();
+            stateChanged.signalAll();
         } finally {
             lock.unlock();
         }

@@ -23,7 +23,7 @@ final class StateReports {
 
     private final Supplier<StateReport> ownReport;
     private final Consumer<StateReport> onReport;
-    private final ConcurrentSkipListMap<NodeId, TimedReport> received = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, TimedReport> reportsByPeer = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<NodeId, Long> lastPollNanos = new ConcurrentSkipListMap<>();
 
     private record TimedReport(StateReport report, long atNanos) {
@@ -42,13 +42,13 @@ final class StateReports {
     /** Requests the peer's report if a poll is due. Called periodically. */
     void pollIfDue(NodeId peer, PeerChannel channel) {
         if (!channel.isReady()) {
-            received.remove(peer);
+            reportsByPeer.remove(peer);
             lastPollNanos.remove(peer);
         } else if (isDue(peer)) {
             lastPollNanos.put(peer, System.nanoTime());
             RaftServiceGrpc.newStub(channel.channel())
                     .withDeadlineAfter(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
-                    .report(WireMessages.report(ownReport.get()), new ReportObserver(peer));
+                    .report(WireMessages.convertReport(ownReport.get()), new ReportObserver(peer));
         }
     }
 
@@ -58,20 +58,20 @@ final class StateReports {
     }
 
     /** Stores a report from {@code peer}. */
-    void received(NodeId peer, StateReport report) {
-        received.put(peer, new TimedReport(report, System.nanoTime()));
+    void storeReport(NodeId peer, StateReport report) {
+        reportsByPeer.put(peer, new TimedReport(report, System.nanoTime()));
         onReport.accept(report);
     }
 
     /** Returns the reports of the last few seconds, by node name. */
-    SortedMap<String, StateReport> fresh() {
-        SortedMap<String, StateReport> fresh = new TreeMap<>();
-        received.forEach((peer, each) -> {
+    SortedMap<String, StateReport> recentReports() {
+        SortedMap<String, StateReport> reports = new TreeMap<>();
+        reportsByPeer.forEach((peer, each) -> {
             if (each.isFresh()) {
-                fresh.put(peer.value(), each.report);
+                reports.put(peer.value(), each.report);
             }
         });
-        return fresh;
+        return reports;
     }
 
     private final class ReportObserver implements StreamObserver<dlsms.wire.raft.StateReport> {
@@ -84,13 +84,13 @@ final class StateReports {
 
         @Override
         public void onNext(dlsms.wire.raft.StateReport report) {
-            received(from, WireMessages.report(report));
+            storeReport(from, WireMessages.convertReport(report));
         }
 
         // Drops the peer's report, because the peer may now run an older release that lacks this method.
         @Override
         public void onError(Throwable cause) {
-            received.remove(from);
+            reportsByPeer.remove(from);
         }
 
         @Override

@@ -13,40 +13,40 @@ final class StreamSender<T extends MessageLite> {
 
     private final CallStreamObserver<T> stream;
     private final TransportSettings.Limits limits;
-    private final ArrayDeque<T> waiting = new ArrayDeque<>();
-    private long waitingBytes;
-    private boolean closed;
+    private final ArrayDeque<T> queue = new ArrayDeque<>();
+    private long queuedBytes;
+    private boolean isClosed;
 
     /** Must be called before the stream starts, because it registers the stream's on-ready handler. */
     StreamSender(CallStreamObserver<T> stream, TransportSettings.Limits limits) {
         this.stream = stream;
         this.limits = limits;
-        stream.setOnReadyHandler(this::sendWaiting);
+        stream.setOnReadyHandler(this::sendQueued);
     }
 
     /** Sends or queues a message. Returns false if it was dropped. */
     synchronized boolean offer(T message) {
-        if (closed) {
+        if (isClosed) {
             return false;
         }
-        if (waiting.isEmpty() && stream.isReady()) {
+        if (queue.isEmpty() && stream.isReady()) {
             stream.onNext(message);
             return true;
         }
         int bytes = message.getSerializedSize();
-        boolean full = waiting.size() >= limits.sendQueueMessagesMax()
-                || !waiting.isEmpty() && waitingBytes + bytes > limits.sendQueueBytesMax();
-        if (full) {
+        boolean isFull = queue.size() >= limits.sendQueueMessagesMax()
+                || !queue.isEmpty() && queuedBytes + bytes > limits.sendQueueBytesMax();
+        if (isFull) {
             return false;
         }
-        waiting.add(message);
-        waitingBytes += bytes;
+        queue.add(message);
+        queuedBytes += bytes;
         return true;
     }
 
     /** Ends the stream normally. */
     synchronized void complete() {
-        if (!closed) {
+        if (!isClosed) {
             discard();
             stream.onCompleted();
         }
@@ -54,7 +54,7 @@ final class StreamSender<T extends MessageLite> {
 
     /** Ends the stream with an error. */
     synchronized void fail(Throwable error) {
-        if (!closed) {
+        if (!isClosed) {
             discard();
             stream.onError(error);
         }
@@ -62,15 +62,15 @@ final class StreamSender<T extends MessageLite> {
 
     /** Drops all waiting messages because the stream has ended. */
     synchronized void discard() {
-        closed = true;
-        waiting.clear();
-        waitingBytes = 0;
+        isClosed = true;
+        queue.clear();
+        queuedBytes = 0;
     }
 
-    private synchronized void sendWaiting() {
-        while (!closed && !waiting.isEmpty() && stream.isReady()) {
-            T message = waiting.poll();
-            waitingBytes -= message.getSerializedSize();
+    private synchronized void sendQueued() {
+        while (!isClosed && !queue.isEmpty() && stream.isReady()) {
+            T message = queue.poll();
+            queuedBytes -= message.getSerializedSize();
             stream.onNext(message);
         }
     }

@@ -72,8 +72,8 @@ public record TransportSettings(
         public static Limits of(int appendBytesMax, int commandBytesMax) {
             // The largest Append is smaller than appendBytesMax plus commandBytesMax. An entry's counted size includes
             // a fixed overhead for its fields. The encoded fields can be 4 bytes larger, which an extra eighth covers.
-            int entries = Math.addExact(appendBytesMax, appendBytesMax / 8);
-            int messageBytesMax = Math.addExact(Math.addExact(entries, commandBytesMax), 64 << 10);
+            int entryBytesMax = Math.addExact(appendBytesMax, appendBytesMax / 8);
+            int messageBytesMax = Math.addExact(Math.addExact(entryBytesMax, commandBytesMax), 64 << 10);
             return new Limits(
                     Math.max(messageBytesMax, SnapshotLimits.MESSAGE_BYTES_MAX),
                     256,

@@ -43,21 +43,21 @@ final class WireMessages {
 
     private WireMessages() {}
 
-    static ReadClockResponse clock(Peers.ClockReport clockReport) {
+    static ReadClockResponse convertClockReport(Peers.ClockReport clockReport) {
         return ReadClockResponse.newBuilder()
                 .setWallMicros(clockReport.wallMicros())
                 .setAgrees(clockReport.agrees())
                 .build();
     }
 
-    static Peers.ClockReport clock(ReadClockResponse wire) {
+    static Peers.ClockReport convertClockReport(ReadClockResponse wire) {
         if (wire.getWallMicros() < 0 || wire.getWallMicros() > WALL_MICROS_MAX) {
             throw new IllegalArgumentException("no clock says " + wire.getWallMicros());
         }
         return new Peers.ClockReport(wire.getWallMicros(), wire.getAgrees());
     }
 
-    static VoteRequest voteRequest(Message.RequestVote vote, String self) {
+    static VoteRequest convertVoteRequest(Message.RequestVote vote, String self) {
         return VoteRequest.newBuilder()
                 .setTerm(vote.term())
                 .setCandidateId(self)
@@ -69,18 +69,18 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.RequestVote voteRequest(VoteRequest wire) {
+    static Message.RequestVote convertVoteRequest(VoteRequest wire) {
         check(!(wire.getPreVote() && wire.getTransfer()), "a vote is a PreVote or for a transfer");
         var reason = wire.getPreVote()
                 ? Message.RequestVote.Reason.PRE_VOTE
                 : wire.getTransfer() ? Message.RequestVote.Reason.TRANSFER : Message.RequestVote.Reason.ELECTION;
-        LogPosition last = position(wire.getLastLogTerm(), wire.getLastLogIndex());
+        LogPosition last = decodePosition(wire.getLastLogTerm(), wire.getLastLogIndex());
         check(last.term() <= wire.getTerm(), "the log's last term is above the message's");
         return new Message.RequestVote(
                 requireValidTerm(wire.getTerm()), last, reason, requireNonNegative(wire.getVoterDisk(), "voter_disk"));
     }
 
-    static VoteResponse voteResponse(Message.Vote vote) {
+    static VoteResponse convertVoteResponse(Message.Vote vote) {
         return VoteResponse.newBuilder()
                 .setTerm(vote.term())
                 .setVoteGranted(vote.granted())
@@ -88,13 +88,13 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.Vote voteResponse(VoteResponse wire) {
+    static Message.Vote convertVoteResponse(VoteResponse wire) {
         return new Message.Vote(requireNonNegative(wire.getTerm(), "term"), wire.getPreVote(), wire.getVoteGranted());
     }
 
-    /** @param encoded caches encoded entries, because several followers get the same ones in one turn */
-    static AppendEntriesRequest appendRequest(
-            Message.Append append, String self, IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> encoded) {
+    /** @param entryCache caches encoded entries, because several followers get the same ones in one turn */
+    static AppendEntriesRequest encodeAppendRequest(
+            Message.Append append, String self, IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> entryCache) {
         var wire = AppendEntriesRequest.newBuilder()
                 .setTerm(append.term())
                 .setLeaderId(self)
@@ -104,18 +104,18 @@ final class WireMessages {
                 .setLeaderCommit(append.leaderCommit())
                 .setRound(append.round());
         for (LogEntry entry : append.entries()) {
-            wire.addEntries(encoded.computeIfAbsent(entry, WireMessages::entry));
+            wire.addEntries(entryCache.computeIfAbsent(entry, WireMessages::convertEntry));
         }
         return wire.build();
     }
 
-    static Message.Append appendRequest(AppendEntriesRequest wire) {
+    static Message.Append decodeAppendRequest(AppendEntriesRequest wire) {
         long term = requireValidTerm(wire.getTerm());
-        LogPosition previous = position(wire.getPrevLogTerm(), wire.getPrevLogIndex());
+        LogPosition previous = decodePosition(wire.getPrevLogTerm(), wire.getPrevLogIndex());
         var entries = new ArrayList<LogEntry>(wire.getEntriesCount());
         LogPosition last = previous;
         for (dlsms.wire.raft.LogEntry each : wire.getEntriesList()) {
-            LogEntry entry = entry(each);
+            LogEntry entry = convertEntry(each);
             check(entry.index() - 1 == last.index(), "entries have a gap");
             check(entry.term() >= last.term(), "entries' terms go back");
             entries.add(entry);
@@ -131,7 +131,7 @@ final class WireMessages {
                 requireNonNegative(wire.getRound(), "round"));
     }
 
-    static AppendEntriesResponse appended(Message.Appended appended) {
+    static AppendEntriesResponse encodeAppended(Message.Appended appended) {
         return AppendEntriesResponse.newBuilder()
                 .setTerm(appended.term())
                 .setSuccess(true)
@@ -141,7 +141,7 @@ final class WireMessages {
                 .build();
     }
 
-    static AppendEntriesResponse rejected(Message.AppendRejected rejected) {
+    static AppendEntriesResponse encodeRejection(Message.AppendRejected rejected) {
         return AppendEntriesResponse.newBuilder()
                 .setTerm(rejected.term())
                 .setRejectedIndex(rejected.rejectedIndex())
@@ -152,30 +152,30 @@ final class WireMessages {
                 .build();
     }
 
-    static Message appendResponse(AppendEntriesResponse wire) {
+    static Message decodeAppendResponse(AppendEntriesResponse wire) {
         long term = requireNonNegative(wire.getTerm(), "term");
         long round = requireNonNegative(wire.getRound(), "round");
-        long disk = requireNonNegative(wire.getDisk(), "disk");
+        long diskId = requireNonNegative(wire.getDisk(), "disk");
         if (wire.getSuccess()) {
-            return new Message.Appended(term, requireNonNegative(wire.getMatchIndex(), "match_index"), round, disk);
+            return new Message.Appended(term, requireNonNegative(wire.getMatchIndex(), "match_index"), round, diskId);
         }
-        LogPosition hint = position(wire.getHintTerm(), wire.getHintIndex());
+        LogPosition hint = decodePosition(wire.getHintTerm(), wire.getHintIndex());
         return new Message.AppendRejected(
-                term, requireNonNegative(wire.getRejectedIndex(), "rejected_index"), hint, round, disk);
+                term, requireNonNegative(wire.getRejectedIndex(), "rejected_index"), hint, round, diskId);
     }
 
-    static ReadIndexRequest readRequest(Message.ReadRequest read) {
+    static ReadIndexRequest convertReadRequest(Message.ReadRequest read) {
         return ReadIndexRequest.newBuilder()
                 .setTerm(read.term())
                 .setRound(read.round())
                 .build();
     }
 
-    static Message.ReadRequest readRequest(ReadIndexRequest wire) {
+    static Message.ReadRequest convertReadRequest(ReadIndexRequest wire) {
         return new Message.ReadRequest(requireValidTerm(wire.getTerm()), requireNonNegative(wire.getRound(), "round"));
     }
 
-    static ReadIndexResponse readResponse(Message.ReadGranted granted) {
+    static ReadIndexResponse convertReadResponse(Message.ReadGranted granted) {
         return ReadIndexResponse.newBuilder()
                 .setTerm(granted.term())
                 .setRound(granted.round())
@@ -183,14 +183,14 @@ final class WireMessages {
                 .build();
     }
 
-    static Message.ReadGranted readResponse(ReadIndexResponse wire) {
+    static Message.ReadGranted convertReadResponse(ReadIndexResponse wire) {
         return new Message.ReadGranted(
                 requireValidTerm(wire.getTerm()),
                 requireNonNegative(wire.getRound(), "round"),
                 requireNonNegative(wire.getIndex(), "index"));
     }
 
-    static ForwardedAnswer answer(long ticket, ProposalOutcome outcome) {
+    static ForwardedAnswer encodeAnswer(long ticket, ProposalOutcome outcome) {
         var wire = ForwardedAnswer.newBuilder().setTicket(ticket);
         switch (outcome) {
             case AppliedProposal(LogPosition position, Answer answer) ->
@@ -206,11 +206,11 @@ final class WireMessages {
         return wire.build();
     }
 
-    static ProposalOutcome answer(ForwardedAnswer wire) {
+    static ProposalOutcome decodeAnswer(ForwardedAnswer wire) {
         return switch (wire.getResultCase()) {
             case APPLIED -> {
                 AppliedAnswer applied = wire.getApplied();
-                LogPosition position = position(applied.getTerm(), applied.getIndex());
+                LogPosition position = decodePosition(applied.getTerm(), applied.getIndex());
                 yield new AppliedProposal(
                         position, new Answer.Encoded(applied.getAnswer().toByteArray()));
             }
@@ -233,36 +233,36 @@ final class WireMessages {
         return term;
     }
 
-    private static dlsms.wire.raft.LogEntry entry(LogEntry entry) {
+    private static dlsms.wire.raft.LogEntry convertEntry(LogEntry entry) {
         return dlsms.wire.raft.LogEntry.newBuilder()
                 .setIndex(entry.index())
                 .setTerm(entry.term())
-                .setKind(kind(entry.kind()))
+                .setKind(convertKind(entry.kind()))
                 .setStampMicros(entry.stampMicros())
                 .setCommand(wrap(entry.command()))
                 .setChain(entry.chain())
                 .build();
     }
 
-    private static LogEntry entry(dlsms.wire.raft.LogEntry wire) {
+    private static LogEntry convertEntry(dlsms.wire.raft.LogEntry wire) {
         check(wire.getIndex() > 0, "an entry's index is below 1");
         var position = new LogPosition(requireValidTerm(wire.getTerm()), wire.getIndex());
-        LogEntry.Kind kind = kind(wire.getKind());
+        LogEntry.Kind kind = convertKind(wire.getKind());
         byte[] command = wire.getCommand().toByteArray();
         if (kind == LogEntry.Kind.MEMBERS) {
-            membership(command);
+            decodeMembership(command);
         }
         return new LogEntry(position, kind, wire.getStampMicros(), command, wire.getChain());
     }
 
     /** Decodes the membership in an entry, a snapshot or a Hello. The membership must not be empty. */
-    static Membership membership(byte[] bytes) {
+    static Membership decodeMembership(byte[] bytes) {
         Membership membership = Membership.decode(bytes);
         check(!membership.members().isEmpty(), "a membership of nobody");
         return membership;
     }
 
-    static StateReport report(dlsms.engine.node.StateReport report) {
+    static StateReport convertReport(dlsms.engine.node.StateReport report) {
         var wire = StateReport.newBuilder()
                 .setLevelKnown(report.levelKnown())
                 .setLevel(report.level())
@@ -274,14 +274,14 @@ final class WireMessages {
         return wire.build();
     }
 
-    static dlsms.engine.node.StateReport report(StateReport wire) {
+    static dlsms.engine.node.StateReport convertReport(StateReport wire) {
         SortedMap<Long, Long> hashes = new TreeMap<>();
         wire.getHashesList().forEach(each -> hashes.put(each.getIndex(), each.getHash()));
         return new dlsms.engine.node.StateReport(
                 wire.getLevelKnown(), wire.getLevel(), wire.getAppliedIndex(), wire.getUpgradeHold(), hashes);
     }
 
-    private static EntryKind kind(LogEntry.Kind kind) {
+    private static EntryKind convertKind(LogEntry.Kind kind) {
         return switch (kind) {
             case COMMAND -> EntryKind.COMMAND;
             case NOOP -> EntryKind.NOOP;
@@ -289,7 +289,7 @@ final class WireMessages {
         };
     }
 
-    private static LogEntry.Kind kind(EntryKind wire) {
+    private static LogEntry.Kind convertKind(EntryKind wire) {
         return switch (wire) {
             case COMMAND -> LogEntry.Kind.COMMAND;
             case NOOP -> LogEntry.Kind.NOOP;
@@ -299,7 +299,7 @@ final class WireMessages {
     }
 
     /** Validates a log position: term and index must be both 0 or both at least 1. */
-    private static LogPosition position(long term, long index) {
+    private static LogPosition decodePosition(long term, long index) {
         check(term >= 0 && index >= 0 && (term == 0) == (index == 0), "no position of a log: " + term + ", " + index);
         return new LogPosition(term, index);
     }

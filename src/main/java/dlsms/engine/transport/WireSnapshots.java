@@ -20,7 +20,7 @@ final class WireSnapshots {
 
     private WireSnapshots() {}
 
-    static SnapshotRequest begin(SnapshotMeta meta) {
+    static SnapshotRequest convertHeader(SnapshotMeta meta) {
         LogPosition last = meta.base().position();
         return SnapshotRequest.newBuilder()
                 .setBegin(SnapshotBegin.newBuilder()
@@ -34,7 +34,7 @@ final class WireSnapshots {
                 .build();
     }
 
-    static SnapshotMeta begin(SnapshotBegin wire) {
+    static SnapshotMeta convertHeader(SnapshotBegin wire) {
         boolean isInRange = wire.getLastIndex() > 0
                 && wire.getLastTerm() > 0
                 && wire.getMembershipIndex() >= 0
@@ -48,7 +48,7 @@ final class WireSnapshots {
         return new SnapshotMeta(wire.getId(), base, new MembershipAt(wire.getMembershipIndex(), members));
     }
 
-    static SnapshotRequest chunk(long number, byte[] bytes) {
+    static SnapshotRequest encodeChunk(long number, byte[] bytes) {
         return SnapshotRequest.newBuilder()
                 .setChunk(SnapshotChunk.newBuilder()
                         .setNumber(number)
@@ -58,13 +58,13 @@ final class WireSnapshots {
     }
 
     /** Returns the bytes if their checksum is correct. */
-    static Optional<byte[]> chunk(SnapshotChunk wire) {
+    static Optional<byte[]> decodeChunk(SnapshotChunk wire) {
         byte[] bytes = wire.getData().toByteArray();
         return Optional.of(bytes).filter(each -> checksum(each) == wire.getChecksum());
     }
 
-    static SnapshotRequest end(long chunks) {
-        return SnapshotRequest.newBuilder().setChunks(chunks).build();
+    static SnapshotRequest encodeEnd(long chunkCount) {
+        return SnapshotRequest.newBuilder().setChunks(chunkCount).build();
     }
 
     private static int checksum(byte[] bytes) {

@@ -48,7 +48,7 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
         }
 
         /** Returns whether any service of the university signs people in. */
-        boolean hasUniversity() {
+        boolean hasUniversitySignIn() {
             return directory.isPresent() || !universityPages().isEmpty();
         }
 
@@ -78,12 +78,12 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
             Tokens tokens,
             Passwords passwords,
             SignInConfig signIn,
-            AccountOwnerMailer mails,
+            AccountOwnerMailer mailer,
             boolean allowUnauthenticated) {
         var attempts = new AttemptLimiter(System::nanoTime);
-        var accounts = new Accounts(gateway, passwords, mails, signIn.isStrict());
+        var accounts = new Accounts(gateway, passwords, mailer, signIn.isStrict());
         var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.isStrict());
-        var secondFactors = new SecondFactors(gateway, mails, signIn.isStrict());
+        var secondFactors = new SecondFactors(gateway, mailer, signIn.isStrict());
         var logIns = new SignInFlow(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
         return new Access(guard, logIns, accounts, tokens, attempts);
     }

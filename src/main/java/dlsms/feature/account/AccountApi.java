@@ -60,7 +60,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     private static final int PAGE_SIZE_DEFAULT = 100;
     private static final int PAGE_SIZE_MAX = 1_000;
 
-    private final SignInFlow signIns;
+    private final SignInFlow signInFlow;
     private final Sessions sessions;
     private final Accounts accounts;
     private final ApiKeys keys;
@@ -69,7 +69,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public AccountApi(Access access, PasswordResets resets) {
         this.resets = resets;
         this.keys = new ApiKeys(access);
-        this.signIns = access.logIns();
+        this.signInFlow = access.logIns();
         this.sessions = access.guard().sessions();
         this.accounts = access.accounts();
     }
@@ -79,43 +79,43 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         if (!request.getRenewToken().isEmpty()) {
             Replies.send(
                     to,
-                    incoming -> signIns.renew(incoming.read(), request.getRenewToken()),
-                    known -> session(known, false));
+                    incoming -> signInFlow.renew(incoming.read(), request.getRenewToken()),
+                    known -> toSessionMessage(known, false));
             return;
         }
         Replies.send(
                 to,
                 incoming -> request.getIdToken().isEmpty()
-                        ? signIns.signIn(
+                        ? signInFlow.signIn(
                                 incoming.read(),
                                 incoming.origin(),
                                 request.getStudentId(),
                                 request.getPassword(),
                                 new SecondFactors.Input(
                                         request.getSecondFactorCode(), request.getSecondFactorSetupId()))
-                        : signIns.signInAtUniversity(
+                        : signInFlow.signInAtUniversity(
                                 incoming.read(),
                                 incoming.origin(),
                                 request.getIdToken(),
                                 request.getPassword(),
                                 request.getSecondFactorCode()),
-                known -> session(known, request.getStaySignedIn()));
+                known -> toSessionMessage(known, request.getStaySignedIn()));
     }
 
     @Override
     public void getSignInWays(GetSignInWaysRequest request, StreamObserver<SignInWays> to) {
-        PasswordSignInScope passwords = signIns.signInMethods().passwords();
-        List<String> universityPages = signIns.signInMethods().universityPages();
+        PasswordSignInScope passwords = signInFlow.signInMethods().passwords();
+        List<String> universityPages = signInFlow.signInMethods().universityPages();
         var methods = SignInWays.newBuilder()
                 .setUniversity(!universityPages.isEmpty())
                 .addAllUniversityPages(universityPages)
-                .setDirectory(signIns.signInMethods().directory().isPresent())
+                .setDirectory(signInFlow.signInMethods().directory().isPresent())
                 .setPasswords(passwords != PasswordSignInScope.NOBODY)
                 .setRegistration(passwords == PasswordSignInScope.EVERYBODY)
                 .setStaySignedInDays(sessions.staySignedInDays())
                 .setPasswordReset(resets.checkAvailable().isEmpty())
                 .setNeedsFirstAccount(accounts.needsFirstStaff());
-        if (signIns.signInMethods().isStrict()) {
+        if (signInFlow.signInMethods().isStrict()) {
             methods.setStrict(true);
         }
         to.onNext(methods.build());
@@ -127,16 +127,16 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
         Replies.send(
                 to,
-                incoming -> signIns.register(incoming.call(""), incoming.origin(), registration),
-                known -> session(known, request.getStaySignedIn()));
+                incoming -> signInFlow.register(incoming.call(""), incoming.origin(), registration),
+                known -> toSessionMessage(known, request.getStaySignedIn()));
     }
 
-    private Session session(SignInFlow.SignedIn known, boolean staySignedIn) {
+    private Session toSessionMessage(SignInFlow.UserSession known, boolean staySignedIn) {
         String token = staySignedIn
                 ? sessions.issuePersistentToken(known.user(), known.token()).orElse(known.token())
                 : known.token();
         var session = Session.newBuilder().setUser(user(known.user())).setToken(token);
-        signIns.verify(token).ifPresent(valid -> {
+        signInFlow.verifyToken(token).ifPresent(valid -> {
             session.setExpireTime(Convert.timestamp(valid.expiresAt()));
             if (valid.staysSignedIn()) {
                 session.setStaySignedIn(true);
@@ -180,13 +180,13 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void beginSecondFactor(BeginSecondFactorRequest request, StreamObserver<SecondFactorSetup> to) {
         Replies.send(
                 to,
-                incoming -> signIns.beginSecondFactor(
+                incoming -> signInFlow.beginSecondFactor(
                         incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword()),
                 setup -> SecondFactorSetup.newBuilder()
                         .setSetupId(setup.seed())
                         .setSecret(setup.secret())
                         .setUri(setup.uri())
-                        .setQrCode(QrCodes.svg(setup.uri()))
+                        .setQrCode(QrCodes.toSvg(setup.uri()))
                         .build());
     }
 
@@ -205,12 +205,12 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
         boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().isStaff();
         return requireRecentSignInForOthers(incoming, id)
-                .then(recent -> signIns.removeSecondFactor(incoming.call(""), id, code))
+                .then(recentSignIn -> signInFlow.removeSecondFactor(incoming.call(""), id, code))
                 .thenApply(result -> result.map(user -> mayRead
                         ? user(user)
                         : User.newBuilder()
                                 .setId(id.value())
-                                .setRole(role(user.role()))
+                                .setRole(convertRole(user.role()))
                                 .setCreateTime(Convert.timestamp(user.created()))
                                 .build()));
     }
@@ -231,7 +231,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Replies.send(
                 to,
                 incoming -> incoming.requireRecentSignIn()
-                        .then(recent -> accounts.addStaff(incoming.call(""), registration)),
+                        .then(recentSignIn -> accounts.addStaff(incoming.call(""), registration)),
                 AccountApi::user);
     }
 
@@ -245,32 +245,33 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> accounts.withUser(
+                        .then(maskedRequest -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> assignment(incoming, user, changed)
-                                        .thenCompose(given -> given.then(assignment ->
-                                                change(incoming, request, user, change(changed, assignment)))))),
+                                user -> resolveAssignment(incoming, user, maskedRequest)
+                                        .thenCompose(given -> given.then(assignment -> applyChange(
+                                                incoming, request, user, toUserChange(maskedRequest, assignment)))))),
                 AccountApi::user);
     }
 
-    private CompletableFuture<Result<dlsms.core.model.User>> change(
+    private CompletableFuture<Result<dlsms.core.model.User>> applyChange(
             CallContext incoming, UpdateUserRequest request, UserId user, UserChange change) {
         Call call = incoming.callWithInputHash(request).withReason(request.getReason());
-        Result<Inputs.Success> recent = incoming.requireRecentSignIn();
-        if (!recent.isRefusal()) {
+        Result<Inputs.Success> recentSignIn = incoming.requireRecentSignIn();
+        if (!recentSignIn.isRefusal()) {
             return accounts.change(call, user, change);
         }
         return accounts.get(incoming.read(), user)
-                .thenCompose(result -> result.flatMap(before -> change.changesAccess(before) ? recent : Inputs.check())
-                        .then(allowed -> accounts.change(call, user, change)));
+                .thenCompose(
+                        result -> result.flatMap(before -> change.changesAccess(before) ? recentSignIn : Inputs.check())
+                                .then(allowed -> accounts.change(call, user, change)));
     }
 
     /**
      * Returns the requested assignment. If the request has no role, the user keeps their current role, except that an
      * administrator becomes a manager. A client that is unaware of roles therefore can't promote anybody by accident.
      */
-    private CompletableFuture<Result<Optional<Assignment>>> assignment(
+    private CompletableFuture<Result<Optional<Assignment>>> resolveAssignment(
             CallContext incoming, UserId user, UpdateUserRequest request) {
         if (!request.hasStaffOf()) {
             return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
@@ -278,21 +279,21 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         return accounts.get(incoming.read(), user)
                 .thenApply(result -> result.map(known -> {
                     StaffRole before = known.assignment().role();
-                    return Optional.of(assignment(
+                    return Optional.of(toAssignment(
                             request.getStaffOf(), before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before));
                 }));
     }
 
-    private static Assignment assignment(Branches given, StaffRole defaultRole) {
-        StaffRole role = StaffRole.fromField(given.getRole().name().toLowerCase(Locale.ROOT))
+    private static Assignment toAssignment(Branches given, StaffRole defaultRole) {
+        StaffRole role = StaffRole.fromExternalName(given.getRole().name().toLowerCase(Locale.ROOT))
                 .orElse(defaultRole);
         return new Assignment(role, given.getBranchesList(), given.getAllBranches());
     }
 
-    private static UserChange change(UpdateUserRequest request, Optional<Assignment> assignment) {
+    private static UserChange toUserChange(UpdateUserRequest request, Optional<Assignment> assignment) {
         return new UserChange(
                 request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
-                role(request.getRole()),
+                convertRole(request.getRole()),
                 NamedFieldCodec.read(ProfileField.values(), request),
                 NamedFieldCodec.readFlags(request),
                 request.getForgiveNoShows(),
@@ -309,7 +310,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         incoming.read(),
                         request.getUser(),
                         user -> requireRecentSignInForOthers(incoming, user)
-                                .then(recent -> signIns.setPassword(
+                                .then(recentSignIn -> signInFlow.setPassword(
                                         incoming.call(""),
                                         incoming.origin(),
                                         incoming.token(),
@@ -347,7 +348,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         incoming.read(),
                         request.getUser(),
                         user -> incoming.requireRecentSignIn()
-                                .then(recent -> accounts.createCode(incoming.call(""), user))),
+                                .then(recentSignIn -> accounts.createCode(incoming.call(""), user))),
                 created -> OneTimeCode.newBuilder()
                         .setCode(created.code())
                         .setExpireTime(Convert.timestamp(created.expiresAt()))
@@ -356,16 +357,16 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
-        Role role = role(request.getRole()).orElse(Role.STUDENT);
+        Role role = convertRole(request.getRole()).orElse(Role.STUDENT);
         Optional<Assignment> assignment = request.hasStaffOf()
-                ? Optional.of(assignment(request.getStaffOf(), StaffRole.MANAGER))
+                ? Optional.of(toAssignment(request.getStaffOf(), StaffRole.MANAGER))
                 : Optional.empty();
         Replies.send(
                 to,
                 incoming -> incoming.requireRecentSignIn()
-                        .then(recent -> keys.create(
+                        .then(recentSignIn -> keys.create(
                                 incoming.call(""),
-                                incoming.person(),
+                                incoming.responsibleUser(),
                                 request.getName(),
                                 role,
                                 assignment,
@@ -389,14 +390,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void redeemCode(RedeemCodeRequest request, StreamObserver<Session> to) {
         Replies.send(
                 to,
-                incoming -> signIns.redeem(
+                incoming -> signInFlow.redeemCode(
                         incoming.call(""),
                         incoming.origin(),
                         request.getStudentId(),
                         request.getCode(),
                         request.getPassword(),
                         request.getSecondFactorCode()),
-                known -> session(known, request.getStaySignedIn()));
+                known -> toSessionMessage(known, request.getStaySignedIn()));
     }
 
     @Override
@@ -405,33 +406,36 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
                         .then(page -> page.afterNumber()
-                                .then(after -> list(incoming.read(), request, new UserId(after), page.size() + 1)
-                                        .thenApply(result -> result.map(found -> users(page, found))))),
+                                .then(afterId -> findUsers(
+                                                incoming.read(), request, new UserId(afterId), page.size() + 1)
+                                        .thenApply(result -> result.map(users -> toListResponse(page, users))))),
                 response -> response);
     }
 
-    private CompletableFuture<Result<List<dlsms.core.model.User>>> list(
-            Call call, ListUsersRequest request, UserId after, int max) {
+    private CompletableFuture<Result<List<dlsms.core.model.User>>> findUsers(
+            Call call, ListUsersRequest request, UserId afterId, int limit) {
         if (!request.getKeyIssuer().isEmpty()) {
             return accounts.withUser(
-                    call, request.getKeyIssuer(), issuer -> accounts.lists().findByKeyIssuer(call, issuer, after, max));
+                    call,
+                    request.getKeyIssuer(),
+                    issuer -> accounts.lists().findByKeyIssuer(call, issuer, afterId, limit));
         }
         return request.getSharedCards()
-                ? accounts.findWithSharedCard(call, after, max)
+                ? accounts.findWithSharedCard(call, afterId, limit)
                 : accounts.lists()
                         .find(
                                 call,
                                 request.getQuery(),
                                 new AccountFilter(
                                         request.getRole(), request.getGroup().strip(), request.getSuspended()),
-                                after,
-                                max);
+                                afterId,
+                                limit);
     }
 
-    private static ListUsersResponse users(Page page, List<dlsms.core.model.User> found) {
+    private static ListUsersResponse toListResponse(Page page, List<dlsms.core.model.User> users) {
         return ListUsersResponse.newBuilder()
-                .addAllUsers(page.of(found).stream().map(AccountApi::user).toList())
-                .setNextPageToken(page.nextToken(found, dlsms.core.model.User::id))
+                .addAllUsers(page.of(users).stream().map(AccountApi::user).toList())
+                .setNextPageToken(page.nextToken(users, dlsms.core.model.User::id))
                 .build();
     }
 
@@ -440,7 +444,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setId(user.id().value())
                 .setStudentId(user.studentId())
                 .setName(user.name())
-                .setRole(role(user.role()))
+                .setRole(convertRole(user.role()))
                 .setCreateTime(Convert.timestamp(user.created()))
                 .addAllStaffBranches(user.assignment().branches())
                 .setStaffOfAllBranches(user.assignment().everywhere())
@@ -469,23 +473,24 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(message::setEndTime);
         user.details().access().terms().ifPresent(accepted -> {
             message.setTermsVersion(accepted.version()).setTermsAcceptTime(Convert.timestamp(accepted.time()));
-            accepted.translation().ifPresent(message::setTermsLanguage);
+            accepted.translationTag().ifPresent(message::setTermsLanguage);
         });
         Optional.of(user.details().profile().pageLanguage())
                 .filter(tag -> !tag.isEmpty())
                 .ifPresent(message::setPageLanguage);
         user.details().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
-        for (Penalties local : user.details().history().localPenalties()) {
-            local.pausedUntil()
+        for (Penalties localPenalties : user.details().history().localPenalties()) {
+            localPenalties
+                    .pausedUntil()
                     .ifPresent(until -> message.addLocalSuspensionsBuilder()
-                            .setBranch(local.place().branch())
-                            .setArea(local.place().area())
+                            .setBranch(localPenalties.place().branch())
+                            .setArea(localPenalties.place().area())
                             .setEndTime(Convert.timestamp(until)));
         }
         return message.build();
     }
 
-    private static User.Role role(Role role) {
+    private static User.Role convertRole(Role role) {
         return switch (role) {
             case STUDENT -> User.Role.STUDENT;
             case OPERATOR -> User.Role.OPERATOR;
@@ -493,7 +498,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         };
     }
 
-    private static Optional<Role> role(User.Role role) {
+    private static Optional<Role> convertRole(User.Role role) {
         return switch (role) {
             case STUDENT -> Optional.of(Role.STUDENT);
             case OPERATOR -> Optional.of(Role.OPERATOR);

@@ -24,63 +24,66 @@ import java.util.Optional;
 /** Implements the gRPC service dlsms.v1.AccountEndService. */
 public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndServiceImplBase {
 
-    private final AccountEnds ends;
-    private final MissingUserFinder missing;
+    private final AccountEnds expiry;
+    private final MissingUserFinder missingUserFinder;
 
-    public AccountEndApi(Gateway gateway, MissingUserFinder missing) {
-        this.ends = new AccountEnds(gateway);
-        this.missing = missing;
+    public AccountEndApi(Gateway gateway, MissingUserFinder missingUserFinder) {
+        this.expiry = new AccountEnds(gateway);
+        this.missingUserFinder = missingUserFinder;
     }
 
     @Override
     public void getAccountEnds(GetAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
-        Replies.send(to, incoming -> ends.overview(incoming.read()), AccountEndApi::overview);
+        Replies.send(to, incoming -> expiry.overview(incoming.read()), AccountEndApi::toOverviewMessage);
     }
 
     @Override
     public void updateAccountEnds(UpdateAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Optional<Integer> months =
                 request.hasUnusedMonths() ? Optional.of(request.getUnusedMonths()) : Optional.empty();
-        Replies.send(to, incoming -> ends.setUnusedMonths(incoming.call(""), months), AccountEndApi::overview);
+        Replies.send(
+                to, incoming -> expiry.setUnusedMonths(incoming.call(""), months), AccountEndApi::toOverviewMessage);
     }
 
     @Override
     public void findMissingUsers(FindMissingUsersRequest request, StreamObserver<UserList> to) {
         Replies.sendList(
                 to,
-                incoming -> missing.find(incoming.read(), new Upload(request.getFile(), request.getEncoding())),
-                AccountEndApi::list);
+                incoming ->
+                        missingUserFinder.find(incoming.read(), new Upload(request.getFile(), request.getEncoding())),
+                AccountEndApi::toUserList);
     }
 
     @Override
     public void endUsers(EndUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
                 to,
-                incoming -> ends.scheduleEnd(incoming.call(""), ids(request.getUserIdsList()), request.getDays()),
-                AccountEndApi::overview);
+                incoming -> expiry.scheduleExpiry(
+                        incoming.call(""), toUserIds(request.getUserIdsList()), request.getDays()),
+                AccountEndApi::toOverviewMessage);
     }
 
     @Override
     public void listEndingUsers(ListEndingUsersRequest request, StreamObserver<UserList> to) {
-        Replies.sendList(to, incoming -> ends.listEnding(incoming.read()), AccountEndApi::list);
+        Replies.sendList(to, incoming -> expiry.listExpiring(incoming.read()), AccountEndApi::toUserList);
     }
 
     @Override
     public void keepUsers(KeepUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
         Replies.send(
                 to,
-                incoming -> ends.cancelEnd(incoming.call(""), ids(request.getUserIdsList())),
-                AccountEndApi::overview);
+                incoming -> expiry.cancelExpiry(incoming.call(""), toUserIds(request.getUserIdsList())),
+                AccountEndApi::toOverviewMessage);
     }
 
-    private static List<UserId> ids(List<Integer> numbers) {
+    private static List<UserId> toUserIds(List<Integer> numbers) {
         return numbers.stream().map(UserId::new).toList();
     }
 
-    private static UserList list(List<User> users) {
+    private static UserList toUserList(List<User> users) {
         var list = UserList.newBuilder().setTotalCount(users.size());
         for (User user : users.subList(0, Math.min(users.size(), AccountEnds.ACCOUNTS_MAX))) {
-            var added = list.addUsersBuilder()
+            var userMessage = list.addUsersBuilder()
                     .setId(user.number())
                     .setStudentId(user.studentId())
                     .setName(user.name())
@@ -88,16 +91,16 @@ public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndService
                     .setCreateTime(Convert.timestamp(user.created()))
                     .setGroup(user.details().group())
                     .setEmail(user.details().profile().get(ProfileField.EMAIL));
-            user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(added::setEndTime);
+            user.lifecycle().expiresAt().map(Convert::timestamp).ifPresent(userMessage::setEndTime);
         }
         return list.build();
     }
 
-    private static dlsms.wire.v1.AccountEnds overview(AccountEnds.Overview overview) {
+    private static dlsms.wire.v1.AccountEnds toOverviewMessage(AccountEnds.Overview overview) {
         Capacity capacity = overview.capacity();
         return dlsms.wire.v1.AccountEnds.newBuilder()
                 .setUnusedMonths(overview.unusedMonths())
-                .setEndingCount(overview.endingCount())
+                .setEndingCount(overview.expiringCount())
                 .setUserCount(capacity.users())
                 .setUsersMax(capacity.usersMax())
                 .setExpectedCount(capacity.usersExpected())

@@ -35,9 +35,9 @@ public final class AccountEnds {
 
     /**
      * @param unusedMonths the number of months after which an unused account expires; 0 if unused accounts are kept
-     * @param endingCount the number of accounts that are scheduled to expire
+     * @param expiringCount the number of accounts that are scheduled to expire
      */
-    public record Overview(int unusedMonths, int endingCount, Capacity capacity) {}
+    public record Overview(int unusedMonths, int expiringCount, Capacity capacity) {}
 
     public CompletableFuture<Result<Overview>> overview(Call call) {
         return gateway.read(call, this::overview);
@@ -58,11 +58,11 @@ public final class AccountEnds {
         return Inputs.check(require(isValid, "unused_months", "unused_months is " + range))
                 .then(valid -> gateway.propose(
                         call, new AccountCommand.SetUnusedMonths(months.orElseThrow()), CommandAnswer::outcome))
-                .thenCompose(done -> gateway.readAfterWrite(call, done, (state, any) -> overview(state)));
+                .thenCompose(writeResult -> gateway.readAfterWrite(call, writeResult, (state, any) -> overview(state)));
     }
 
     /** Returns the accounts that are scheduled to expire, earliest first. */
-    public CompletableFuture<Result<List<User>>> listEnding(Call call) {
+    public CompletableFuture<Result<List<User>>> listExpiring(Call call) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
                         users.stream()
@@ -78,18 +78,18 @@ public final class AccountEnds {
      *
      * @param days the number of days until the accounts expire; 0 for the default
      */
-    public CompletableFuture<Result<Overview>> scheduleEnd(Call call, List<UserId> users, int days) {
+    public CompletableFuture<Result<Overview>> scheduleExpiry(Call call, List<UserId> users, int days) {
         int daysLeft = days == 0 ? (int) AccountReview.NOTICE_PERIOD.toDays() : days;
         return Inputs.check(
                         validateUserIds(users),
                         require(daysLeft >= 1 && daysLeft <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
-                .then(valid -> gateway.read(call, state -> checkCanEnd(state, users)))
+                .then(valid -> gateway.read(call, state -> checkCanExpire(state, users)))
                 .thenApply(result -> result.flatMap(problem -> Inputs.check(problem)))
                 .thenCompose(result -> result.then(valid ->
                         writeInBatches(call, users, batch -> new AccountCommand.EndAccounts(batch, daysLeft))));
     }
 
-    private static Optional<Failure> checkCanEnd(LibraryState state, List<UserId> users) {
+    private static Optional<Failure> checkCanExpire(LibraryState state, List<UserId> users) {
         return users.stream()
                 .filter(id -> state.user(id).filter(User::canExpire).isEmpty())
                 .findFirst()
@@ -99,7 +99,7 @@ public final class AccountEnds {
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
-    public CompletableFuture<Result<Overview>> cancelEnd(Call call, List<UserId> users) {
+    public CompletableFuture<Result<Overview>> cancelExpiry(Call call, List<UserId> users) {
         return Inputs.check(validateUserIds(users))
                 .then(valid -> writeInBatches(call, users, AccountCommand.NoteUse::new));
     }
@@ -109,9 +109,9 @@ public final class AccountEnds {
             Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
         int size = Math.min(users.size(), AccountCommand.ACCOUNTS_MAX);
         return gateway.propose(call.withRequestId(""), command.apply(users.subList(0, size)), CommandAnswer::outcome)
-                .thenCompose(done -> size == users.size()
-                        ? gateway.readAfterWrite(call, done, (state, any) -> overview(state))
-                        : done.then(
+                .thenCompose(writeResult -> size == users.size()
+                        ? gateway.readAfterWrite(call, writeResult, (state, any) -> overview(state))
+                        : writeResult.then(
                                 any -> writeInBatches(call, List.copyOf(users.subList(size, users.size())), command)));
     }
 

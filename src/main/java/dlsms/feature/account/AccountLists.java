@@ -28,24 +28,25 @@ final class AccountLists {
      * number.
      *
      * @param query parts of a student ID, card number or name, ignoring case; an empty query matches all accounts
-     * @param after only accounts with a higher number are returned
+     * @param afterId only accounts with a higher number are returned
      */
-    CompletableFuture<Result<List<User>>> find(Call call, String query, AccountFilter filter, UserId after, int max) {
+    CompletableFuture<Result<List<User>>> find(
+            Call call, String query, AccountFilter filter, UserId afterId, int limit) {
         return Inputs.check(Inputs.require(
                         filter.hasValidRole(), "role", "role must be one of " + String.join(", ", AccountFilter.ROLES)))
-                .then(valid -> findMatching(call, query, filter, after, max));
+                .then(valid -> findMatching(call, query, filter, afterId, limit));
     }
 
     private CompletableFuture<Result<List<User>>> findMatching(
-            Call call, String query, AccountFilter filter, UserId after, int max) {
+            Call call, String query, AccountFilter filter, UserId afterId, int limit) {
         Instant now = gateway.now();
-        if (!Accounts.mayBrowse(call)) {
+        if (!Accounts.mayBrowseAccounts(call)) {
             return gateway.read(
                             call,
                             state -> state
                                     .userByStudentId(query)
-                                    .or(() -> cardHolder(state, query))
-                                    .filter(user -> user.id().compareTo(after) > 0 && filter.matches(user, now))
+                                    .or(() -> findCardHolder(state, query))
+                                    .filter(user -> user.id().compareTo(afterId) > 0 && filter.matches(user, now))
                                     .stream()
                                     .toList())
                     .thenApply(result -> result.map(found -> {
@@ -53,22 +54,22 @@ final class AccountLists {
                         return found;
                     }));
         }
-        return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), cardHolder(state, query)))
+        return gateway.read(call, state -> new Candidates(List.copyOf(state.users()), findCardHolder(state, query)))
                 .thenCompose(result -> result.then(found -> gateway.runAsync(() -> new Result.Ok<>(
                         search.find(
-                                found.all().stream()
+                                found.allUsers().stream()
                                         .filter(user -> filter.matches(user, now))
                                         .toList(),
                                 query,
                                 found.cardHolder(),
-                                after,
-                                max),
+                                afterId,
+                                limit),
                         result.basis()))));
     }
 
-    private record Candidates(List<User> all, Optional<User> cardHolder) {}
+    private record Candidates(List<User> allUsers, Optional<User> cardHolder) {}
 
-    static Optional<User> cardHolder(LibraryState state, String card) {
+    static Optional<User> findCardHolder(LibraryState state, String card) {
         return state.userByField(ProfileField.CARD, card);
     }
 
@@ -76,24 +77,24 @@ final class AccountLists {
      * Returns the accounts that share a card with another account, ordered by number. Gates treat such cards as
      * unknown.
      */
-    CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId after, int max) {
-        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
+    CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId afterId, int limit) {
+        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowseAccounts(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
-                .thenCompose(result -> result.then(users -> gateway.runAsync(
-                        () -> new Result.Ok<>(AccountSearch.findWithSharedCard(users, after, max), result.basis()))));
+                .thenCompose(result -> result.then(users -> gateway.runAsync(() ->
+                        new Result.Ok<>(AccountSearch.findWithSharedCard(users, afterId, limit), result.basis()))));
     }
 
     /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
-    CompletableFuture<Result<List<User>>> findByKeyIssuer(Call call, UserId issuer, UserId after, int max) {
-        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowse(call)))
+    CompletableFuture<Result<List<User>>> findByKeyIssuer(Call call, UserId issuer, UserId afterId, int limit) {
+        return Inputs.check(Inputs.allowedIf(Accounts.mayBrowseAccounts(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))
                 .thenCompose(result -> result.then(users -> gateway.runAsync(() -> new Result.Ok<>(
                         users.stream()
-                                .filter(user -> user.id().compareTo(after) > 0
+                                .filter(user -> user.id().compareTo(afterId) > 0
                                         && !user.security().keys().isEmpty())
                                 .filter(user -> user.security().validKeysAt(gateway.now()).stream()
                                         .anyMatch(key -> key.issuer().equals(issuer)))
-                                .limit(max)
+                                .limit(limit)
                                 .toList(),
                         result.basis()))));
     }

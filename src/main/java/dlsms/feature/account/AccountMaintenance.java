@@ -31,30 +31,31 @@ public final class AccountMaintenance {
     private static final int SCAN_ACCOUNTS_MAX = 2_000;
 
     private final Gateway gateway;
-    private final AccountTracker watch;
+    private final AccountTracker tracker;
     private CompletableFuture<?> activityWrite = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> reviewTask = CompletableFuture.completedFuture(null);
-    private volatile UserId lastReviewed = new UserId(0);
-    private volatile Instant measuredAt = Instant.EPOCH;
+    private volatile UserId lastReviewedId = new UserId(0);
+    private volatile Instant lastMeasurementTime = Instant.EPOCH;
     private volatile Optional<Capacity> capacity = Optional.empty();
 
     public AccountMaintenance(Gateway gateway) {
         this.gateway = gateway;
-        this.watch = gateway.machine().accounts();
+        this.tracker = gateway.machine().accountTracker();
     }
 
     /** Starts each maintenance task that is not already running. Never blocks. */
     public void startTasks() {
         if (activityWrite.isDone()) {
-            activityWrite = recordActivity(watch.takeUsed(SCAN_ACCOUNTS_MAX));
+            activityWrite = recordActivity(tracker.drainUsedAccounts(SCAN_ACCOUNTS_MAX));
         }
-        if (reviewTask.isDone() && watch.needsReview() && gateway.node().isLeader()) {
-            reviewTask = gateway.read(localCall(), this::scanForDue)
-                    .thenCompose(result -> result.then(due -> propose(due, new AccountCommand.ReviewAccounts(due))));
+        if (reviewTask.isDone() && tracker.needsReview() && gateway.node().isLeader()) {
+            reviewTask = gateway.read(localCall(), this::findAccountsToReview)
+                    .thenCompose(result -> result.then(
+                            dueAccounts -> propose(dueAccounts, new AccountCommand.ReviewAccounts(dueAccounts))));
         }
         Instant now = gateway.now();
-        if (Duration.between(measuredAt, now).abs().compareTo(MEASUREMENT_INTERVAL) >= 0) {
-            gateway.read(localCall(), state -> measure(state, now));
+        if (Duration.between(lastMeasurementTime, now).abs().compareTo(MEASUREMENT_INTERVAL) >= 0) {
+            gateway.read(localCall(), state -> measureCapacity(state, now));
         }
     }
 
@@ -63,52 +64,52 @@ public final class AccountMaintenance {
         return capacity;
     }
 
-    private boolean measure(LibraryState state, Instant now) {
+    private boolean measureCapacity(LibraryState state, Instant now) {
         capacity = Optional.of(Capacity.of(state, gateway.machine().policy(), now));
-        measuredAt = now;
+        lastMeasurementTime = now;
         return true;
     }
 
-    private CompletableFuture<?> recordActivity(List<UserId> used) {
-        if (used.isEmpty()) {
+    private CompletableFuture<?> recordActivity(List<UserId> activeUsers) {
+        if (activeUsers.isEmpty()) {
             return activityWrite;
         }
-        return gateway.read(localCall(), state -> withNewActivity(state, used))
+        return gateway.read(localCall(), state -> filterNewlyActive(state, activeUsers))
                 .thenCompose(result -> result.then(users -> {
-                    List<UserId> first =
+                    List<UserId> firstBatch =
                             users.stream().limit(AccountCommand.ACCOUNTS_MAX).toList();
-                    users.stream().skip(first.size()).forEach(watch::recordUse);
-                    return propose(first, new AccountCommand.NoteUse(first));
+                    users.stream().skip(firstBatch.size()).forEach(tracker::recordUse);
+                    return propose(firstBatch, new AccountCommand.NoteUse(firstBatch));
                 }))
                 .thenAccept(result -> {
                     if (result instanceof Result.Failed<?>) {
-                        used.forEach(watch::recordUse);
+                        activeUsers.forEach(tracker::recordUse);
                     }
                 });
     }
 
-    private List<UserId> withNewActivity(LibraryState state, List<UserId> used) {
+    private List<UserId> filterNewlyActive(LibraryState state, List<UserId> activeUsers) {
         var review = new AccountReview(state, gateway.now());
-        return used.stream()
+        return activeUsers.stream()
                 .filter(id -> state.user(id).filter(review::shouldRecordUse).isPresent())
                 .toList();
     }
 
     /** Scans the next batch of accounts and returns those due for review. The scan wraps around at the end. */
-    private List<UserId> scanForDue(LibraryState state) {
-        List<User> next = state.accounts().after(lastReviewed, SCAN_ACCOUNTS_MAX);
+    private List<UserId> findAccountsToReview(LibraryState state) {
+        List<User> batch = state.accounts().usersAfter(lastReviewedId, SCAN_ACCOUNTS_MAX);
         var review = new AccountReview(state, gateway.now());
-        List<UserId> due = next.stream()
+        List<UserId> dueAccounts = batch.stream()
                 .filter(review::isDue)
                 .limit(AccountCommand.ACCOUNTS_MAX)
                 .map(User::id)
                 .toList();
-        if (due.size() == AccountCommand.ACCOUNTS_MAX) {
-            lastReviewed = due.getLast();
+        if (dueAccounts.size() == AccountCommand.ACCOUNTS_MAX) {
+            lastReviewedId = dueAccounts.getLast();
         } else {
-            lastReviewed = next.size() == SCAN_ACCOUNTS_MAX ? next.getLast().id() : new UserId(0);
+            lastReviewedId = batch.size() == SCAN_ACCOUNTS_MAX ? batch.getLast().id() : new UserId(0);
         }
-        return due;
+        return dueAccounts;
     }
 
     private CompletableFuture<Result<Outcome>> propose(List<UserId> users, AccountCommand command) {

@@ -38,31 +38,31 @@ final class AccountSearch {
      * @param query words that must all match, in any order; an empty query matches every user
      * @param cardHolder a user who is included even if the query doesn't match
      */
-    List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId after, int max) {
+    List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId afterId, int limit) {
         List<String> words = Stream.of(SearchText.normalize(query).split(" "))
                 .filter(word -> !word.isEmpty())
                 .toList();
         return users.stream()
-                .filter(user -> user.id().compareTo(after) > 0)
+                .filter(user -> user.id().compareTo(afterId) > 0)
                 .filter(user -> words.isEmpty()
                         || cardHolder.orElse(null) == user
                         || words.stream().allMatch(searchText(user)::contains))
-                .limit(max)
+                .limit(limit)
                 .toList();
     }
 
-    static List<User> findWithSharedCard(List<User> users, UserId after, int max) {
+    static List<User> findWithSharedCard(List<User> users, UserId afterId, int limit) {
         return users.stream()
                 .filter(user -> !user.details().card().isEmpty())
                 .collect(Collectors.groupingBy(
-                        user -> TypedText.key(user.details().card())))
+                        user -> TypedText.comparisonKey(user.details().card())))
                 .values()
                 .stream()
                 .filter(holders -> holders.size() > 1)
                 .flatMap(List::stream)
-                .filter(user -> user.id().compareTo(after) > 0)
+                .filter(user -> user.id().compareTo(afterId) > 0)
                 .sorted(Comparator.comparing(User::id))
-                .limit(max)
+                .limit(limit)
                 .toList();
     }
 

@@ -59,14 +59,14 @@ public final class Accounts {
 
     private final Gateway gateway;
     private final Passwords passwords;
-    private final AccountOwnerMailer mails;
+    private final AccountOwnerMailer mailer;
     private final PasswordMails passwordMails;
     private final boolean isStrict;
     private final AccountLists lists;
 
-    Accounts(Gateway gateway, Passwords passwords, AccountOwnerMailer mails, boolean isStrict) {
-        this.mails = mails;
-        this.passwordMails = new PasswordMails(gateway, mails);
+    Accounts(Gateway gateway, Passwords passwords, AccountOwnerMailer mailer, boolean isStrict) {
+        this.mailer = mailer;
+        this.passwordMails = new PasswordMails(gateway, mailer);
         this.isStrict = isStrict;
         this.gateway = gateway;
         this.passwords = passwords;
@@ -100,26 +100,26 @@ public final class Accounts {
     }
 
     /** Finds the user with a student ID or, if there is none, the only one with that email address. */
-    CompletableFuture<Result<Optional<User>>> findByIdOrEmail(Call call, String typed) {
-        return findByStudentId(call, typed)
-                .thenCompose(result -> result.then(user -> user.isPresent() || !typed.contains("@")
+    CompletableFuture<Result<Optional<User>>> findByIdOrEmail(Call call, String input) {
+        return findByStudentId(call, input)
+                .thenCompose(result -> result.then(user -> user.isPresent() || !input.contains("@")
                         ? CompletableFuture.completedFuture(result)
-                        : gateway.read(call, state -> state.userByField(ProfileField.EMAIL, typed))));
+                        : gateway.read(call, state -> state.userByField(ProfileField.EMAIL, input))));
     }
 
-    boolean has(Behaviour behaviour) {
+    boolean supports(Behaviour behaviour) {
         return gateway.has(behaviour);
     }
 
     /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
-    CompletableFuture<Result<Assignment>> validateAssignment(Call call, Assignment typed) {
-        return Inputs.check(gateway.checkLevel(typed.requiredBehaviour()))
+    CompletableFuture<Result<Assignment>> validateAssignment(Call call, Assignment input) {
+        return Inputs.check(gateway.checkLevel(input.requiredBehaviour()))
                 .then(valid -> gateway.read(
                         call,
                         state -> Result.mapAll(
-                                        typed.branches(),
+                                        input.branches(),
                                         name -> Result.of(state.places().findBranch(name), Refusal.BRANCH_UNKNOWN))
-                                .map(known -> typed.withBranchesRenamed(state.places()::branch))))
+                                .map(known -> input.withBranchesRenamed(state.places()::resolveBranch))))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
@@ -135,7 +135,7 @@ public final class Accounts {
     }
 
     /** Returns whether accounts can be linked to university identities. Nodes below level 2 would lose the link. */
-    boolean canLink() {
+    boolean canLinkIdentities() {
         return gateway.has(Behaviour.UNIVERSITY_IDENTITIES);
     }
 
@@ -166,7 +166,7 @@ public final class Accounts {
         }
         if (ACCOUNT_NUMBER.matcher(reference).matches()) {
             var id = new UserId(Integer.parseInt(reference));
-            return CompletableFuture.completedFuture(Result.ok(DeskLookups.log(call.actor(), id)));
+            return CompletableFuture.completedFuture(Result.ok(DeskLookups.logLookup(call.actor(), id)));
         }
         if (!reference.startsWith(STUDENT_PREFIX)) {
             return CompletableFuture.completedFuture(
@@ -188,8 +188,8 @@ public final class Accounts {
 
     /** Resolves a reference as {@link #resolve} does, and continues with the account's number. */
     public <T> CompletableFuture<Result<T>> withUser(
-            Call call, String reference, Function<UserId, CompletableFuture<Result<T>>> next) {
-        return resolve(call, reference).thenCompose(result -> result.then(next));
+            Call call, String reference, Function<UserId, CompletableFuture<Result<T>>> action) {
+        return resolve(call, reference).thenCompose(result -> result.then(action));
     }
 
     /**
@@ -225,10 +225,10 @@ public final class Accounts {
     }
 
     public CompletableFuture<Result<User>> get(Call call, UserId id) {
-        return Inputs.check(Inputs.checkActsFor(call, id))
+        return Inputs.check(Inputs.checkMayQueryUser(call, id))
                 .then(valid -> gateway.read(
                         call,
-                        state -> gateway.machine().accounts().isRemoved(id)
+                        state -> gateway.machine().accountTracker().isRemoved(id)
                                 ? Optional.of(state.accounts().getOrPlaceholder(id))
                                 : state.user(id)))
                 .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknownAccount)));
@@ -240,34 +240,33 @@ public final class Accounts {
      */
     public CompletableFuture<Result<User>> lookUp(Call call, String reference) {
         return resolve(call, reference)
-                .thenCompose(result ->
-                        result.then(id -> Inputs.check(Inputs.allowedIf(maySeeName(call, reference, id)))
-                                .then(valid -> get(call, id))));
+                .thenCompose(result -> result.then(id -> Inputs.check(Inputs.allowedIf(maySeeName(call, reference, id)))
+                        .then(valid -> get(call, id))));
     }
 
     /** Returns whether the caller may see the name of the referenced account's owner. */
     public static boolean maySeeName(Call call, String reference, UserId id) {
-        return mayBrowse(call)
+        return mayBrowseAccounts(call)
                 || reference.startsWith(STUDENT_PREFIX)
                 || call.actor().user().equals(id);
     }
 
     static Optional<UserId> logDeskLookup(Call call, Optional<UserId> found) {
-        DeskLookups.log(call.actor(), found.orElse(DeskLookups.UNKNOWN_USER));
+        DeskLookups.logLookup(call.actor(), found.orElse(DeskLookups.UNKNOWN_USER));
         return found;
     }
 
-    static boolean mayBrowse(Call call) {
+    static boolean mayBrowseAccounts(Call call) {
         return call.actor().rights().has(Permission.MANAGE);
     }
 
     /** Searches all accounts; see {@link AccountLists#find}. */
-    public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
-        return lists.find(call, query, new AccountFilter("", "", false), after, max);
+    public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId afterId, int limit) {
+        return lists.find(call, query, new AccountFilter("", "", false), afterId, limit);
     }
 
-    public CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId after, int max) {
-        return lists.findWithSharedCard(call, after, max);
+    public CompletableFuture<Result<List<User>>> findWithSharedCard(Call call, UserId afterId, int limit) {
+        return lists.findWithSharedCard(call, afterId, limit);
     }
 
     AccountLists lists() {
@@ -285,7 +284,7 @@ public final class Accounts {
     }
 
     /** In a strict installation, refuses a password that is short or easy to guess. */
-    CompletableFuture<Result<Inputs.Success>> checkStrength(String password, String studentId) {
+    CompletableFuture<Result<Inputs.Success>> checkPasswordStrength(String password, String studentId) {
         Result<Inputs.Success> valid = Inputs.check(Inputs.required(TextRule.PASSWORD, password));
         if (!isStrict) {
             return CompletableFuture.completedFuture(valid);
@@ -298,7 +297,7 @@ public final class Accounts {
 
     /** Creates a staff account. */
     public CompletableFuture<Result<User>> addStaff(Call call, Registration registration) {
-        if (MachineAccountIds.isProgram(registration.studentId()) && has(Behaviour.CREDENTIAL_ORIGINS)) {
+        if (MachineAccountIds.isProgram(registration.studentId()) && supports(Behaviour.CREDENTIAL_ORIGINS)) {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected())));
         }
@@ -319,7 +318,7 @@ public final class Accounts {
     }
 
     void recordActivity(User user) {
-        gateway.machine().accounts().recordUse(user.id());
+        gateway.machine().accountTracker().recordUse(user.id());
     }
 
     Clock clock() {
@@ -340,13 +339,13 @@ public final class Accounts {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
         return validate(call, registration)
-                .then(valid -> checkStrength(registration.password(), registration.studentId()))
+                .then(valid -> checkPasswordStrength(registration.password(), registration.studentId()))
                 .thenCompose(result -> result.then(valid -> hashPassword(call, registration, role)))
                 .thenCompose(result -> result.then(hash -> {
                     var command =
                             new LibraryCommand.Register(registration.studentId(), registration.name(), hash, role);
-                    Call rest = call.withTimeout(deadline.remaining(clock));
-                    return gateway.propose(rest, command, Outcome.Registered.class, Outcome.Registered::user)
+                    Call remainingCall = call.withTimeout(deadline.remaining(clock));
+                    return gateway.propose(remainingCall, command, Outcome.Registered.class, Outcome.Registered::user)
                             .thenApply(registered -> registered.flatMap(user -> requireSamePassword(user, hash)));
                 }));
     }
@@ -369,10 +368,10 @@ public final class Accounts {
         return gateway.read(call, state -> state.user(user))
                 .thenCompose(result -> result.then(before -> gateway.change(
                                 call, new LibraryCommand.ChangeUser(user, change), User.class)
-                        .thenApply(changed -> changed.map(after -> {
-                            before.filter(old -> !TypedText.areEquivalent(email(old), email(after)))
-                                    .ifPresent(old -> mails.send(old, "address-changed"));
-                            return after;
+                        .thenApply(changed -> changed.map(afterId -> {
+                            before.filter(old -> !TypedText.areEquivalent(email(old), email(afterId)))
+                                    .ifPresent(old -> mailer.send(old, "address-changed"));
+                            return afterId;
                         }))));
     }
 
@@ -387,7 +386,7 @@ public final class Accounts {
 
     /** Signs a user out on all devices by invalidating the user's tokens. */
     public CompletableFuture<Result<User>> signOut(Call call, UserId user) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.change(call, new LibraryCommand.SignOut(user), User.class));
     }
 
@@ -422,7 +421,9 @@ public final class Accounts {
                                             id, hash, isStrict ? StrictMode.CODE_LIFETIME_DAYS : CODE_LIFETIME_DAYS),
                                     User.class)
                             .thenCompose(set -> gateway.readAfterWrite(
-                                    call, set, (state, changed) -> new IssuedCode(code, validUntil(state, id, hash))));
+                                    call,
+                                    set,
+                                    (state, changed) -> new IssuedCode(code, codeExpiryTime(state, id, hash))));
                 }));
     }
 
@@ -430,7 +431,7 @@ public final class Accounts {
      * Returns the code's expiry time, or the current time if this is a retry and the code has since been used or
      * replaced.
      */
-    private Instant validUntil(LibraryState state, UserId id, String hash) {
+    private Instant codeExpiryTime(LibraryState state, UserId id, String hash) {
         return state.user(id)
                 .flatMap(user -> user.details().signInCode())
                 .filter(known -> known.hash().equals(hash))
@@ -454,7 +455,7 @@ public final class Accounts {
     }
 
     ResetCodes resetCodes() {
-        return new ResetCodes(gateway.clusterSecret(), has(Behaviour.CREDENTIAL_ORIGINS));
+        return new ResetCodes(gateway.clusterSecret(), supports(Behaviour.CREDENTIAL_ORIGINS));
     }
 
     private OneTimeCodes codes() {
@@ -469,13 +470,13 @@ public final class Accounts {
     CompletableFuture<Result<User>> setPassword(Call call, User user, String password, String proof) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
-        String stored = gateway.has(Behaviour.CREDENTIAL_ORIGINS) ? proof : "";
-        return checkStrength(password, user.studentId())
+        String storedProof = gateway.has(Behaviour.CREDENTIAL_ORIGINS) ? proof : "";
+        return checkPasswordStrength(password, user.studentId())
                 .thenCompose(result ->
-                        result.then(valid -> hashPassword(Passwords.Lane.FIRST, password, salt(call, user.id()))))
+                        result.then(valid -> hashPassword(Passwords.Lane.FIRST, password, deriveSalt(call, user.id()))))
                 .thenCompose(result -> result.then(hash -> gateway.change(
                         call.withTimeout(deadline.remaining(clock)),
-                        new LibraryCommand.SetPassword(user.id(), hash, stored),
+                        new LibraryCommand.SetPassword(user.id(), hash, storedProof),
                         User.class)))
                 .thenApply(result -> result.map(changed -> {
                     // If staff set the password, the user gets a notice instead of this email.
@@ -496,7 +497,7 @@ public final class Accounts {
         if (call.requestId().isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(false));
         }
-        Optional<byte[]> salt = salt(call, user.map(User::id).orElse(new UserId(0)));
+        Optional<byte[]> salt = deriveSalt(call, user.map(User::id).orElse(new UserId(0)));
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
                 .then(valid -> hashPassword(Passwords.Lane.ANYBODY, password, salt))
                 .thenApply(result -> result.map(hash ->
@@ -513,7 +514,7 @@ public final class Accounts {
 
     private CompletableFuture<Result<String>> hashPassword(Call call, Registration registration, Role role) {
         var lane = role == Role.STAFF ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
-        return hashPassword(lane, registration.password(), salt(call, registration.studentId()));
+        return hashPassword(lane, registration.password(), deriveSalt(call, registration.studentId()));
     }
 
     private CompletableFuture<Result<String>> hashPassword(
@@ -524,12 +525,12 @@ public final class Accounts {
                 .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.PASSWORD_QUEUE_FULL)));
     }
 
-    private Optional<byte[]> salt(Call call, UserId user) {
-        return salt(call, "account:" + user.value());
+    private Optional<byte[]> deriveSalt(Call call, UserId user) {
+        return deriveSalt(call, "account:" + user.value());
     }
 
     // Derives the salt from the request id, so that a retry with the same password produces the same hash.
-    private Optional<byte[]> salt(Call call, String owner) {
+    private Optional<byte[]> deriveSalt(Call call, String owner) {
         if (call.requestId().isEmpty()) {
             return Optional.empty();
         }

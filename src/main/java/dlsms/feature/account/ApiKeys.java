@@ -66,16 +66,16 @@ public final class ApiKeys {
     }
 
     /** Signs a key. For a retried call, the key expires at the time that the first attempt recorded. */
-    private Result<ApiKey> signKey(Call call, User program, UserId issuer, int days) {
-        Duration lifetime = program.security().keys().reversed().stream()
+    private Result<ApiKey> signKey(Call call, User programAccount, UserId issuer, int days) {
+        Duration lifetime = programAccount.security().keys().reversed().stream()
                 .findFirst()
                 .map(record -> Duration.between(tokens.now(), record.expiresAt()))
-                .filter(left -> left.compareTo(lifetime(days)) < 0)
+                .filter(remainingTime -> remainingTime.compareTo(lifetime(days)) < 0)
                 .orElse(lifetime(days));
-        boolean byAdministrator = accounts.has(Behaviour.CREDENTIAL_ORIGINS)
+        boolean isByAdministrator = accounts.supports(Behaviour.CREDENTIAL_ORIGINS)
                 && !call.actor().rights().has(Permission.FULL);
-        return tokens.issueApiKey(program, lifetime, issuer, byAdministrator)
-                .map(key -> Result.ok(new ApiKey(program, key.text(), key.expiresAt())))
+        return tokens.issueApiKey(programAccount, lifetime, issuer, isByAdministrator)
+                .map(key -> Result.ok(new ApiKey(programAccount, key.text(), key.expiresAt())))
                 .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));
     }
 
@@ -99,8 +99,8 @@ public final class ApiKeys {
     }
 
     private CompletableFuture<Result<User>> recordKey(
-            Call call, Result<User> program, String kind, UserId issuer, int days) {
-        return program.then(user -> accounts.recordKey(
+            Call call, Result<User> programAccount, String kind, UserId issuer, int days) {
+        return programAccount.then(user -> accounts.recordKey(
                 call, user, kind, issuer, (int) lifetime(days).toDays()));
     }
 

@@ -48,12 +48,12 @@ final class LinkedUsers {
     CompletableFuture<Result<User>> findOrLink(
             Call call, CallOrigin origin, Person person, ExternalIdentity identity, OwnershipProof proof) {
         return accounts.findByIdentity(call, identity)
-                .thenCompose(result -> result.then(linked -> linked.isPresent()
-                        ? updateIfChanged(call, person, identity, linked.get())
+                .thenCompose(result -> result.then(linkedUser -> linkedUser.isPresent()
+                        ? updateIfChanged(call, person, identity, linkedUser.get())
                         : link(call, person, identity, proof)))
                 .whenComplete((result, error) -> {
                     if (result instanceof Result.Failed<User>(Failure.Rejected(var reason), var basis)) {
-                        SignInFlow.refuse(refusalHint(person, identity, reason.refusal()), origin);
+                        SignInFlow.logRefusal(refusalHint(person, identity, reason.refusal()), origin);
                     }
                 });
     }
@@ -77,10 +77,11 @@ final class LinkedUsers {
     private CompletableFuture<Result<User>> link(
             Call call, Person person, ExternalIdentity identity, OwnershipProof proof) {
         return accounts.findByStudentId(call, person.studentId())
-                .thenCompose(result -> result.then(existing -> existing.map(proof::hash)
+                .thenCompose(result -> result.then(existingUser -> existingUser
+                        .map(proof::hash)
                         .orElseGet(() -> OwnershipProof.NONE.hash(null))
                         .thenCompose(proofResult -> proofResult.then(
-                                hash -> accounts.link(call, linkCommand(person, identity, existing, hash))))))
+                                hash -> accounts.link(call, linkCommand(person, identity, existingUser, hash))))))
                 .thenApply(result -> result.map(user -> {
                     LOG.info(
                             "event=account-linked user={} studentId={} issuer={}",
@@ -92,11 +93,11 @@ final class LinkedUsers {
     }
 
     private static LibraryCommand.LinkPerson linkCommand(
-            Person person, ExternalIdentity identity, Optional<User> existing, String proof) {
-        var reported = UserChange.ofBasicFields(Optional.empty(), person.role(), person.group())
-                .with(ProfileField.EMAIL, UniversityUsers.newEmail(person, existing))
+            Person person, ExternalIdentity identity, Optional<User> existingUser, String proof) {
+        var universityData = UserChange.ofBasicFields(Optional.empty(), person.role(), person.group())
+                .with(ProfileField.EMAIL, UniversityUsers.newEmail(person, existingUser))
                 .withAssignment(person.assignment());
-        return new LibraryCommand.LinkPerson(identity, person.studentId(), person.name(), reported, proof);
+        return new LibraryCommand.LinkPerson(identity, person.studentId(), person.name(), universityData, proof);
     }
 
     /** Logs a warning if the account's role or student ID differs from what the university reports. */
@@ -104,7 +105,9 @@ final class LinkedUsers {
         if (person.role().filter(role -> role != user.role()).isPresent()) {
             UniversityUsers.logRoleKept(
                     user,
-                    user.passwordHash().isEmpty() ? UniversityUsers.LAST_ADMINISTRATOR : UniversityUsers.HAS_PASSWORD);
+                    user.passwordHash().isEmpty()
+                            ? UniversityUsers.LAST_ADMIN_REASON
+                            : UniversityUsers.HAS_PASSWORD_REASON);
         }
         if (!TypedText.areEquivalent(user.studentId(), person.studentId())) {
             LOG.warn(

@@ -31,21 +31,21 @@ final class PasswordMails {
     private static final String FIRST_PASSWORD_MAIL = "password-set";
 
     private final Gateway gateway;
-    private final AccountOwnerMailer mails;
+    private final AccountOwnerMailer mailer;
     // The two fields below are guarded by this object's lock.
-    private final List<User> pending = new ArrayList<>();
+    private final List<User> pendingRecipients = new ArrayList<>();
     private boolean isStopping;
 
-    PasswordMails(Gateway gateway, AccountOwnerMailer mails) {
+    PasswordMails(Gateway gateway, AccountOwnerMailer mailer) {
         this.gateway = gateway;
-        this.mails = mails;
+        this.mailer = mailer;
     }
 
     /** @param proof as in {@link LibraryCommand.SetPassword} */
     void notifyOwner(User before, User after, String proof) {
         if (!hasNeverHadCredentials(before)) {
-            mails.send(after, "password-changed");
-        } else if (!proof.equals(LibraryCommand.SetPassword.BY_EMAIL)) {
+            mailer.send(after, "password-changed");
+        } else if (!proof.equals(LibraryCommand.SetPassword.PROOF_BY_EMAIL)) {
             notifyOfFirstPassword(after, gateway.node().clock().instant().plus(LANGUAGE_WAIT_MAX));
         }
     }
@@ -53,8 +53,8 @@ final class PasswordMails {
     /** Sends the emails that are waiting for the user's language. Later emails are sent without waiting. */
     synchronized void sendPending() {
         isStopping = true;
-        pending.forEach(owner -> mails.send(owner, FIRST_PASSWORD_MAIL));
-        pending.clear();
+        pendingRecipients.forEach(owner -> mailer.send(owner, FIRST_PASSWORD_MAIL));
+        pendingRecipients.clear();
     }
 
     private static boolean hasNeverHadCredentials(User user) {
@@ -71,22 +71,22 @@ final class PasswordMails {
                 && gateway.has(Behaviour.FALLBACK_LANGUAGES)
                 && gateway.node().clock().instant().isBefore(deadline);
         if (shouldWait) {
-            pending.add(owner);
+            pendingRecipients.add(owner);
             CompletableFuture.delayedExecutor(POLL_INTERVAL_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> readLanguage(owner, deadline));
         } else {
-            mails.send(owner, FIRST_PASSWORD_MAIL);
+            mailer.send(owner, FIRST_PASSWORD_MAIL);
         }
     }
 
     // Takes only the language from the current account, because an intruder may have replaced the address by now.
     private void readLanguage(User owner, Instant deadline) {
         gateway.read(Call.bySystem("", READ_TIMEOUT), state -> state.user(owner.id()))
-                .whenComplete((result, error) -> resume(owner, result, deadline));
+                .whenComplete((result, error) -> onLanguageRead(owner, result, deadline));
     }
 
-    private synchronized void resume(User owner, Result<Optional<User>> result, Instant deadline) {
-        if (!pending.remove(owner)) {
+    private synchronized void onLanguageRead(User owner, Result<Optional<User>> result, Instant deadline) {
+        if (!pendingRecipients.remove(owner)) {
             return;
         }
         if (result instanceof Result.Ok<Optional<User>> read && read.value().isPresent()) {
@@ -94,7 +94,7 @@ final class PasswordMails {
             Profile profile = owner.details().profile().withPageLanguage(tag);
             notifyOfFirstPassword(owner.with(owner.details().with(profile)), deadline);
         } else {
-            mails.send(owner, FIRST_PASSWORD_MAIL);
+            mailer.send(owner, FIRST_PASSWORD_MAIL);
         }
     }
 }

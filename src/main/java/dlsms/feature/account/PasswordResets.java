@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Emails a code to users who have forgotten their password. {@link SignInFlow#redeem} accepts it. Thread-safe. */
+/** Emails a code to users who have forgotten their password. {@link SignInFlow#redeemCode} accepts it. Thread-safe. */
 public final class PasswordResets {
 
     private static final Logger LOG = LoggerFactory.getLogger(PasswordResets.class);

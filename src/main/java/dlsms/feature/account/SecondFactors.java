@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 /** Sets up, checks and removes the authenticator apps of accounts with a local password. Thread-safe. */
 public final class SecondFactors {
 
-    private static final String CHANGED_MAIL = "second-factor-changed";
+    private static final String CHANGED_MAIL_TEMPLATE = "second-factor-changed";
 
     /** Limits the size of the QR code. */
     private static final int LIBRARY_NAME_CHARS_MAX = 40;
@@ -32,13 +32,13 @@ public final class SecondFactors {
 
     private final Gateway gateway;
     private final Authenticators authenticators;
-    private final AccountOwnerMailer mails;
+    private final AccountOwnerMailer mailer;
     private final boolean isRequiredOfStaff;
 
-    SecondFactors(Gateway gateway, AccountOwnerMailer mails, boolean isRequiredOfStaff) {
+    SecondFactors(Gateway gateway, AccountOwnerMailer mailer, boolean isRequiredOfStaff) {
         this.gateway = gateway;
         this.authenticators = new Authenticators(gateway::secretsFor);
-        this.mails = mails;
+        this.mailer = mailer;
         this.isRequiredOfStaff = isRequiredOfStaff;
     }
 
@@ -58,7 +58,7 @@ public final class SecondFactors {
     }
 
     /** Creates a secret for a user whose password was checked. */
-    CompletableFuture<Result<Authenticators.Setup>> begin(Call call, User user) {
+    CompletableFuture<Result<Authenticators.Setup>> beginSetup(Call call, User user) {
         return Inputs.check(
                         gateway.checkLevel(Behaviour.SECOND_FACTORS),
                         refuseIf(user.passwordHash().isEmpty(), Refusal.NO_LOCAL_PASSWORD),
@@ -78,7 +78,7 @@ public final class SecondFactors {
      * Checks or adds the second factor of a user whose password was checked. Returns the account, including a newly
      * added factor.
      */
-    CompletableFuture<Result<User>> check(Call call, User user, Input input) {
+    CompletableFuture<Result<User>> verifyOrAdd(Call call, User user, Input input) {
         boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(input.setupId()));
         if (!input.setupId().isEmpty() && !isAdded) {
             return add(call, user, input);
@@ -99,13 +99,13 @@ public final class SecondFactors {
     }
 
     private CompletableFuture<Result<User>> add(Call call, User user, Input input) {
-        long step = input.setupId().length() > SETUP_ID_CHARS_MAX
+        long timeStep = input.setupId().length() > SETUP_ID_CHARS_MAX
                 ? 0
                 : authenticators.matchingStep(user.id(), input.setupId(), input.code(), gateway.now());
-        return Inputs.check(refuseIf(step == 0, Refusal.SECOND_FACTOR_WRONG))
+        return Inputs.check(refuseIf(timeStep == 0, Refusal.SECOND_FACTOR_WRONG))
                 .then(valid -> gateway.change(
-                        attemptCall(call, user),
-                        new CredentialCommand.AddSecondFactor(user.id(), input.setupId(), step),
+                        newAttemptCall(call, user),
+                        new CredentialCommand.AddSecondFactor(user.id(), input.setupId(), timeStep),
                         User.class))
                 .thenApply(this::notifyOwner);
     }
@@ -116,10 +116,10 @@ public final class SecondFactors {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Rejected(Refusal.SECOND_FACTOR_NEEDED.rejected())));
         }
-        long step = authenticators.matchingStep(user.id(), factor.seed(), code, gateway.now());
+        long timeStep = authenticators.matchingStep(user.id(), factor.seed(), code, gateway.now());
         return gateway.change(
-                        attemptCall(call, user),
-                        new CredentialCommand.UseSecondFactor(user.id(), factor.seed(), step),
+                        newAttemptCall(call, user),
+                        new CredentialCommand.UseSecondFactor(user.id(), factor.seed(), timeStep),
                         User.class)
                 .thenApply(result -> result.map(changed -> user)); // a newer password must end the session
     }
@@ -128,7 +128,7 @@ public final class SecondFactors {
      * Returns a call with a random request id. With the caller's id, a retry would accept a used code again, and
      * several guesses with the same id would be counted only once.
      */
-    private static Call attemptCall(Call call, User user) {
+    private static Call newAttemptCall(Call call, User user) {
         return call.withActor(Actor.of(user).with(Rights.NONE))
                 .withRequestId(UUID.randomUUID().toString());
     }
@@ -136,7 +136,7 @@ public final class SecondFactors {
     /** Removes a second factor. Its owner needs a current code. */
     CompletableFuture<Result<User>> remove(Call call, User user, String code) {
         return (call.actor().user().equals(user.id())
-                        ? check(call, user, new Input(code, ""))
+                        ? verifyOrAdd(call, user, new Input(code, ""))
                         : CompletableFuture.completedFuture(Result.ok(user)))
                 .thenCompose(result -> result.then(checked ->
                         gateway.change(call, new CredentialCommand.RemoveSecondFactor(user.id()), User.class)))
@@ -145,12 +145,12 @@ public final class SecondFactors {
 
     private Result<User> notifyOwner(Result<User> changed) {
         if (changed instanceof Result.Ok<User>(User user, Result.Basis basis) && !basis.replayed()) {
-            mails.send(user, CHANGED_MAIL);
+            mailer.send(user, CHANGED_MAIL_TEMPLATE);
         }
         return changed;
     }
 
-    private static Optional<Failure> refuseIf(boolean isRefused, Refusal why) {
-        return isRefused ? Optional.of(new Failure.Rejected(why.rejected())) : Optional.empty();
+    private static Optional<Failure> refuseIf(boolean isRefused, Refusal refusal) {
+        return isRefused ? Optional.of(new Failure.Rejected(refusal.rejected())) : Optional.empty();
     }
 }

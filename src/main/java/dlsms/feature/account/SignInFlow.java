@@ -47,7 +47,7 @@ public final class SignInFlow {
     private final SecondFactors secondFactors;
     private final UniversityUsers universityUsers;
     private final Passwords passwords;
-    private final AttemptLimiter attempts;
+    private final AttemptLimiter attemptLimiter;
     private final Tokens tokens;
     private final Sessions sessions;
 
@@ -55,7 +55,7 @@ public final class SignInFlow {
             Accounts accounts,
             SecondFactors secondFactors,
             Passwords passwords,
-            AttemptLimiter attempts,
+            AttemptLimiter attemptLimiter,
             Tokens tokens,
             Sessions sessions,
             Access.SignInConfig signIn) {
@@ -65,20 +65,20 @@ public final class SignInFlow {
         this.secondFactors = secondFactors;
         this.universityUsers = new UniversityUsers(accounts);
         this.passwords = passwords;
-        this.attempts = attempts;
+        this.attemptLimiter = attemptLimiter;
         this.tokens = tokens;
         this.sessions = sessions;
     }
 
     /** A signed-in user and their token. */
-    public record SignedIn(User user, String token) {}
+    public record UserSession(User user, String token) {}
 
     /**
      * An authenticated user.
      *
-     * @param byUniversity whether the university authenticated the user
+     * @param isByUniversity whether the university authenticated the user
      */
-    private record Authenticated(User user, boolean byUniversity) {}
+    private record AuthenticatedUser(User user, boolean isByUniversity) {}
 
     /** Returns the configured sign-in methods. */
     public Access.SignInConfig signInMethods() {
@@ -93,7 +93,7 @@ public final class SignInFlow {
      * @param input the account's password or a code from staff, which some accounts require for linking; otherwise
      *     empty
      */
-    public CompletableFuture<Result<SignedIn>> signInAtUniversity(
+    public CompletableFuture<Result<UserSession>> signInAtUniversity(
             Call call, CallOrigin origin, String idToken, String input, String secondFactorCode) {
         return tokens.confirmations()
                 .verify(idToken)
@@ -104,17 +104,17 @@ public final class SignInFlow {
                         origin,
                         person,
                         account -> checkOwnershipProof(call, origin, account, input)
-                                .thenCompose(proven -> withSecondFactor(call, account, proven, secondFactorCode)))))
-                .thenApply(result -> result.flatMap(user -> issueSession(new Authenticated(user, true), origin)));
+                                .thenCompose(proven -> checkSecondFactor(call, account, proven, secondFactorCode)))))
+                .thenApply(result -> result.flatMap(user -> issueSession(new AuthenticatedUser(user, true), origin)));
     }
 
     /** Also checks the account's second factor, if it has one. A password or code alone can't link such an account. */
-    private CompletableFuture<Result<String>> withSecondFactor(
+    private CompletableFuture<Result<String>> checkSecondFactor(
             Call call, User account, Result<String> proof, String code) {
         return proof.then(hash -> hash.isEmpty()
                 ? CompletableFuture.completedFuture(proof)
                 : secondFactors
-                        .check(call, account, new SecondFactors.Input(code, ""))
+                        .verifyOrAdd(call, account, new SecondFactors.Input(code, ""))
                         .thenApply(checked -> checked.map(user -> hash)));
     }
 
@@ -152,8 +152,8 @@ public final class SignInFlow {
         if (input.isEmpty()) {
             return LinkedUsers.OwnershipProof.NONE.hash(account);
         }
-        return switch (attempts.beginSignIn(account.studentId(), origin.address())) {
-            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+        return switch (attemptLimiter.beginSignIn(account.studentId(), origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(rateLimitFailure(refused));
             case AttemptLimiter.AllowedAttempt attempt ->
                 (attempt.markCheckStarted() && accounts.isValidCode(account, input)
                                 ? CompletableFuture.completedFuture(Result.ok(account.details()
@@ -173,12 +173,12 @@ public final class SignInFlow {
      *
      * @param reason the reason, as free text from any source
      */
-    public static void refuse(String reason, CallOrigin origin) {
+    public static void logRefusal(String reason, CallOrigin origin) {
         LOG.info("event=login-refused why=\"{}\" {}", String.valueOf(reason).replace('"', '\''), origin);
     }
 
     private static Result<Person> invalidIdToken(Throwable error, CallOrigin origin) {
-        refuse(error.getMessage(), origin);
+        logRefusal(error.getMessage(), origin);
         return Result.failed(new Failure.Unauthenticated(Failure.CredentialsError.ID_TOKEN_INVALID));
     }
 
@@ -187,7 +187,7 @@ public final class SignInFlow {
      * about the account.
      */
     private Result<User> checkPasswordAllowed(User user) {
-        if (MachineAccountIds.isProgram(user.studentId()) && accounts.has(Behaviour.CREDENTIAL_ORIGINS)) {
+        if (MachineAccountIds.isProgram(user.studentId()) && accounts.supports(Behaviour.CREDENTIAL_ORIGINS)) {
             return Result.failed(new Failure.Rejected(Refusal.ACCOUNT_KIND_FIXED.rejected()));
         }
         boolean isAllowed = MachineAccountIds.isScreen(user.studentId())
@@ -199,17 +199,18 @@ public final class SignInFlow {
         return isAllowed ? Result.ok(user) : Result.failed(new Failure.FeatureDisabled(Failure.Feature.PASSWORDS));
     }
 
-    public CompletableFuture<Result<SignedIn>> signIn(Call call, CallOrigin origin, String studentId, String password) {
+    public CompletableFuture<Result<UserSession>> signIn(
+            Call call, CallOrigin origin, String studentId, String password) {
         return signIn(call, origin, studentId, password, SecondFactors.Input.NONE);
     }
 
-    CompletableFuture<Result<SignedIn>> signIn(
-            Call call, CallOrigin origin, String studentId, String password, SecondFactors.Input entered) {
+    CompletableFuture<Result<UserSession>> signIn(
+            Call call, CallOrigin origin, String studentId, String password, SecondFactors.Input secondFactor) {
         return authenticate(call, origin, studentId, password)
-                .thenCompose(result -> result.then(known -> known.byUniversity()
-                        ? CompletableFuture.completedFuture(result.flatMap(same -> issueSession(known, origin)))
+                .thenCompose(result -> result.then(known -> known.isByUniversity()
+                        ? CompletableFuture.completedFuture(result.flatMap(isRetry -> issueSession(known, origin)))
                         : secondFactors
-                                .check(call, known.user(), entered)
+                                .verifyOrAdd(call, known.user(), secondFactor)
                                 .thenApply(checked -> checked.flatMap(user -> issuePasswordSession(user, origin)))));
     }
 
@@ -217,7 +218,7 @@ public final class SignInFlow {
     CompletableFuture<Result<Authenticators.Setup>> beginSecondFactor(
             Call call, CallOrigin origin, String studentId, String password) {
         return authenticate(call, origin, studentId, password)
-                .thenCompose(result -> result.then(known -> secondFactors.begin(call, known.user())));
+                .thenCompose(result -> result.then(known -> secondFactors.beginSetup(call, known.user())));
     }
 
     CompletableFuture<Result<User>> removeSecondFactor(Call call, UserId user, String code) {
@@ -226,23 +227,23 @@ public final class SignInFlow {
     }
 
     /** Checks a password, locally or at the university's directory. */
-    private CompletableFuture<Result<Authenticated>> authenticate(
+    private CompletableFuture<Result<AuthenticatedUser>> authenticate(
             Call call, CallOrigin origin, String studentId, String password) {
-        return switch (attempts.beginSignIn(studentId, origin.address())) {
-            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+        return switch (attemptLimiter.beginSignIn(studentId, origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(rateLimitFailure(refused));
             case AttemptLimiter.AllowedAttempt attempt -> {
                 Deadline deadline = call.deadline(clock);
                 yield accounts.findByStudentId(call, studentId)
                         .thenCompose(result -> result.then(user -> (isCheckedLocally(user)
                                         ? checkPassword(user, password, attempt, deadline)
                                                 .thenApply(verified ->
-                                                        verified.map(each -> new Authenticated(each, false)))
+                                                        verified.map(each -> new AuthenticatedUser(each, false)))
                                         : authenticateInDirectory(
                                                 call, origin, new EnteredCredentials(studentId, password), attempt))
                                 .whenComplete((checked, error) -> logFailure(user, checked, origin))))
                         .whenComplete((result, error) -> attempt.close())
                         .thenCompose(result -> completeAttempt(attempt, result))
-                        .thenApply(result -> result.flatMap(known -> known.byUniversity()
+                        .thenApply(result -> result.flatMap(known -> known.isByUniversity()
                                 ? Result.ok(known)
                                 : checkPasswordAllowed(known.user()).map(user -> known)));
             }
@@ -250,7 +251,7 @@ public final class SignInFlow {
     }
 
     /** Creates a student account and signs it in. Screens may always register, because they can only read. */
-    public CompletableFuture<Result<SignedIn>> register(
+    public CompletableFuture<Result<UserSession>> register(
             Call call, CallOrigin origin, Accounts.Registration registration) {
         if (MachineAccountIds.isProgram(
                 registration.studentId())) { // the registrant would inherit the program's rights
@@ -264,13 +265,14 @@ public final class SignInFlow {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.FeatureDisabled(Failure.Feature.REGISTRATION)));
         }
-        return accounts.validate(call, registration).then(ok -> switch (attempts.beginRegistration(origin.address())) {
-            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+        return accounts.validate(call, registration).then(ok -> switch (attemptLimiter.beginRegistration(
+                origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(rateLimitFailure(refused));
             case AttemptLimiter.AllowedAttempt attempt ->
                 accounts.add(call, registration, Role.STUDENT)
                         .whenComplete((result, error) -> attempt.close())
                         .thenApply(result -> result.flatMap(user -> {
-                            attempts.recordUse(user.studentId(), origin.address());
+                            attemptLimiter.recordUse(user.studentId(), origin.address());
                             return issuePasswordSession(user, origin);
                         }));
         });
@@ -296,7 +298,8 @@ public final class SignInFlow {
      */
     boolean mayResetByEmail(User user) {
         Profile profile = user.details().profile();
-        return (!user.passwordHash().isEmpty() || !config.hasUniversity() && accounts.has(Behaviour.CREDENTIAL_ORIGINS))
+        return (!user.passwordHash().isEmpty()
+                        || !config.hasUniversitySignIn() && accounts.supports(Behaviour.CREDENTIAL_ORIGINS))
                 && user.details().identities().isEmpty()
                 && !MachineAccountIds.isProgram(user.studentId())
                 && !MachineAccountIds.isScreen(user.studentId())
@@ -308,7 +311,7 @@ public final class SignInFlow {
     }
 
     /** Sets a password with a code from staff or from an email, and signs the user in. */
-    public CompletableFuture<Result<SignedIn>> redeem(
+    public CompletableFuture<Result<UserSession>> redeemCode(
             Call call, CallOrigin origin, String studentId, String code, String password, String secondFactorCode) {
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password))
                 .then(ok -> accounts.findByIdOrEmail(call, studentId))
@@ -320,7 +323,7 @@ public final class SignInFlow {
                                         retried -> retried.map(owner -> new Redemption(owner, owner.passwordHash()))))))
                 .thenCompose(result -> result.then(valid -> setPassword(call, valid, password, secondFactorCode)))
                 .thenApply(result -> result.flatMap(user -> {
-                    attempts.resetFailures(user.studentId(), origin.address());
+                    attemptLimiter.resetFailures(user.studentId(), origin.address());
                     return issuePasswordSession(user, origin);
                 }));
     }
@@ -334,7 +337,7 @@ public final class SignInFlow {
             return user.details().signInCode().map(stored -> new Redemption(user, stored.hash()));
         }
         return mayResetByEmail(user) && accounts.isValidResetCode(user, code)
-                ? Optional.of(new Redemption(user, LibraryCommand.SetPassword.BY_EMAIL))
+                ? Optional.of(new Redemption(user, LibraryCommand.SetPassword.PROOF_BY_EMAIL))
                 : Optional.empty();
     }
 
@@ -343,9 +346,9 @@ public final class SignInFlow {
             Call call, Redemption valid, String password, String secondFactorCode) {
         User user = valid.user();
         return checkPasswordAllowed(user)
-                .then(isAllowed -> accounts.checkStrength(password, user.studentId()))
+                .then(isAllowed -> accounts.checkPasswordStrength(password, user.studentId()))
                 .thenCompose(result -> result.then(
-                        strong -> secondFactors.check(call, user, new SecondFactors.Input(secondFactorCode, ""))))
+                        strong -> secondFactors.verifyOrAdd(call, user, new SecondFactors.Input(secondFactorCode, ""))))
                 .thenCompose(result -> result.then(
                         checked -> accounts.setPassword(call.withActor(user), user, password, valid.proof())));
     }
@@ -353,12 +356,12 @@ public final class SignInFlow {
     /** Refuses an invalid code, unless this request has already redeemed it. Attempts are throttled like sign-ins. */
     private CompletableFuture<Result<User>> checkRetriedRedemption(
             Call call, CallOrigin origin, Optional<User> user, EnteredCredentials input) {
-        return switch (attempts.beginSignIn(input.studentId(), origin.address())) {
-            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refuse(refused));
+        return switch (attemptLimiter.beginSignIn(input.studentId(), origin.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(rateLimitFailure(refused));
             case AttemptLimiter.AllowedAttempt attempt -> {
                 attempt.markCheckStarted();
                 yield accounts.wasPasswordSetBy(call, user, input.password())
-                        .thenApply(done -> done.flatMap(same -> toResult(user, same, attempt)))
+                        .thenApply(done -> done.flatMap(isRetry -> toResult(user, isRetry, attempt)))
                         .whenComplete((result, error) -> attempt.close())
                         .whenComplete((result, error) -> logFailure(user, result, origin))
                         .thenCompose(result -> completeAttempt(attempt, result));
@@ -389,8 +392,8 @@ public final class SignInFlow {
      */
     private CompletableFuture<Result<User>> acceptOnlyRetry(Call call, User known, String password) {
         return accounts.wasPasswordSetBy(call, Optional.of(known), password)
-                .thenApply(done -> done.flatMap(
-                        same -> same ? Result.ok(known) : unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)));
+                .thenApply(done -> done.flatMap(isRetry ->
+                        isRetry ? Result.ok(known) : unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)));
     }
 
     private CompletableFuture<Result<User>> changePassword(
@@ -399,19 +402,19 @@ public final class SignInFlow {
                 .thenCompose(checked -> isWrongCredentials(checked)
                         ? accounts.wasPasswordSetBy(call, Optional.of(known), password)
                                 .thenApply(done -> done.flatMap(
-                                        same -> same ? Result.ok(known) : checked.map(Authenticated::user)))
-                        : CompletableFuture.completedFuture(checked.map(Authenticated::user)))
+                                        isRetry -> isRetry ? Result.ok(known) : checked.map(AuthenticatedUser::user)))
+                        : CompletableFuture.completedFuture(checked.map(AuthenticatedUser::user)))
                 .thenCompose(result ->
                         result.then(user -> accounts.setPassword(call, known, password, user.passwordHash())));
     }
 
     /** Replaces the token of a "stay signed in" session with a new token. */
-    CompletableFuture<Result<SignedIn>> renew(Call call, String token) {
+    CompletableFuture<Result<UserSession>> renew(Call call, String token) {
         return checkRenewable(token)
                 .then(valid -> accounts.get(
                                 call.withActor(valid.actor()), valid.actor().user())
                         .thenApply(result -> result.flatMap(user -> sessions.renew(valid)
-                                .map(next -> Result.ok(new SignedIn(user, next)))
+                                .map(newToken -> Result.ok(new UserSession(user, newToken)))
                                 .orElseGet(() -> unauthenticated(Failure.CredentialsError.TOKEN_EXPIRED)))));
     }
 
@@ -434,7 +437,7 @@ public final class SignInFlow {
     }
 
     /** Returns the token's owner and expiry, or empty if the token is not valid. */
-    public Optional<TokenStatus.Valid> verify(String token) {
+    public Optional<TokenStatus.Valid> verifyToken(String token) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid && !sessions.hasEnded(valid)
                 ? Optional.of(valid)
                 : Optional.empty();
@@ -456,7 +459,7 @@ public final class SignInFlow {
     }
 
     /** Signs in through the university's directory. The first sign-in creates the account. */
-    private CompletableFuture<Result<Authenticated>> authenticateInDirectory(
+    private CompletableFuture<Result<AuthenticatedUser>> authenticateInDirectory(
             Call call, CallOrigin origin, EnteredCredentials input, AttemptLimiter.AllowedAttempt attempt) {
         if (!attempt.markCheckStarted()) {
             return CompletableFuture.completedFuture(Result.failed(Failure.PASSWORD_QUEUE_FULL));
@@ -467,7 +470,7 @@ public final class SignInFlow {
                         new UniversityDirectory.Attempt(input.studentId(), input.password(), attempt.hasPriority()))
                 .thenApply(answer -> toConfirmedPerson(answer, origin))
                 .thenCompose(result -> result.then(person -> universityUsers.findOrCreate(call, origin, person)))
-                .thenApply(result -> result.map(user -> new Authenticated(user, true)));
+                .thenApply(result -> result.map(user -> new AuthenticatedUser(user, true)));
     }
 
     private static Result<Person> toConfirmedPerson(DirectoryResult answer, CallOrigin origin) {
@@ -476,7 +479,7 @@ public final class SignInFlow {
             case DirectoryResult.InvalidCredentials wrong ->
                 Result.failed(new Failure.Unauthenticated(Failure.CredentialsError.WRONG));
             case DirectoryResult.AccountUnusable(AccountProblem fault, String reason) -> {
-                refuse(reason, origin);
+                logRefusal(reason, origin);
                 yield Result.failed(new Failure.UniversityAccount(fault));
             }
             case DirectoryResult.Ambiguous(String reason) -> {
@@ -488,7 +491,7 @@ public final class SignInFlow {
                 yield Result.failed(new Failure.NotNow("the university's directory does not answer"));
             }
             case DirectoryResult.TooManyFailures(Duration retryDelay) -> {
-                refuse("more wrong passwords could lock the university account", origin);
+                logRefusal("more wrong passwords could lock the university account", origin);
                 yield Result.failed(new Failure.Busy("directoryFailuresMax", retryDelay.toMillis()));
             }
             case DirectoryResult.Busy busy -> Result.failed(Failure.PASSWORD_QUEUE_FULL);
@@ -520,13 +523,13 @@ public final class SignInFlow {
 
     private static <T> CompletableFuture<Result<T>> completeAttempt(
             AttemptLimiter.AllowedAttempt attempt, Result<T> result) {
-        var now = CompletableFuture.completedFuture(result);
+        var immediateResult = CompletableFuture.completedFuture(result);
         if (result instanceof Result.Ok<T>) {
             attempt.recordSuccess();
-            return now;
+            return immediateResult;
         }
         if (!isWrongCredentials(result) || !attempt.recordFailure()) {
-            return now;
+            return immediateResult;
         }
         return new CompletableFuture<Result<T>>()
                 .completeOnTimeout(result, AttemptLimiter.FAILURE_DELAY.toMillis(), TimeUnit.MILLISECONDS);
@@ -544,24 +547,26 @@ public final class SignInFlow {
         return checked instanceof Result.Failed<T>(Failure.Unauthenticated reason, var ignored);
     }
 
-    private static <T> Result<T> refuse(AttemptLimiter.Refused refused) {
+    private static <T> Result<T> rateLimitFailure(AttemptLimiter.Refused refused) {
         return Result.failed(new Failure.Busy(refused.limit().apiName(), refused.retryMillis()));
     }
 
-    private Result<SignedIn> issuePasswordSession(User user, CallOrigin origin) {
-        return secondFactors.checkRequired(user).flatMap(ok -> issueSession(new Authenticated(user, false), origin));
+    private Result<UserSession> issuePasswordSession(User user, CallOrigin origin) {
+        return secondFactors
+                .checkRequired(user)
+                .flatMap(ok -> issueSession(new AuthenticatedUser(user, false), origin));
     }
 
-    private Result<SignedIn> issueSession(Authenticated known, CallOrigin origin) {
+    private Result<UserSession> issueSession(AuthenticatedUser known, CallOrigin origin) {
         User user = known.user();
         accounts.recordActivity(user);
         LOG.info(
                 "event=signed-in user={} with={} {}",
                 user.id(),
-                known.byUniversity() ? "university" : "password",
+                known.isByUniversity() ? "university" : "password",
                 origin);
-        return tokens.issueSession(user, known.byUniversity(), config.isStrict() && user.isPrivileged())
-                .map(token -> Result.ok(new SignedIn(user, token)))
+        return tokens.issueSession(user, known.isByUniversity(), config.isStrict() && user.isPrivileged())
+                .map(token -> Result.ok(new UserSession(user, token)))
                 .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));
     }
 }

@@ -33,10 +33,10 @@ public final class Terms {
 
     /** @param translations the text by language tag, as in {@link PrivacyCommand.SetTerms} */
     CompletableFuture<Result<TermsOfUse>> set(
-            Call call, String text, String url, boolean correction, Map<String, String> translations) {
-        var translated = new TreeMap<String, String>();
-        translations.forEach((tag, each) -> translated.put(tag, normalize(each)));
-        var command = new PrivacyCommand.SetTerms(normalize(text), url.strip(), correction, translated);
+            Call call, String text, String url, boolean isCorrection, Map<String, String> translations) {
+        var normalizedTexts = new TreeMap<String, String>();
+        translations.forEach((tag, each) -> normalizedTexts.put(tag, normalize(each)));
+        var command = new PrivacyCommand.SetTerms(normalize(text), url.strip(), isCorrection, normalizedTexts);
         return Inputs.check(
                         validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
                         validate(LibraryDetail.TERMS_URL, "url", command.url()),
@@ -50,18 +50,18 @@ public final class Terms {
     }
 
     private Optional<Failure> validateTranslations(PrivacyCommand.SetTerms command) {
-        String stored = TermsOfUse.stored(command.translations());
-        if (command.text().isEmpty() && !stored.isEmpty()) {
+        String encodedTranslations = TermsOfUse.encodeTranslations(command.translations());
+        if (command.text().isEmpty() && !encodedTranslations.isEmpty()) {
             return Optional.of(Inputs.invalid("text", "text is needed for readers whose language has no translation"));
         }
         return command.translations().entrySet().stream()
-                .flatMap(each -> Inputs.languageKey("translations", each.getKey())
+                .flatMap(each -> Inputs.checkLanguageKey("translations", each.getKey())
                         .or(() ->
                                 each.getValue().isEmpty() ? Optional.empty() : validateLanguageAvailable(each.getKey()))
                         .or(() -> validate(LibraryDetail.TERMS_TEXT, "translations." + each.getKey(), each.getValue()))
                         .stream())
                 .findFirst()
-                .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", stored));
+                .or(() -> validate(LibraryDetail.TERMS_TRANSLATIONS, "translations", encodedTranslations));
     }
 
     /**
@@ -69,24 +69,24 @@ public final class Terms {
      * never be shown.
      */
     private Optional<Failure> validateLanguageAvailable(String tag) {
-        Set<String> available = gateway.translations().names().keySet();
-        return available.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))
+        Set<String> availableLanguages = gateway.translations().names().keySet();
+        return availableLanguages.stream().anyMatch(each -> (each + "-").startsWith(tag + "-"))
                 ? Optional.empty()
                 : Optional.of(Inputs.invalid(
                         "translations",
-                        "the pages have no language " + tag + ": use one of " + String.join(", ", available)));
+                        "the pages have no language " + tag + ": use one of " + String.join(", ", availableLanguages)));
     }
 
     private static Optional<Failure> validate(LibraryDetail detail, String field, String value) {
-        return detail.problem(value)
+        return detail.findProblem(value)
                 .map(problem -> Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE, field, problem.replace(detail.field(), field)));
+                        Failure.InvalidReason.BAD_VALUE, field, problem.replace(detail.fieldName(), field)));
     }
 
     CompletableFuture<Result<User>> accept(Call call, int version, String language) {
         var command = new PrivacyCommand.AcceptTerms(
                 version, LanguageTags.normalize(language).orElse(""));
-        return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.language("language", language))
+        return Inputs.check(language.isEmpty() ? Optional.empty() : Inputs.checkLanguage("language", language))
                 .then(valid -> gateway.change(call, command, User.class));
     }
 }

@@ -20,7 +20,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
 
     @Override
     public void getTerms(GetTermsRequest request, StreamObserver<TermsOfUse> to) {
-        Replies.send(to, incoming -> terms.get(incoming.read()), TermsApi::message);
+        Replies.send(to, incoming -> terms.get(incoming.read()), TermsApi::toMessage);
     }
 
     @Override
@@ -33,7 +33,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
                         request.getUrl(),
                         request.getCorrection(),
                         request.getTranslationsMap()),
-                TermsApi::message);
+                TermsApi::toMessage);
     }
 
     @Override
@@ -44,7 +44,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
                 AccountApi::user);
     }
 
-    private static TermsOfUse message(dlsms.core.model.TermsOfUse terms) {
+    private static TermsOfUse toMessage(dlsms.core.model.TermsOfUse terms) {
         return TermsOfUse.newBuilder()
                 .setVersion(terms.isRequired() ? terms.version() : 0)
                 .setText(terms.text())

@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 final class UniversityUsers {
 
     /** Log messages that explain why an account keeps its role although the university reports a different role. */
-    static final String HAS_PASSWORD =
+    static final String HAS_PASSWORD_REASON =
             "has a password, which somebody else may know: an administrator can give the rights";
 
-    static final String LAST_ADMINISTRATOR = "is the last administrator";
+    static final String LAST_ADMIN_REASON = "is the last administrator";
 
     private static final Logger LOG = LoggerFactory.getLogger(UniversityUsers.class);
 
@@ -63,7 +63,7 @@ final class UniversityUsers {
                         person.identity().flatMap(each -> Inputs.required(TextRule.SUBJECT, each.subject())))
                 .then(ok -> refusalReason(person, Optional.empty())
                         .map(reason -> refuse(reason, origin))
-                        .orElseGet(() -> person.identity().isPresent() && accounts.canLink()
+                        .orElseGet(() -> person.identity().isPresent() && accounts.canLinkIdentities()
                                 ? linkedUsers.findOrLink(
                                         call, origin, person, person.identity().get(), proof)
                                 : findOrCreateByStudentId(call, origin, person)));
@@ -72,9 +72,9 @@ final class UniversityUsers {
     /** Finds the account by student ID. Used below level 2, and if the university has no permanent identities. */
     private CompletableFuture<Result<User>> findOrCreateByStudentId(Call call, CallOrigin origin, Person person) {
         return accounts.findByStudentId(call, person.studentId())
-                .thenCompose(result -> result.then(existing -> refusalReason(person, existing)
+                .thenCompose(result -> result.then(existingUser -> refusalReason(person, existingUser)
                         .map(reason -> refuse(reason, origin))
-                        .orElseGet(() -> createOrUpdate(call, person, existing))))
+                        .orElseGet(() -> createOrUpdate(call, person, existingUser))))
                 // Check again, because the account may have been given rights or a password in the meantime.
                 .thenCompose(result -> result.then(user -> refusalReason(person, Optional.of(user))
                         .map(reason -> refuse(reason, origin))
@@ -82,79 +82,82 @@ final class UniversityUsers {
     }
 
     /** Returns why a university sign-in must not access the account, or empty if it may. */
-    private static Optional<String> refusalReason(Person person, Optional<User> existing) {
+    private static Optional<String> refusalReason(Person person, Optional<User> existingUser) {
         if (MachineAccountIds.isProgram(person.studentId()) || MachineAccountIds.isScreen(person.studentId())) {
             return Optional.of("the account " + person.studentId() + " belongs to a program or a screen");
         }
-        if (existing.filter(User::isErased).isPresent()) {
+        if (existingUser.filter(User::isErased).isPresent()) {
             return Optional.of("the account " + person.studentId() + " is erased");
         }
-        if (existing.filter(user -> !user.details().identities().isEmpty()).isPresent()) {
+        if (existingUser.filter(user -> !user.details().identities().isEmpty()).isPresent()) {
             return Optional.of("the account " + person.studentId() + " is linked to a person at the university,"
                     + " and this way of signing in doesn't say who that is");
         }
-        return existing.filter(User::isStaffWithPassword)
+        return existingUser
+                .filter(User::isStaffWithPassword)
                 .map(staff -> "the account " + staff.studentId()
                         + " has rights of staff and a password: its owner signs in with that,"
                         + " if --passwords allows it");
     }
 
     private static CompletableFuture<Result<User>> refuse(String reason, CallOrigin origin) {
-        SignInFlow.refuse(reason, origin);
+        SignInFlow.logRefusal(reason, origin);
         return CompletableFuture.completedFuture(Result.failed(new Failure.LibraryAccount()));
     }
 
-    private CompletableFuture<Result<User>> createOrUpdate(Call call, Person person, Optional<User> existing) {
+    private CompletableFuture<Result<User>> createOrUpdate(Call call, Person person, Optional<User> existingUser) {
         // Below level 2, accounts have no email address.
-        Optional<String> email = accounts.canLink() ? newEmail(person, existing) : Optional.empty();
-        return newRole(call, person, existing)
+        Optional<String> email = accounts.canLinkIdentities() ? newEmail(person, existingUser) : Optional.empty();
+        return chooseNewRole(call, person, existingUser)
                 .thenCompose(result -> result.then(role -> {
                     // Keep the name of an existing account, because the library may have set it.
-                    Optional<String> name = existing.isEmpty() ? Optional.of(person.name()) : Optional.empty();
-                    boolean isUpToDate = existing.filter(user ->
-                                    role.filter(next -> next != user.role()).isEmpty()
-                                            && person.group()
-                                                    .filter(group -> !group.equals(
-                                                            user.details().group()))
-                                                    .isEmpty()
-                                            && email.isEmpty()
-                                            && newAssignment(person, existing).isEmpty())
+                    Optional<String> name = existingUser.isEmpty() ? Optional.of(person.name()) : Optional.empty();
+                    boolean isUpToDate = existingUser
+                            .filter(user -> role.filter(next -> next != user.role())
+                                            .isEmpty()
+                                    && person.group()
+                                            .filter(group ->
+                                                    !group.equals(user.details().group()))
+                                            .isEmpty()
+                                    && email.isEmpty()
+                                    && newAssignment(person, existingUser).isEmpty())
                             .isPresent();
                     return isUpToDate
-                            ? CompletableFuture.completedFuture(Result.ok(existing.orElseThrow()))
-                            : put(
+                            ? CompletableFuture.completedFuture(Result.ok(existingUser.orElseThrow()))
+                            : saveAccount(
                                             call,
                                             person.studentId(),
                                             UserChange.ofBasicFields(name, role, person.group())
                                                     .with(ProfileField.EMAIL, email)
-                                                    .withAssignment(newAssignment(person, existing)))
-                                    .thenCompose(done -> done.then(after -> role.isPresent()
+                                                    .withAssignment(newAssignment(person, existingUser)))
+                                    .thenCompose(done -> done.then(updatedUser -> role.isPresent()
                                             ? revertIfUnsafe(
                                                     call,
-                                                    existing.map(User::role).orElse(Role.STUDENT),
-                                                    after)
+                                                    existingUser.map(User::role).orElse(Role.STUDENT),
+                                                    updatedUser)
                                             : CompletableFuture.completedFuture(done)));
                 }));
     }
 
     /** Returns the email address that the university reports, unless the account already has an address. */
-    static Optional<String> newEmail(Person person, Optional<User> existing) {
-        boolean hasAddress = existing.filter(user ->
+    static Optional<String> newEmail(Person person, Optional<User> existingUser) {
+        boolean hasAddress = existingUser
+                .filter(user ->
                         !user.details().profile().get(ProfileField.EMAIL).isEmpty())
                 .isPresent();
         return hasAddress ? Optional.empty() : person.email();
     }
 
     /** Returns the staff role that the university reports, unless the account has it already or has a password. */
-    static Optional<Assignment> newAssignment(Person person, Optional<User> existing) {
+    static Optional<Assignment> newAssignment(Person person, Optional<User> existingUser) {
         return person.assignment()
-                .filter(next -> existing.stream()
+                .filter(next -> existingUser.stream()
                         .allMatch(user -> user.passwordHash().isEmpty()
-                                && !next.withBranchesRenamed(TypedText::key)
-                                        .equals(user.assignment().withBranchesRenamed(TypedText::key))));
+                                && !next.withBranchesRenamed(TypedText::comparisonKey)
+                                        .equals(user.assignment().withBranchesRenamed(TypedText::comparisonKey))));
     }
 
-    private CompletableFuture<Result<User>> put(Call call, String studentId, UserChange change) {
+    private CompletableFuture<Result<User>> saveAccount(Call call, String studentId, UserChange change) {
         return accounts.createOrUpdate(Call.bySystem("", call.timeout()), studentId, change);
     }
 
@@ -162,37 +165,39 @@ final class UniversityUsers {
      * Reverts a role change if, concurrently, the account was given a password or the only other administrator lost
      * that role.
      */
-    private CompletableFuture<Result<User>> revertIfUnsafe(Call call, Role before, User after) {
-        var ok = CompletableFuture.completedFuture(Result.ok(after));
-        if (after.role() == before) {
+    private CompletableFuture<Result<User>> revertIfUnsafe(Call call, Role oldRole, User updatedUser) {
+        var ok = CompletableFuture.completedFuture(Result.ok(updatedUser));
+        if (updatedUser.role() == oldRole) {
             return ok;
         }
-        var revert = UserChange.ofBasicFields(Optional.empty(), Optional.of(before), Optional.empty());
-        if (!after.passwordHash().isEmpty()) {
-            return put(call, after.studentId(), revert);
+        var revert = UserChange.ofBasicFields(Optional.empty(), Optional.of(oldRole), Optional.empty());
+        if (!updatedUser.passwordHash().isEmpty()) {
+            return saveAccount(call, updatedUser.studentId(), revert);
         }
-        return before != Role.STAFF
+        return oldRole != Role.STAFF
                 ? ok
-                : accounts.isLastAdministrator(call, after)
-                        .thenCompose(result -> result.then(last -> last ? put(call, after.studentId(), revert) : ok));
+                : accounts.isLastAdministrator(call, updatedUser)
+                        .thenCompose(result -> result.then(
+                                isLastAdmin -> isLastAdmin ? saveAccount(call, updatedUser.studentId(), revert) : ok));
     }
 
     /** Returns the account's new role, or empty if it keeps its role. */
-    private CompletableFuture<Result<Optional<Role>>> newRole(Call call, Person person, Optional<User> existing) {
+    private CompletableFuture<Result<Optional<Role>>> chooseNewRole(
+            Call call, Person person, Optional<User> existingUser) {
         var reported = CompletableFuture.completedFuture(Result.ok(person.role()));
-        Optional<Role> before = existing.map(User::role);
-        if (person.role().isEmpty() || person.role().equals(before)) {
+        Optional<Role> oldRole = existingUser.map(User::role);
+        if (person.role().isEmpty() || person.role().equals(oldRole)) {
             return reported;
         }
-        if (existing.filter(user -> !user.passwordHash().isEmpty()).isPresent()) {
-            return keepRole(existing.get(), HAS_PASSWORD);
+        if (existingUser.filter(user -> !user.passwordHash().isEmpty()).isPresent()) {
+            return keepRole(existingUser.get(), HAS_PASSWORD_REASON);
         }
-        if (!before.equals(Optional.of(Role.STAFF))) {
+        if (!oldRole.equals(Optional.of(Role.STAFF))) {
             return reported;
         }
-        return accounts.isLastAdministrator(call, existing.get())
-                .thenCompose(
-                        result -> result.then(last -> last ? keepRole(existing.get(), LAST_ADMINISTRATOR) : reported));
+        return accounts.isLastAdministrator(call, existingUser.get())
+                .thenCompose(result -> result.then(
+                        isLastAdmin -> isLastAdmin ? keepRole(existingUser.get(), LAST_ADMIN_REASON) : reported));
     }
 
     private static CompletableFuture<Result<Optional<Role>>> keepRole(User user, String reason) {

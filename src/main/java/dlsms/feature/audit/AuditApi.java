@@ -37,13 +37,13 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     private final AuditLog log;
     private final SeatStays stays;
     private final Accounts accounts;
-    private final Supplier<Instant> now;
+    private final Supplier<Instant> clock;
 
-    public AuditApi(AuditLog log, SeatStays stays, Accounts accounts, Supplier<Instant> now) {
+    public AuditApi(AuditLog log, SeatStays stays, Accounts accounts, Supplier<Instant> clock) {
         this.log = log;
         this.stays = stays;
         this.accounts = accounts;
-        this.now = now;
+        this.clock = clock;
     }
 
     @Override
@@ -53,9 +53,10 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
                         .then(page -> resolveUser(
                                         request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
-                                .thenCompose(result -> result.then(user -> query(request, page, user)
+                                .thenCompose(result -> result.then(user -> buildQuery(request, page, user)
                                         .then(query -> log.search(incoming.read(), query))
-                                        .thenApply(found -> found.map(entries -> toResponse(page, entries)))))),
+                                        .thenApply(searchResult ->
+                                                searchResult.map(entries -> toResponse(page, entries)))))),
                 response -> response);
     }
 
@@ -63,16 +64,16 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     public void listSeatStays(ListSeatStaysRequest request, StreamObserver<ListSeatStaysResponse> to) {
         Replies.send(
                 to,
-                incoming -> Convert.orderedSlot(request.getStartTime(), request.getEndTime())
+                incoming -> Convert.toOrderedSlot(request.getStartTime(), request.getEndTime())
                         .then(period -> stays.list(incoming.read(), new SeatId(request.getSeatId()), period)),
-                AuditProtos::stays);
+                AuditProtos::toStaysResponse);
     }
 
-    private interface Resolver {
+    private interface UserResolver {
         CompletableFuture<Result<UserId>> resolve(String reference);
     }
 
-    private static CompletableFuture<Result<Optional<Integer>>> resolveUser(String reference, Resolver resolver) {
+    private static CompletableFuture<Result<Optional<Integer>>> resolveUser(String reference, UserResolver resolver) {
         return reference.isEmpty()
                 ? CompletableFuture.completedFuture(Result.ok(Optional.empty()))
                 : resolver.resolve(reference)
@@ -80,31 +81,32 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     }
 
     /** Builds a query for one row more than the page size. The extra row shows whether there is a next page. */
-    private Result<AuditQuery> query(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
+    private Result<AuditQuery> buildQuery(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
         List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
-        Optional<RowPosition> before = RowPosition.parse(page.after());
+        Optional<RowPosition> beforePosition = RowPosition.parse(page.after());
         Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
-        if (before.isEmpty() && !page.after().isEmpty()) {
+        if (beforePosition.isEmpty() && !page.after().isEmpty()) {
             return Page.badToken();
         }
-        return timeOrDefault("end_time", request.hasEndTime(), request.getEndTime(), now.get())
+        return timeOrDefault("end_time", request.hasEndTime(), request.getEndTime(), clock.get())
                 .flatMap(until -> timeOrDefault(
                                 "start_time",
                                 request.hasStartTime(),
                                 request.getStartTime(),
                                 until.minus(PERIOD_DEFAULT))
-                        .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
+                        .map(from -> new AuditQuery(from, until, user, seat, words, beforePosition, page.size() + 1)));
     }
 
     private static Result<Instant> timeOrDefault(String field, boolean isGiven, Timestamp time, Instant fallback) {
         return isGiven ? Convert.instant(field, time) : Result.ok(fallback);
     }
 
-    private static ListAuditEntriesResponse toResponse(Page page, AuditLog.SearchResult found) {
+    private static ListAuditEntriesResponse toResponse(Page page, AuditLog.SearchResult searchResult) {
         var response = ListAuditEntriesResponse.newBuilder()
-                .setNextPageToken(page.nextToken(found.entries(), AuditEntry::position));
-        page.of(found.entries()).forEach(entry -> response.addEntries(AuditProtos.entry(entry, found)));
-        found.keptSince().map(Convert::timestamp).ifPresent(response::setKeptSince);
+                .setNextPageToken(page.nextToken(searchResult.entries(), AuditEntry::position));
+        page.of(searchResult.entries())
+                .forEach(entry -> response.addEntries(AuditProtos.toEntryMessage(entry, searchResult)));
+        searchResult.keptSince().map(Convert::timestamp).ifPresent(response::setKeptSince);
         return response.build();
     }
 }

@@ -64,16 +64,16 @@ public final class AuditLog {
     public CompletableFuture<Result<SearchResult>> search(Call call, AuditQuery query) {
         Call localCall = call.withLocalRead(0);
         return gateway.read(localCall, this::erasedUsers)
-                .thenCompose(result -> result.then(erased -> findEntries(query, erased)))
+                .thenCompose(result -> result.then(isErased -> findEntries(query, isErased)))
                 .thenCompose(result -> result.then(entries -> resolveNames(localCall, entries)));
     }
 
     /** Returns a predicate that matches erased accounts, most of which are no longer in the user table. */
     private Predicate<Integer> erasedUsers(LibraryState state) {
-        Set<Integer> inTable =
+        Set<Integer> erasedIds =
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
         return number ->
-                inTable.contains(number) || gateway.machine().accounts().isRemoved(new UserId(number));
+                erasedIds.contains(number) || gateway.machine().accountTracker().isRemoved(new UserId(number));
     }
 
     /** @param isInPostgres true if the rows come from PostgreSQL, false if they come from the node's outbox */
@@ -83,7 +83,7 @@ public final class AuditLog {
      * Returns the audit rows about a person. If PostgreSQL is unavailable, returns no rows instead of failing, so that
      * the person still gets the rest of their data.
      */
-    public CompletableFuture<PersonalRows> rowsAbout(UserId user, int entriesMax, int rowsMax) {
+    public CompletableFuture<PersonalRows> findRowsAbout(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
             return gateway.runAsync(() ->
                     new PersonalRows(false, outbox.findByUser(user, gateway.appliedIndex(), entriesMax, rowsMax)));
@@ -97,15 +97,16 @@ public final class AuditLog {
                                 : new PersonalAuditRow.Rows(List.of(), false)));
     }
 
-    private CompletableFuture<Result<List<AuditEntry>>> findEntries(AuditQuery query, Predicate<Integer> erased) {
+    private CompletableFuture<Result<List<AuditEntry>>> findEntries(AuditQuery query, Predicate<Integer> isErased) {
         if (!projections.hasDatabase()) {
-            return gateway.runAsync(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
+            return gateway.runAsync(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), isErased)));
         }
         // Hide erased people here, because PostgreSQL may not have received the erasure yet.
         return projections
                 .audit(query)
-                .thenApply(result -> result.map(rows ->
-                        rows.stream().map(row -> row.withoutErasedUsers(erased)).toList()));
+                .thenApply(result -> result.map(rows -> rows.stream()
+                        .map(row -> row.withoutErasedUsers(isErased))
+                        .toList()));
     }
 
     /**
@@ -124,16 +125,16 @@ public final class AuditLog {
                         call,
                         state -> new SearchResult(
                                 entries,
-                                byNumber(references.users().stream()
+                                indexByNumber(references.users().stream()
                                         .map(id -> Optional.of(state.accounts().getOrPlaceholder(id)))),
-                                byNumber(references.seats().stream().map(state::seat)),
-                                byNumber(references.loanPlaces().stream().map(state.loans()::place)),
-                                byNumber(references.allocations().stream().map(state.loans()::allocation)),
+                                indexByNumber(references.seats().stream().map(state::seat)),
+                                indexByNumber(references.loanPlaces().stream().map(state.loans()::place)),
+                                indexByNumber(references.allocations().stream().map(state.loans()::allocation)),
                                 references.keptSince())));
     }
 
     private References collectReferences(List<AuditEntry> entries) {
-        Stream<Integer> users = entries.stream().flatMap(entry -> entry.affectedUser().stream());
+        Stream<Integer> users = entries.stream().flatMap(entry -> entry.affectedUserId().stream());
         Stream<Integer> seats =
                 entries.stream().flatMap(entry -> Stream.concat(entry.seat().stream(), entry.previousSeat().stream()));
         return new References(
@@ -150,7 +151,7 @@ public final class AuditLog {
                 projections.hasDatabase() ? Optional.empty() : outbox.oldestRetainedTime());
     }
 
-    private static <R extends StateRecord> Map<Integer, R> byNumber(Stream<Optional<R>> records) {
+    private static <R extends StateRecord> Map<Integer, R> indexByNumber(Stream<Optional<R>> records) {
         return records.flatMap(Optional::stream).collect(Collectors.toMap(StateRecord::number, Function.identity()));
     }
 }

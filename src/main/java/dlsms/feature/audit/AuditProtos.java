@@ -18,7 +18,8 @@ final class AuditProtos {
 
     private AuditProtos() {}
 
-    static AuditEntry entry(dlsms.integration.projection.AuditEntry entry, AuditLog.SearchResult names) {
+    static AuditEntry toEntryMessage(
+            dlsms.integration.projection.AuditEntry entry, AuditLog.SearchResult searchResult) {
         var message = AuditEntry.newBuilder()
                 .setIndex(entry.position().index())
                 .setCreateTime(Convert.timestamp(entry.time()))
@@ -29,33 +30,47 @@ final class AuditProtos {
                 .setReason(entry.reason())
                 .setBefore(entry.before().orElse(""))
                 .setAfter(entry.after().orElse(""));
-        entry.affectedUser().map(names.users()::get).map(AuditProtos::person).ifPresent(message::setPerson);
-        entry.seat().map(names.seats()::get).map(AuditProtos::seat).ifPresent(message::setSeat);
-        entry.previousSeat().map(names.seats()::get).map(AuditProtos::seat).ifPresent(message::setPreviousSeat);
-        entry.loanPlace().map(names.loanPlaces()::get).map(LoanProtos::of).ifPresent(message::setLoanPlace);
+        entry.affectedUserId()
+                .map(searchResult.users()::get)
+                .map(AuditProtos::toNamedPerson)
+                .ifPresent(message::setPerson);
+        entry.seat()
+                .map(searchResult.seats()::get)
+                .map(AuditProtos::toNamedSeat)
+                .ifPresent(message::setSeat);
+        entry.previousSeat()
+                .map(searchResult.seats()::get)
+                .map(AuditProtos::toNamedSeat)
+                .ifPresent(message::setPreviousSeat);
+        entry.loanPlace()
+                .map(searchResult.loanPlaces()::get)
+                .map(LoanProtos::of)
+                .ifPresent(message::setLoanPlace);
         entry.allocation()
-                .map(names.allocations()::get)
-                .ifPresent(known -> message.setAllocationTitle(known.terms().title()));
+                .map(searchResult.allocations()::get)
+                .ifPresent(allocation ->
+                        message.setAllocationTitle(allocation.terms().title()));
         return message.build();
     }
 
-    static ListSeatStaysResponse stays(SeatStays.Stays found) {
+    static ListSeatStaysResponse toStaysResponse(SeatStays.Stays result) {
         return ListSeatStaysResponse.newBuilder()
-                .addAllStays(found.stays().stream().map(AuditProtos::stay).toList())
-                .setIncomplete(found.isIncomplete())
+                .addAllStays(
+                        result.stays().stream().map(AuditProtos::toStayMessage).toList())
+                .setIncomplete(result.isIncomplete())
                 .build();
     }
 
-    private static SeatStay stay(SeatStays.Stay stay) {
+    private static SeatStay toStayMessage(SeatStays.Stay stay) {
         Reservation reservation = stay.reservation().reservation();
         var message = SeatStay.newBuilder()
                 .setReservationId(reservation.number())
-                .setPerson(person(stay.reservation().user()))
+                .setPerson(toNamedPerson(stay.reservation().user()))
                 .setStartTime(Convert.timestamp(stay.time().start()))
                 .setEndTime(Convert.timestamp(stay.time().end()))
                 .setEnding(SeatStay.Ending.valueOf(stay.ending().name()));
-        stay.previousSeat().map(AuditProtos::seat).ifPresent(message::setPreviousSeat);
-        stay.nextSeat().map(AuditProtos::seat).ifPresent(message::setNextSeat);
+        stay.previousSeat().map(AuditProtos::toNamedSeat).ifPresent(message::setPreviousSeat);
+        stay.nextSeat().map(AuditProtos::toNamedSeat).ifPresent(message::setNextSeat);
         stay.breaks()
                 .forEach(time -> message.addBreaks(SeatBreak.newBuilder()
                         .setStartTime(Convert.timestamp(time.start()))
@@ -63,21 +78,21 @@ final class AuditProtos {
         stay.reservation().guests().stream()
                 .filter(user -> reservation
                         .party()
-                        .guest(user.id())
+                        .findGuest(user.id())
                         .filter(Guest::hasConfirmed)
                         .isPresent())
-                .forEach(user -> message.addGuests(person(user)));
+                .forEach(user -> message.addGuests(toNamedPerson(user)));
         return message.build();
     }
 
-    private static NamedPerson person(User user) {
+    private static NamedPerson toNamedPerson(User user) {
         var message = NamedPerson.newBuilder().setId(user.number()).setErased(user.isErased());
         return user.isErased()
                 ? message.build()
                 : message.setName(user.name()).setStudentId(user.studentId()).build();
     }
 
-    private static NamedSeat seat(Seat seat) {
+    private static NamedSeat toNamedSeat(Seat seat) {
         return NamedSeat.newBuilder()
                 .setId(seat.number())
                 .setLabel(seat.label())

@@ -29,11 +29,11 @@ public final class SeatStays {
     private static final int EVENTS_MAX = 10_000;
 
     /** The events that end a stay, by their names in the audit log. */
-    private static final Map<String, Ending> ENDINGS = Map.of(
-            Cause.ENDED.label(), Ending.LEFT_EARLY,
-            Cause.CANCELLED.label(), Ending.LEFT_EARLY,
-            Cause.MOVED.label(), Ending.MOVED,
-            Cause.STAYED_AWAY.label(), Ending.STAYED_AWAY);
+    private static final Map<String, Ending> ENDINGS_BY_EVENT = Map.of(
+            Cause.ENDED.auditName(), Ending.LEFT_EARLY,
+            Cause.CANCELLED.auditName(), Ending.LEFT_EARLY,
+            Cause.MOVED.auditName(), Ending.MOVED,
+            Cause.STAYED_AWAY.auditName(), Ending.STAYED_AWAY);
 
     private final SeatVisitors visitors;
     private final AuditLog log;
@@ -70,23 +70,25 @@ public final class SeatStays {
 
     public CompletableFuture<Result<Stays>> list(Call call, SeatId seat, Slot period) {
         return visitors.find(call, seat, period)
-                .thenCompose(result -> result.then(found -> history(call, seat, found.reservations())
+                .thenCompose(result -> result.then(found -> loadAuditEntries(call, seat, found.reservations())
                         .thenApply(history -> result.map(same ->
-                                new Stays(stays(found.reservations(), history, period), found.isIncomplete())))));
+                                new Stays(buildStays(found.reservations(), history, period), found.isIncomplete())))));
     }
 
     /**
      * Returns the seat's audit entries. If PostgreSQL fails, the result is empty; reservations still show who was
      * there.
      */
-    private CompletableFuture<AuditLog.SearchResult> history(Call call, SeatId seat, List<Reservations.Detail> all) {
-        if (all.isEmpty()) {
+    private CompletableFuture<AuditLog.SearchResult> loadAuditEntries(
+            Call call, SeatId seat, List<Reservations.Detail> reservations) {
+        if (reservations.isEmpty()) {
             return CompletableFuture.completedFuture(AuditLog.SearchResult.EMPTY);
         }
-        Instant last = Collections.max(
-                all.stream().map(each -> each.reservation().slot().end()).toList());
+        Instant last = Collections.max(reservations.stream()
+                .map(each -> each.reservation().slot().end())
+                .toList());
         var query = new AuditQuery(
-                arrival(all.getFirst()),
+                arrivalTime(reservations.getFirst()),
                 last.plus(Duration.ofHours(1)),
                 Optional.empty(),
                 Optional.of(seat.value()),
@@ -99,18 +101,24 @@ public final class SeatStays {
                         : AuditLog.SearchResult.EMPTY);
     }
 
-    private static Instant arrival(Reservations.Detail detail) {
+    private static Instant arrivalTime(Reservations.Detail detail) {
         return detail.reservation().checkedIn().orElseThrow();
     }
 
-    private static List<Stay> stays(List<Reservations.Detail> all, AuditLog.SearchResult history, Slot period) {
-        Map<Integer, List<AuditEntry>> byRecord = history.entries().reversed().stream()
+    private static List<Stay> buildStays(
+            List<Reservations.Detail> reservations, AuditLog.SearchResult history, Slot period) {
+        Map<Integer, List<AuditEntry>> entriesByRecord = history.entries().reversed().stream()
                 .collect(Collectors.groupingBy(entry -> entry.recordId().orElse(0)));
         var stays = new ArrayList<Stay>();
-        for (int index = 0; index < all.size(); index++) {
-            Reservations.Detail detail = all.get(index);
-            Instant next = index + 1 < all.size() ? arrival(all.get(index + 1)) : Instant.MAX;
-            stays.add(stay(detail, byRecord.getOrDefault(detail.reservation().number(), List.of()), history, next));
+        for (int index = 0; index < reservations.size(); index++) {
+            Reservations.Detail detail = reservations.get(index);
+            Instant nextArrival =
+                    index + 1 < reservations.size() ? arrivalTime(reservations.get(index + 1)) : Instant.MAX;
+            stays.add(buildStay(
+                    detail,
+                    entriesByRecord.getOrDefault(detail.reservation().number(), List.of()),
+                    history,
+                    nextArrival));
         }
         return stays.stream()
                 .filter(stay -> stay.time().end().isAfter(period.start()))
@@ -119,20 +127,21 @@ public final class SeatStays {
 
     /**
      * @param events the audit entries with the reservation's number, oldest first
-     * @param next when the next person arrived
+     * @param nextArrival when the next person arrived
      */
-    private static Stay stay(
-            Reservations.Detail detail, List<AuditEntry> events, AuditLog.SearchResult history, Instant next) {
+    private static Stay buildStay(
+            Reservations.Detail detail, List<AuditEntry> events, AuditLog.SearchResult history, Instant nextArrival) {
         Reservation reservation = detail.reservation();
         Optional<AuditEntry> last = events.stream()
-                .filter(entry -> entry.before().isPresent() && ENDINGS.containsKey(entry.event()))
+                .filter(entry -> entry.before().isPresent() && ENDINGS_BY_EVENT.containsKey(entry.event()))
                 .findFirst();
-        Ending ending = last.map(entry -> ENDINGS.get(entry.event())).orElseGet(() -> ending(reservation.status()));
-        Instant latest = last.map(AuditEntry::time).orElse(ending == Ending.UNKNOWN ? next : Instant.MAX);
-        Instant end = Collections.min(List.of(latest, reservation.slot().end()));
+        Ending ending = last.map(entry -> ENDINGS_BY_EVENT.get(entry.event()))
+                .orElseGet(() -> inferEnding(reservation.status()));
+        Instant latestEnd = last.map(AuditEntry::time).orElse(ending == Ending.UNKNOWN ? nextArrival : Instant.MAX);
+        Instant end = Collections.min(List.of(latestEnd, reservation.slot().end()));
         return new Stay(
                 detail,
-                new Slot(arrival(detail), end),
+                new Slot(arrivalTime(detail), end),
                 ending,
                 events.stream()
                         .filter(entry -> entry.before().isEmpty())
@@ -140,13 +149,13 @@ public final class SeatStays {
                         .findFirst()
                         .map(history.seats()::get),
                 ending == Ending.MOVED ? last.flatMap(AuditEntry::seat).map(history.seats()::get) : Optional.empty(),
-                breaks(events, end));
+                findBreaks(events, end));
     }
 
     /**
      * Derives how a stay ended from its status. This is unknown for a cancelled reservation, which keeps its full slot.
      */
-    private static Ending ending(Reservation.Status status) {
+    private static Ending inferEnding(Reservation.Status status) {
         return switch (status) {
             case CONFIRMED, CHECKED_IN -> Ending.STILL_THERE;
             case COMPLETED -> Ending.TIME_OVER;
@@ -154,13 +163,13 @@ public final class SeatStays {
         };
     }
 
-    private static List<Slot> breaks(List<AuditEntry> events, Instant end) {
+    private static List<Slot> findBreaks(List<AuditEntry> events, Instant end) {
         var breaks = new ArrayList<Slot>();
         Optional<Instant> breakStart = Optional.empty();
         for (AuditEntry entry : events) {
-            if (entry.event().equals(Cause.WENT_AWAY.label())) {
+            if (entry.event().equals(Cause.WENT_AWAY.auditName())) {
                 breakStart = Optional.of(entry.time());
-            } else if (entry.event().equals(Cause.CAME_BACK.label())) {
+            } else if (entry.event().equals(Cause.CAME_BACK.auditName())) {
                 breakStart.ifPresent(start -> breaks.add(new Slot(start, entry.time())));
                 breakStart = Optional.empty();
             }

@@ -57,7 +57,7 @@ public final class SeatVisitors {
                                 new SeatData(schedule, state.lastIds().reservation())))
                 .thenCompose(result -> result.then(seatData -> gateway.runAsync(() -> search(seatData, period))
                         .thenCompose(search ->
-                                gateway.read(call.withLocalRead(result.index()), state -> visitors(state, search)))));
+                                gateway.read(call.withLocalRead(result.index()), state -> toVisitors(state, search)))));
     }
 
     private static Optional<Failure> validatePeriod(Slot period) {
@@ -69,26 +69,28 @@ public final class SeatVisitors {
 
     private SearchResult search(SeatData seatData, Slot period) {
         var found = new TreeMap<ReservationId, Reservation>();
-        Consumer<Reservation> add = each -> {
+        Consumer<Reservation> addIfMatching = each -> {
             if (each.seat().equals(seatData.schedule().seat().id()) && mayHaveOccupied(each, period)) {
                 found.put(each.id(), each);
             }
         };
-        seatData.schedule().endingAfter(period.start(), Integer.MAX_VALUE).forEach(add);
+        seatData.schedule()
+                .reservationsEndingAfter(period.start(), Integer.MAX_VALUE)
+                .forEach(addIfMatching);
         var oldestPerBatch = new ArrayList<Instant>();
-        var searched = new AtomicLong();
+        var scannedCount = new AtomicLong();
         // Don't stop at the first old reservation: imported reservations are old but have high numbers.
         PastReservations.scan(
-                gateway.machine(), seatData.lastReservationId(), ReservationList.HISTORY_SEARCH_MAX, past -> {
-                    past.forEach(add);
-                    searched.addAndGet(past.size());
-                    past.stream()
+                gateway.machine(), seatData.lastReservationId(), ReservationList.HISTORY_SEARCH_MAX, batch -> {
+                    batch.forEach(addIfMatching);
+                    scannedCount.addAndGet(batch.size());
+                    batch.stream()
                             .map(Reservation::created)
                             .min(Comparator.naturalOrder())
                             .ifPresent(oldestPerBatch::add);
                     return false;
                 });
-        boolean isTooOld = searched.get() >= ReservationList.HISTORY_SEARCH_MAX
+        boolean isTooOld = scannedCount.get() >= ReservationList.HISTORY_SEARCH_MAX
                 && oldestPerBatch.getLast().isAfter(period.start());
         List<Reservation> sorted = found.values().stream()
                 .sorted(Comparator.comparing(each -> each.checkedIn().orElseThrow()))
@@ -105,7 +107,7 @@ public final class SeatVisitors {
                 && reservation.slot().end().isAfter(period.start());
     }
 
-    private static Visitors visitors(LibraryState state, SearchResult search) {
+    private static Visitors toVisitors(LibraryState state, SearchResult search) {
         return new Visitors(
                 search.found().stream()
                         .map(each -> Reservations.detail(state, each))

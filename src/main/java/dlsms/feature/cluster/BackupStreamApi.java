@@ -48,8 +48,8 @@ public final class BackupStreamApi<M> {
     public static <M> void send(StreamObserver<M> observer, Function<ByteString, M> message, Backups backups) {
         var to = (ServerCallStreamObserver<M>) observer;
         var stream = new BackupStreamApi<>(to, message, CallContext.current());
-        to.setOnReadyHandler(() -> stream.run(stream::sendWhileReady));
-        to.setOnCancelHandler(() -> stream.run(stream::end));
+        to.setOnReadyHandler(() -> stream.trySubmit(stream::sendWhileReady));
+        to.setOnCancelHandler(() -> stream.trySubmit(stream::close));
         stream.context
                 .requireRecentSignIn()
                 .then(recent -> backups.open(stream.context.actor()))
@@ -58,12 +58,13 @@ public final class BackupStreamApi<M> {
 
     // Starts streaming, or closes the backup if the caller has already cancelled and the thread has ended.
     private void onOpened(Result<Backups.Source> result, Optional<Throwable> error) {
-        if (!run(() -> begin(result, error)) && result instanceof Result.Ok<Backups.Source>(var opened, var ignored)) {
-            opened.close();
+        if (!trySubmit(() -> begin(result, error))
+                && result instanceof Result.Ok<Backups.Source>(var backup, var ignored)) {
+            backup.close();
         }
     }
 
-    private boolean run(Runnable step) {
+    private boolean trySubmit(Runnable step) {
         try {
             executor.execute(step);
             return true;
@@ -79,17 +80,17 @@ public final class BackupStreamApi<M> {
             return;
         }
         switch (result) {
-            case Result.Ok<Backups.Source>(var opened, var ignored) -> {
-                source = Optional.of(opened);
+            case Result.Ok<Backups.Source>(var backup, var ignored) -> {
+                source = Optional.of(backup);
                 if (responses.isCancelled()) {
-                    end();
+                    close();
                 } else {
                     sendWhileReady();
                 }
             }
             case Result.Failed<Backups.Source>(var failure, var ignored) -> {
                 responses.onError(GrpcErrors.of(failure));
-                end();
+                close();
             }
         }
     }
@@ -106,7 +107,7 @@ public final class BackupStreamApi<M> {
                             context.actor().user().value(),
                             context.actor().name(),
                             context.origin());
-                    end();
+                    close();
                     return;
                 }
                 bytesSent += chunk.get().length;
@@ -125,10 +126,10 @@ public final class BackupStreamApi<M> {
             responses.onError(
                     Status.INTERNAL.withDescription("The backup broke off").asRuntimeException());
         }
-        end();
+        close();
     }
 
-    private void end() {
+    private void close() {
         source.ifPresent(Backups.Source::close);
         source = Optional.empty();
         executor.shutdown();

@@ -21,16 +21,16 @@ public final class Backups implements AutoCloseable {
     public static final int CONCURRENT_BACKUPS_MAX = 2;
 
     private final Gateway gateway;
-    private final BackgroundWrites writes;
-    private final Supplier<Source> snapshots;
+    private final BackgroundWrites backgroundWrites;
+    private final Supplier<Source> snapshotOpener;
     private final Semaphore permits = new Semaphore(CONCURRENT_BACKUPS_MAX);
-    private final Set<OpenBackup> open = ConcurrentHashMap.newKeySet();
+    private final Set<OpenBackup> openBackups = ConcurrentHashMap.newKeySet();
 
-    /** @param snapshots opens a snapshot of the current state; may block on the disk */
-    public Backups(Gateway gateway, Supplier<Source> snapshots) {
+    /** @param snapshotOpener opens a snapshot of the current state; may block on the disk */
+    public Backups(Gateway gateway, Supplier<Source> snapshotOpener) {
         this.gateway = gateway;
-        this.writes = new BackgroundWrites(gateway);
-        this.snapshots = snapshots;
+        this.backgroundWrites = new BackgroundWrites(gateway);
+        this.snapshotOpener = snapshotOpener;
     }
 
     /** The bytes of a backup file, read in chunks. Not thread-safe. Reads may block on the disk. */
@@ -54,7 +54,7 @@ public final class Backups implements AutoCloseable {
     /** Opens a backup for a caller, and records that in the audit log as soon as the cluster has a majority. */
     CompletableFuture<Result<Source>> open(Actor caller) {
         return open().thenApply(result -> result.map(source -> {
-            writes.propose(caller, new LibraryCommand.Operation("download of a backup", ""), () -> {});
+            backgroundWrites.propose(caller, new LibraryCommand.Operation("download of a backup", ""), () -> {});
             return source;
         }));
     }
@@ -63,7 +63,7 @@ public final class Backups implements AutoCloseable {
     @Override
     public void close() {
         permits.drainPermits();
-        List.copyOf(open).forEach(OpenBackup::close);
+        List.copyOf(openBackups).forEach(OpenBackup::close);
     }
 
     private Result<Source> tryOpen() {
@@ -71,9 +71,9 @@ public final class Backups implements AutoCloseable {
             return Result.failed(new Failure.Busy("backupsMax"));
         }
         try {
-            var opened = new OpenBackup(snapshots.get());
-            open.add(opened);
-            return new Result.Ok<>(opened, gateway.appliedIndex());
+            var backup = new OpenBackup(snapshotOpener.get());
+            openBackups.add(backup);
+            return new Result.Ok<>(backup, gateway.appliedIndex());
         } catch (RuntimeException e) {
             permits.release();
             throw e;
@@ -83,27 +83,27 @@ public final class Backups implements AutoCloseable {
     /** An open backup. Any thread may close it, even more than once. */
     private final class OpenBackup implements Source {
 
-        private final Source state;
-        private boolean closed;
+        private final Source delegate;
+        private boolean isClosed;
 
-        OpenBackup(Source state) {
-            this.state = state;
+        OpenBackup(Source delegate) {
+            this.delegate = delegate;
         }
 
         @Override
         public synchronized Optional<byte[]> next() {
-            if (closed) {
+            if (isClosed) {
                 throw new IllegalStateException("the backup was broken off");
             }
-            return state.next();
+            return delegate.next();
         }
 
         @Override
         public synchronized void close() {
-            if (!closed) {
-                closed = true;
-                state.close();
-                open.remove(this);
+            if (!isClosed) {
+                isClosed = true;
+                delegate.close();
+                openBackups.remove(this);
                 permits.release();
             }
         }

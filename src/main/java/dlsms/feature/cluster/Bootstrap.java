@@ -59,9 +59,9 @@ public final class Bootstrap implements AutoCloseable {
     private volatile int previousMissingCount;
 
     /** The names of the records that the rules have refused. They are not proposed again. */
-    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+    private final Set<String> refusedRecords = ConcurrentHashMap.newKeySet();
 
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Threads.named("bootstrap").factory());
 
@@ -74,7 +74,7 @@ public final class Bootstrap implements AutoCloseable {
         this.gateway = gateway;
         this.initialDataSupplier = initialDataSupplier;
         this.isFirstStart = gateway.machine().cluster().isEmpty();
-        gateway.readiness().addCondition(Readiness.NotReadyReason.ACCOUNTS, () -> !done.isDone());
+        gateway.readiness().addCondition(Readiness.NotReadyReason.ACCOUNTS, () -> !completion.isDone());
     }
 
     /**
@@ -105,14 +105,14 @@ public final class Bootstrap implements AutoCloseable {
 
     /** Starts adding the missing initial data, and retries until all of it exists. */
     public void start() {
-        done.thenRunAsync(() -> initialData.staff().ifPresent(this::warnUnlessStaff), executor);
+        completion.thenRunAsync(() -> initialData.staff().ifPresent(this::warnUnlessStaff), executor);
         executor.execute(this::begin);
     }
 
     private void begin() {
         try {
             initialData = initialDataSupplier.get();
-            gateway.machine().onStateChanged(this::completeIfInitialized);
+            gateway.machine().addStateListener(this::completeIfInitialized);
             checkMissing();
         } catch (RuntimeException e) {
             LOG.warn("event=bootstrap-cannot-begin", e);
@@ -122,7 +122,7 @@ public final class Bootstrap implements AutoCloseable {
 
     /** Returns a future that completes when this node's state contains all the initial data. */
     public CompletableFuture<Void> done() {
-        return done.copy();
+        return completion.copy();
     }
 
     @Override
@@ -133,36 +133,38 @@ public final class Bootstrap implements AutoCloseable {
     /** Detects that another node has added the initial data. Runs on the main loop. */
     private void completeIfInitialized() {
         LibraryState state = gateway.machine().state();
-        if (!done.isDone() && state.cluster().isPresent() && findMissing(state).isEmpty()) {
-            done.complete(null);
+        if (!completion.isDone()
+                && state.cluster().isPresent()
+                && findMissing(state).isEmpty()) {
+            completion.complete(null);
         }
     }
 
     // Checks for missing data with a linearizable read, because a new leader may not have applied all entries yet.
     private void checkMissing() {
-        CompletableFuture<Void> nextLeader =
+        CompletableFuture<Void> leaderChange =
                 gateway.node().nextLeaderChange(); // before the read, so no election is missed
         gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::findMissing)
                 .whenComplete(
-                        (result, error) -> onMissingChecked(error == null ? result : readFailure(error), nextLeader));
+                        (result, error) -> onMissingChecked(error == null ? result : readFailure(error), leaderChange));
     }
 
-    private void onMissingChecked(Result<List<SampleData.MissingRecord>> result, CompletableFuture<Void> nextLeader) {
+    private void onMissingChecked(Result<List<SampleData.MissingRecord>> result, CompletableFuture<Void> leaderChange) {
         switch (result) {
             case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
-            when missing.isEmpty() -> done.complete(null);
+            when missing.isEmpty() -> completion.complete(null);
             case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
             when gateway.node().isLeader() || missing.size() == previousMissingCount -> propose(missing, 0);
             // Give the leader time to add the data, then check again: its options may request less than ours.
             case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored) -> {
                 previousMissingCount = missing.size();
-                nextLeader
+                leaderChange
                         .completeOnTimeout(null, LEADER_WAIT_MILLIS, TimeUnit.MILLISECONDS)
                         .thenRunAsync(this::checkMissing, executor);
             }
             // The read usually fails because there is no leader yet.
             case Result.Failed<List<SampleData.MissingRecord>> failed ->
-                nextLeader
+                leaderChange
                         .completeOnTimeout(null, RETRY_DELAY_MILLIS, TimeUnit.MILLISECONDS)
                         .thenRunAsync(this::checkMissing, executor);
         }
@@ -185,17 +187,17 @@ public final class Bootstrap implements AutoCloseable {
             checkMissing();
             return;
         }
-        SampleData.MissingRecord next = missing.get(index);
-        gateway.propose(Call.bySystem(requestId(next), COMMAND_TIMEOUT), next.command(), CommandAnswer::outcome)
+        SampleData.MissingRecord record = missing.get(index);
+        gateway.propose(Call.bySystem(requestId(record), COMMAND_TIMEOUT), record.command(), CommandAnswer::outcome)
                 .whenComplete((result, error) -> {
                     if (error == null && result instanceof Result.Ok<Outcome>(Outcome outcome, var ignored)) {
-                        if (outcome instanceof Outcome.Rejected why) {
-                            LOG.warn("event=not-added what=\"{}\" why=\"{}\"", next.name(), why.text());
-                            refused.add(next.name());
+                        if (outcome instanceof Outcome.Rejected rejection) {
+                            LOG.warn("event=not-added what=\"{}\" why=\"{}\"", record.name(), rejection.text());
+                            refusedRecords.add(record.name());
                         }
                         propose(missing, index + 1);
                     } else {
-                        LOG.info("event=not-added-yet what={} result={}", next.name(), result, error);
+                        LOG.info("event=not-added-yet what={} result={}", record.name(), result, error);
                         retryLater();
                     }
                 });
@@ -233,7 +235,7 @@ public final class Bootstrap implements AutoCloseable {
                 // Include the last user number, so that re-creating an erased account counts as a new request.
                 .ifPresent(command -> missing.add(new SampleData.MissingRecord(
                         "staff " + command.studentId() + " " + state.lastIds().user(), command)));
-        missing.removeIf(each -> refused.contains(each.name()));
+        missing.removeIf(each -> refusedRecords.contains(each.name()));
         return missing;
     }
 

@@ -81,10 +81,10 @@ public final class ClusterView {
     /**
      * Transfers leadership. The result completes when this node sees the new leader.
      *
-     * @param to the new leader; empty for the voter whose log is most up to date
+     * @param targetNodeId the new leader; empty for the voter whose log is most up to date
      */
-    public CompletableFuture<Result<String>> transferLeadership(Call call, String to) {
-        return chooseSuccessor(gateway.node().view(), to).then(successor -> {
+    public CompletableFuture<Result<String>> transferLeadership(Call call, String targetNodeId) {
+        return chooseSuccessor(gateway.node().view(), targetNodeId).then(successor -> {
             if (!successor.equals(gateway.node().view().self())) {
                 gateway.node().transferTo(successor);
             }
@@ -116,24 +116,26 @@ public final class ClusterView {
     private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
         NodeView node = gateway.node().view();
         List<LogTail.Line> lines = log.upTo(node.lastIndex(), count);
-        List<Predicate<LibraryState>> checks = lines.stream()
+        List<Predicate<LibraryState>> erasureChecks = lines.stream()
                 .map(line -> line.request()
-                        .map(request -> LogErasureCheck.forRequest(request, gateway.machine()::past))
+                        .map(request -> LogErasureCheck.forRequest(request, gateway.machine()::readPastReservation))
                         .orElse(state -> false))
                 .toList();
         return gateway.read(
                         Call.bySystem("", STATE_READ_TIMEOUT).withLocalRead(0),
-                        state -> checks.stream().map(check -> check.test(state)).toList())
+                        state -> erasureChecks.stream()
+                                .map(check -> check.test(state))
+                                .toList())
                 .thenApply(read -> IntStream.range(0, lines.size())
-                        .mapToObj(at -> line(
+                        .mapToObj(at -> toLogLine(
                                 lines.get(at),
                                 !(read instanceof Result.Ok<List<Boolean>> erased)
                                         || erased.value().get(at)))
                         .toList())
-                .thenApply(shown -> new Result.Ok<>(shown, node.appliedIndex()));
+                .thenApply(logLines -> new Result.Ok<>(logLines, node.appliedIndex()));
     }
 
-    private static LogLine line(LogTail.Line line, boolean isAnonymous) {
+    private static LogLine toLogLine(LogTail.Line line, boolean isAnonymous) {
         String text = isAnonymous
                 ? line.request().map(CommandCodec::describeAnonymously).orElse(line.text())
                 : line.text();
@@ -147,12 +149,12 @@ public final class ClusterView {
                         Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "count", "count is 0 to " + LINES_MAX));
     }
 
-    private Result<String> chooseSuccessor(NodeView node, String to) {
+    private Result<String> chooseSuccessor(NodeView node, String targetNodeId) {
         if (node.leader().filter(node.self()::equals).isEmpty()) {
             return Result.failed(gateway.notLeader());
         }
-        if (to.equals(node.self())) {
-            return Result.ok(to);
+        if (targetNodeId.equals(node.self())) {
+            return Result.ok(targetNodeId);
         }
         Set<String> voters = node.members().members().stream()
                 .filter(member -> member.role().equals("voter"))
@@ -160,26 +162,29 @@ public final class ClusterView {
                 .collect(Collectors.toSet());
         return node.peers().stream()
                 .filter(peer -> voters.contains(peer.id()))
-                .filter(peer -> to.isEmpty() ? peer.active() : peer.id().equals(to))
+                .filter(peer ->
+                        targetNodeId.isEmpty() ? peer.active() : peer.id().equals(targetNodeId))
                 .max(Comparator.comparingLong(NodeView.PeerView::matchIndex))
                 .map(peer -> Result.ok(peer.id()))
                 .orElseGet(() -> Result.failed(Failure.Invalid.of(
-                        Failure.InvalidReason.BAD_VALUE, "to", "there is no other node to hand leadership to: " + to)));
+                        Failure.InvalidReason.BAD_VALUE,
+                        "to",
+                        "there is no other node to hand leadership to: " + targetNodeId)));
     }
 
-    private CompletableFuture<Result<String>> awaitLeader(String expected, Deadline deadline) {
+    private CompletableFuture<Result<String>> awaitLeader(String expectedLeader, Deadline deadline) {
         CompletableFuture<Void> change = gateway.node().nextLeaderChange();
         Optional<String> leader = gateway.node().leader();
-        if (leader.filter(expected::equals).isPresent()) {
-            return CompletableFuture.completedFuture(new Result.Ok<>(expected, gateway.appliedIndex()));
+        if (leader.filter(expectedLeader::equals).isPresent()) {
+            return CompletableFuture.completedFuture(new Result.Ok<>(expectedLeader, gateway.appliedIndex()));
         }
         if (deadline.isExpiredOrCancelled(gateway.node().clock())) {
             return CompletableFuture.completedFuture(Result.failed(gateway.unavailable(
-                    Failure.Reason.OUTCOME_UNKNOWN, expected + " has not taken over leadership yet")));
+                    Failure.Reason.OUTCOME_UNKNOWN, expectedLeader + " has not taken over leadership yet")));
         }
         long remainingNanos = deadline.remaining(gateway.node().clock()).toNanos();
         return gateway.onIoThread(change.completeOnTimeout(null, remainingNanos, TimeUnit.NANOSECONDS))
-                .thenCompose(ignored -> awaitLeader(expected, deadline));
+                .thenCompose(ignored -> awaitLeader(expectedLeader, deadline));
     }
 
     private static long cpuMillis() {

@@ -35,8 +35,8 @@ public final class ExpiryScheduler implements AutoCloseable {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private final AtomicBoolean inFlight = new AtomicBoolean();
-    private final SecureRandom seeds = new SecureRandom();
+    private final AtomicBoolean isProposalInFlight = new AtomicBoolean();
+    private final SecureRandom random = new SecureRandom();
     private Instant lastOutageEnd;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("expiry").factory());
@@ -58,14 +58,14 @@ public final class ExpiryScheduler implements AutoCloseable {
 
     void expireIfDue() {
         logOutage();
-        if (gateway.node().isLeader() && dueCommand().isPresent() && inFlight.compareAndSet(false, true)) {
+        if (gateway.node().isLeader() && dueCommand().isPresent() && isProposalInFlight.compareAndSet(false, true)) {
             gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
-                    .thenCompose(confirmed -> confirmed.then(yes -> propose()))
+                    .thenCompose(confirmed -> confirmed.then(yes -> proposeDueCommand()))
                     .whenComplete((result, error) -> {
                         if (error != null && !executor.isShutdown()) {
                             LOG.warn("event=sweep-failed", error);
                         }
-                        inFlight.set(false);
+                        isProposalInFlight.set(false);
                     });
         }
     }
@@ -78,7 +78,7 @@ public final class ExpiryScheduler implements AutoCloseable {
         lastOutageEnd = end;
     }
 
-    private CompletableFuture<Result<Outcome>> propose() {
+    private CompletableFuture<Result<Outcome>> proposeDueCommand() {
         Optional<LibraryCommand> command = gateway.node().isLeader() ? dueCommand() : Optional.empty();
         return command.map(due -> gateway.propose(Call.bySystem("", COMMAND_TIMEOUT), due, CommandAnswer::outcome)
                         .thenCompose(result -> due instanceof DrawCommand
@@ -93,21 +93,23 @@ public final class ExpiryScheduler implements AutoCloseable {
             LOG.info(
                     "event=draw-finished day={} entries={} without_seat={}",
                     totals.day(),
-                    totals.entries(),
+                    totals.entryCount(),
                     totals.withoutSeat());
         }
-        return propose();
+        return proposeDueCommand();
     }
 
     /** Returns the command that is due now, if any. */
     private Optional<LibraryCommand> dueCommand() {
-        if (isDue(gateway.machine().nextDue()) || isDue(gateway.machine().nextHeartbeat())) {
+        if (isDue(gateway.machine().nextTickAt()) || isDue(gateway.machine().nextHeartbeatAt())) {
             return Optional.of(new LibraryCommand.Tick());
         }
-        if (isDue(gateway.machine().nextDraw())) {
-            return Optional.of(new DrawCommand.ServeDraw(seeds.nextLong()));
+        if (isDue(gateway.machine().nextDrawAt())) {
+            return Optional.of(new DrawCommand.ServeDraw(random.nextLong()));
         }
-        return isDue(gateway.machine().nextDrop()) ? Optional.of(new LibraryCommand.DropHistory()) : Optional.empty();
+        return isDue(gateway.machine().nextHistoryDropAt())
+                ? Optional.of(new LibraryCommand.DropHistory())
+                : Optional.empty();
     }
 
     private boolean isDue(Optional<Instant> due) {

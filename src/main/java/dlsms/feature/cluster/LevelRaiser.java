@@ -101,44 +101,44 @@ public final class LevelRaiser implements AutoCloseable {
     public synchronized void raiseIfPossible() {
         logIfChanged(gateway.machine().level());
         SortedMap<String, StateReport> reports = peerReports.get();
-        Level supported = highestCommonLevel(reports);
-        boolean isHigher = supported.compareTo(gateway.machine().level()) > 0;
+        Level commonLevel = highestCommonLevel(reports);
+        boolean isHigher = commonLevel.compareTo(gateway.machine().level()) > 0;
         if (!gateway.node().isLeader() || gateway.machine().cluster().isEmpty() || !isHigher) {
             requiredIndex = Optional.empty();
         } else if (requiredIndex.isEmpty()) {
             requiredIndex = Optional.of(gateway.appliedIndex());
         } else if (reports.values().stream().allMatch(each -> each.appliedIndex() >= requiredIndex.get())) {
-            raise(supported, requiredIndex.get());
+            raise(commonLevel, requiredIndex.get());
             requiredIndex = Optional.empty();
         }
     }
 
-    private void logIfChanged(Level now) {
-        if (now != loggedLevel) {
-            loggedLevel = now;
-            LOG.info("event=level node={} level={}", gateway.node().view().self(), now.number());
+    private void logIfChanged(Level currentLevel) {
+        if (currentLevel != loggedLevel) {
+            loggedLevel = currentLevel;
+            LOG.info("event=level node={} level={}", gateway.node().view().self(), currentLevel.number());
         }
     }
 
     private Level highestCommonLevel(SortedMap<String, StateReport> reports) {
         NodeView node = gateway.node().view();
-        int lowest = node.members().members().stream()
+        int lowestLevel = node.members().members().stream()
                 .map(NodeView.MemberView::id)
                 .filter(id -> !id.equals(node.self()))
                 .mapToInt(id -> reports.getOrDefault(id, StateReport.NONE).levelKnown())
                 .reduce(Level.NEWEST.number(), Math::min);
-        return Level.of(lowest).orElse(Level.OLDEST);
+        return Level.of(lowestLevel).orElse(Level.OLDEST);
     }
 
     /**
      * Proposes the new level without forwarding, because a new leader runs its own check. If the proposal fails, the
      * next check retries.
      */
-    private void raise(Level level, long upTo) {
+    private void raise(Level level, long checkedIndex) {
         if (gateway.machine().upgradeHold().held()) {
             return;
         }
-        var request = new Request("", Actor.SYSTEM, new LibraryCommand.RaiseLevel(level, upTo));
+        var request = new Request("", Actor.SYSTEM, new LibraryCommand.RaiseLevel(level, checkedIndex));
         gateway.node()
                 .proposeLocally(
                         CommandCodec.encode(request),

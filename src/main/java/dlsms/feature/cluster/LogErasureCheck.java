@@ -37,15 +37,15 @@ final class LogErasureCheck {
         if (command instanceof LibraryCommand.ChooseMessages choose) {
             return state -> isErased(state, choose.user());
         }
-        return request.actor().reason().isEmpty() ? state -> false : forReason(command, pastLookup);
+        return request.actor().reason().isEmpty() ? state -> false : forCommandWithReason(command, pastLookup);
     }
 
-    private static Predicate<LibraryState> forReason(
+    private static Predicate<LibraryState> forCommandWithReason(
             LibraryCommand command, Function<ReservationId, Optional<Reservation>> pastLookup) {
-        if (command instanceof LibraryCommand.ReservationScoped one) {
-            Optional<Reservation> archived = pastLookup.apply(one.reservation());
-            return state -> state.reservation(one.reservation()).or(() -> archived).stream()
-                    .allMatch(found -> isErased(state, found.user()));
+        if (command instanceof LibraryCommand.ReservationScoped scopedCommand) {
+            Optional<Reservation> pastReservation = pastLookup.apply(scopedCommand.reservation());
+            return state -> state.reservation(scopedCommand.reservation()).or(() -> pastReservation).stream()
+                    .allMatch(reservation -> isErased(state, reservation.user()));
         }
         if (command instanceof LibraryCommand.Reserve reserve) {
             return state -> isErased(state, reserve.user());
@@ -56,8 +56,9 @@ final class LogErasureCheck {
         if (command instanceof LoanCommand.Lend lend) {
             return state -> isErased(state, lend.user());
         }
-        if (command instanceof LoanCommand.LoanScoped one) {
-            return state -> state.loans().loan(one.loan()).stream().allMatch(loan -> isErased(state, loan.user()));
+        if (command instanceof LoanCommand.LoanScoped scopedCommand) {
+            return state ->
+                    state.loans().loan(scopedCommand.loan()).stream().allMatch(loan -> isErased(state, loan.user()));
         }
         return state -> command instanceof LibraryCommand.EraseUser;
     }

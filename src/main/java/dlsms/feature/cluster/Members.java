@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 /** Lists the members of the cluster and changes them, one at a time. Thread-safe. */
 public final class Members {
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
-    private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,250}:([0-9]{1,5})");
+    private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,32}");
+    private static final Pattern ADDRESS_PATTERN = Pattern.compile("[!-~]{1,250}:([0-9]{1,5})");
     private static final int PORT_MAX = 65_535;
 
     private final Gateway gateway;
@@ -77,17 +77,17 @@ public final class Members {
             Call call, BiFunction<Node, Deadline, CompletableFuture<ProposalOutcome>> change) {
         Node node = gateway.node();
         if (!node.isLeader()) {
-            return CompletableFuture.completedFuture(notLeader());
+            return CompletableFuture.completedFuture(notLeaderFailure());
         }
         return gateway.onIoThread(change.apply(node, Deadline.in(call.timeout(), node.clock())))
-                .thenApply(this::result);
+                .thenApply(this::toResult);
     }
 
-    private Result<View> result(ProposalOutcome proposed) {
-        return switch (proposed) {
+    private Result<View> toResult(ProposalOutcome outcome) {
+        return switch (outcome) {
             case AppliedProposal applied -> new Result.Ok<>(view(applied.index()), applied.index());
             case ProposalOutcome.Refused(String why) ->
-                gateway.node().isLeader() ? Result.failed(new Failure.NotNow(why)) : notLeader();
+                gateway.node().isLeader() ? Result.failed(new Failure.NotNow(why)) : notLeaderFailure();
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
                 Result.failed(new Failure.Busy(limit, retryMillis));
             case ProposalOutcome.Unknown(String why) ->
@@ -95,7 +95,7 @@ public final class Members {
         };
     }
 
-    private Result<View> notLeader() {
+    private Result<View> notLeaderFailure() {
         return Result.failed(gateway.notLeader());
     }
 
@@ -107,24 +107,24 @@ public final class Members {
     private View view(long appliedIndex) {
         NodeView node = gateway.node().view();
         boolean committed = node.members().committed() || node.members().index() <= appliedIndex;
-        return new View(all(node), node.leader().orElse(""), committed);
+        return new View(membersOf(node), node.leader().orElse(""), committed);
     }
 
-    static List<Member> all(NodeView node) {
+    static List<Member> membersOf(NodeView node) {
         return node.members().members().stream()
                 .map(member -> new Member(member.id(), member.address(), member.role(), member.disk()))
                 .toList();
     }
 
     private static Optional<Failure> validateName(String name) {
-        return NAME.matcher(name).matches()
+        return NAME_PATTERN.matcher(name).matches()
                 ? Optional.empty()
                 : Optional.of(Failure.Invalid.of(
                         Failure.InvalidReason.BAD_VALUE, "id", "id has 1 to 32 letters, digits, '-' or '_'"));
     }
 
     private static Optional<Failure> validateAddress(String address) {
-        var matcher = ADDRESS.matcher(address);
+        var matcher = ADDRESS_PATTERN.matcher(address);
         boolean valid = matcher.matches()
                 && Integer.parseInt(matcher.group(1)) >= 1
                 && Integer.parseInt(matcher.group(1)) <= PORT_MAX;

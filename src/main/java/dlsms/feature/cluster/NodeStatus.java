@@ -54,10 +54,10 @@ public record NodeStatus(
 
     /**
      * @param cluster the cluster's level, which limits what the log may contain
-     * @param supported the highest level that this release supports
+     * @param supportedLevel the highest level that this release supports
      * @param held whether an operator has put upgrades on hold
      */
-    public record Levels(int cluster, int supported, boolean held) {}
+    public record Levels(int cluster, int supportedLevel, boolean held) {}
 
     /**
      * @param health "good", "full" or "sick"
@@ -102,7 +102,7 @@ public record NodeStatus(
                 state,
                 work,
                 node.peers().stream().map(NodeStatus::peer).toList(),
-                Members.all(node),
+                Members.membersOf(node),
                 Voters.of(node.majority()),
                 new Disk(
                         node.disk().health(),

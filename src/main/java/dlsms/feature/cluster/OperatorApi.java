@@ -39,15 +39,15 @@ import java.util.concurrent.CompletableFuture;
 /** Implements the gRPC service dlsms.v1.OperatorService. */
 public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
 
-    private static final String RETENTION_DAYS = "retention_days";
-    private static final String KEEP_NAMES_DAYS = "keep_names_days";
+    private static final String RETENTION_DAYS_FIELD = "retention_days";
+    private static final String KEEP_NAMES_DAYS_FIELD = "keep_names_days";
 
     private final OperatorServices services;
     private final Backups backups;
-    private final TokenKeyFingerprints tokenSecrets;
+    private final TokenKeyFingerprints keyFingerprints;
 
-    public OperatorApi(OperatorServices services, Backups backups, TokenKeyFingerprints tokenSecrets) {
-        this.tokenSecrets = tokenSecrets;
+    public OperatorApi(OperatorServices services, Backups backups, TokenKeyFingerprints keyFingerprints) {
+        this.keyFingerprints = keyFingerprints;
         this.services = services;
         this.backups = backups;
     }
@@ -57,7 +57,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
         Replies.send(
                 to,
                 incoming -> services.cluster().status(incoming.read(), request.getStateHash()),
-                status -> OperatorProtos.node(status, tokenSecrets));
+                status -> OperatorProtos.toNode(status, keyFingerprints));
     }
 
     @Override
@@ -66,7 +66,8 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 to,
                 incoming -> services.cluster().tail(request.getPageSize()),
                 lines -> ListLogEntriesResponse.newBuilder()
-                        .addAllEntries(lines.stream().map(OperatorProtos::entry).toList())
+                        .addAllEntries(
+                                lines.stream().map(OperatorProtos::toLogEntry).toList())
                         .build());
     }
 
@@ -88,7 +89,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 incoming -> services.members().list(),
                 view -> ListMembersResponse.newBuilder()
                         .addAllMembers(view.members().stream()
-                                .map(OperatorProtos::member)
+                                .map(OperatorProtos::toMember)
                                 .toList())
                         .setLeader(view.leader())
                         .build());
@@ -99,7 +100,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
         Replies.send(
                 to,
                 incoming -> services.members().add(incoming.read(), request.getId(), request.getAddress()),
-                view -> member(view, request.getId()));
+                view -> findMemberMessage(view, request.getId()));
     }
 
     @Override
@@ -107,7 +108,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
         Replies.send(
                 to,
                 incoming -> services.members().promote(incoming.read(), request.getMember()),
-                view -> member(view, request.getMember()));
+                view -> findMemberMessage(view, request.getMember()));
     }
 
     @Override
@@ -118,11 +119,11 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 view -> Empty.getDefaultInstance());
     }
 
-    private static Member member(Members.View view, String id) {
+    private static Member findMemberMessage(Members.View view, String id) {
         return view.members().stream()
                 .filter(member -> member.id().equals(id))
                 .findFirst()
-                .map(OperatorProtos::member)
+                .map(OperatorProtos::toMember)
                 .orElseGet(Member::getDefaultInstance);
     }
 
@@ -140,16 +141,16 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
     public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> to) {
         Replies.send(
                 to,
-                incoming -> services.time().setBack(incoming.call("")),
-                back -> SetTimeBackResponse.newBuilder()
-                        .setTime(Convert.timestamp(back.now()))
-                        .setAhead(Durations.fromMillis(back.ahead().toMillis()))
+                incoming -> services.stateTime().setBack(incoming.call("")),
+                reset -> SetTimeBackResponse.newBuilder()
+                        .setTime(Convert.timestamp(reset.now()))
+                        .setAhead(Durations.fromMillis(reset.ahead().toMillis()))
                         .build());
     }
 
     @Override
     public void getSettings(GetSettingsRequest request, StreamObserver<Settings> to) {
-        Replies.send(to, incoming -> services.retention().getAll(incoming.read()), OperatorApi::settings);
+        Replies.send(to, incoming -> services.retention().getAll(incoming.read()), OperatorApi::toSettingsMessage);
     }
 
     @Override
@@ -158,30 +159,30 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 to,
                 incoming -> {
                     Call call = incoming.call("");
-                    Call read = incoming.read();
+                    Call readCall = incoming.read();
                     return UpdateMasks.changedFields(
-                                    List.of(KEEP_NAMES_DAYS, RETENTION_DAYS),
+                                    List.of(KEEP_NAMES_DAYS_FIELD, RETENTION_DAYS_FIELD),
                                     request.getUpdateMask(),
                                     request.getSettings())
                             .then(fields -> update(call, fields, request.getSettings()))
                             .thenCompose(done ->
-                                    done.then(any -> services.retention().getAll(read)));
+                                    done.then(any -> services.retention().getAll(readCall)));
                 },
-                OperatorApi::settings);
+                OperatorApi::toSettingsMessage);
     }
 
     // Updates each field with its own command. Only the first carries the request id; the rest are idempotent.
     private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
-        CompletableFuture<Result<Integer>> first = fields.getFirst().equals(RETENTION_DAYS)
+        CompletableFuture<Result<Integer>> firstUpdate = fields.getFirst().equals(RETENTION_DAYS_FIELD)
                 ? services.retention().setHistoryDays(call, settings.getRetentionDays())
-                : services.retention().setNameDays(call, settings.getKeepNamesDays());
+                : services.retention().setNameRetentionDays(call, settings.getKeepNamesDays());
         return fields.size() == 1
-                ? first
-                : first.thenCompose(done ->
+                ? firstUpdate
+                : firstUpdate.thenCompose(done ->
                         done.then(any -> update(call.withRequestId(""), fields.subList(1, fields.size()), settings)));
     }
 
-    private static Settings settings(Retention retention) {
+    private static Settings toSettingsMessage(Retention retention) {
         return Settings.newBuilder()
                 .setRetentionDays(retention.days())
                 .setKeepNamesDays(retention.names().days())
@@ -203,7 +204,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                         .setIndex(report.index())
                         .setRows(report.rows())
                         .addAllDifferences(report.differences())
-                        .setMore(report.omittedDifferences())
+                        .setMore(report.omittedDifferenceCount())
                         .build());
     }
 }

@@ -17,39 +17,39 @@ final class OperatorProtos {
 
     private OperatorProtos() {}
 
-    static Node node(NodeStatus status, TokenKeyFingerprints tokenSecrets) {
+    static Node toNode(NodeStatus status, TokenKeyFingerprints keyFingerprints) {
         NodeStatus.State state = status.state();
         var message = Node.newBuilder()
                 .setId(status.id())
                 .setClusterId(status.clusterId())
                 .setRole(status.role())
                 .setLeader(status.leader())
-                .setLog(log(status.log(), state.appliedIndex()))
+                .setLog(toLog(status.log(), state.appliedIndex()))
                 .setDiskHealth(status.disk().health())
                 .setLiveReservationCount(state.liveReservations())
                 .addAllMembers(
-                        status.members().stream().map(OperatorProtos::member).toList())
-                .setVoters(voters(status.voters()))
+                        status.members().stream().map(OperatorProtos::toMember).toList())
+                .setVoters(toVoters(status.voters()))
                 .setClock(Node.Clock.newBuilder()
                         .setAgreed(status.clock().agreed())
                         .setOffset(Durations.fromMillis(status.clock().offsetMillis()))
                         .setStateAhead(Durations.fromMillis(state.aheadMillis())))
                 .setUpgrade(Node.Upgrade.newBuilder()
                         .setLevel(state.levels().cluster())
-                        .setLevelKnown(state.levels().supported())
+                        .setLevelKnown(state.levels().supportedLevel())
                         .setHeld(state.levels().held()));
-        status.peers().stream().map(OperatorProtos::peer).forEach(message::addPeers);
+        status.peers().stream().map(OperatorProtos::toPeer).forEach(message::addPeers);
         message.setSnapshotSentIndex(status.disk().snapshotSent())
                 .setSnapshotInstalledIndex(status.disk().snapshotInstalled())
-                .addAllTokenSecrets(tokenSecrets.local())
-                .addAllTokenSecretsDiffer(tokenSecrets.mismatchedNodes());
+                .addAllTokenSecrets(keyFingerprints.localFingerprints())
+                .addAllTokenSecretsDiffer(keyFingerprints.mismatchedNodes());
         ReleaseName.NAME.ifPresent(message::setRelease);
         state.hash().map(OperatorProtos::hex).ifPresent(message::setStateHash);
-        status.projection().map(OperatorProtos::projection).ifPresent(message::setProjection);
+        status.projection().map(OperatorProtos::toProjection).ifPresent(message::setProjection);
         return message.build();
     }
 
-    private static Node.Log log(NodeStatus.Log log, long appliedIndex) {
+    private static Node.Log toLog(NodeStatus.Log log, long appliedIndex) {
         return Node.Log.newBuilder()
                 .setTerm(log.term())
                 .setLastIndex(log.lastIndex())
@@ -61,7 +61,7 @@ final class OperatorProtos {
                 .build();
     }
 
-    private static Node.Voters voters(Voters voters) {
+    private static Node.Voters toVoters(Voters voters) {
         return Node.Voters.newBuilder()
                 .setAnswering(voters.answering())
                 .setNeeded(voters.needed())
@@ -72,7 +72,7 @@ final class OperatorProtos {
                 .build();
     }
 
-    private static Node.Projection projection(ProjectionStatus status) {
+    private static Node.Projection toProjection(ProjectionStatus status) {
         var message = Node.Projection.newBuilder()
                 .setState(status.state().name().toLowerCase(Locale.ROOT))
                 .setDatabase(status.database())
@@ -86,7 +86,7 @@ final class OperatorProtos {
         return message.build();
     }
 
-    private static Node.Peer peer(NodeStatus.Peer peer) {
+    private static Node.Peer toPeer(NodeStatus.Peer peer) {
         return Node.Peer.newBuilder()
                 .setId(peer.id())
                 .setMatchIndex(peer.matchIndex())
@@ -96,7 +96,7 @@ final class OperatorProtos {
                 .build();
     }
 
-    static Member member(Members.Member member) {
+    static Member toMember(Members.Member member) {
         return Member.newBuilder()
                 .setId(member.id())
                 .setAddress(member.address())
@@ -105,7 +105,7 @@ final class OperatorProtos {
                 .build();
     }
 
-    static LogEntry entry(ClusterView.LogLine line) {
+    static LogEntry toLogEntry(ClusterView.LogLine line) {
         return LogEntry.newBuilder()
                 .setIndex(line.index())
                 .setTerm(line.term())

@@ -12,7 +12,7 @@ public record OperatorServices(
         Members members,
         RetentionSettings retention,
         Projections projections,
-        StateTime time) {
+        StateTime stateTime) {
 
     /** @param projection the PostgreSQL projection, if the node has one */
     public static OperatorServices of(Gateway gateway, LogTail log, Optional<Projection> projection) {

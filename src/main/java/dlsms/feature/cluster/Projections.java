@@ -34,7 +34,7 @@ public final class Projections {
 
     private final Gateway gateway;
     private final Optional<Projection> projection;
-    private final Semaphore verifications = new Semaphore(VERIFICATIONS_MAX);
+    private final Semaphore verificationPermits = new Semaphore(VERIFICATIONS_MAX);
 
     /** @param projection empty if the node runs without PostgreSQL */
     public Projections(Gateway gateway, Optional<Projection> projection) {
@@ -44,17 +44,17 @@ public final class Projections {
 
     /** Returns the projection's status, or empty if the node runs without PostgreSQL. */
     public Optional<ProjectionStatus> status() {
-        return projection.map(configured -> configured.status(gateway::now));
+        return projection.map(database -> database.status(gateway::now));
     }
 
     /**
      * Asks the current leader to rewrite all rows.
      *
-     * @param adopt whether to rebuild even if the database holds another cluster's rows
+     * @param adoptForeignRows whether to rebuild even if the database holds another cluster's rows
      */
-    public CompletableFuture<Result<Inputs.Success>> rebuild(boolean adopt) {
-        return withProjection(configured -> {
-            configured.rebuild(adopt);
+    public CompletableFuture<Result<Inputs.Success>> rebuild(boolean adoptForeignRows) {
+        return withProjection(database -> {
+            database.rebuild(adoptForeignRows);
             return new Inputs.Success();
         });
     }
@@ -66,11 +66,11 @@ public final class Projections {
 
     /** Returns the audit log entries that match the query. */
     public CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
-        return withProjection(configured -> configured.searchAudit(query));
+        return withProjection(database -> database.searchAudit(query));
     }
 
     public CompletableFuture<Result<PersonalAuditRow.Rows>> auditOf(UserId user, int rowsMax) {
-        return withProjection(configured -> configured.auditOfUser(user, rowsMax));
+        return withProjection(database -> database.findAuditRowsOfUser(user, rowsMax));
     }
 
     /**
@@ -80,18 +80,18 @@ public final class Projections {
      * @param wholeHistory whether to check the whole audit log for tampering, rather than only its newest rows
      */
     public CompletableFuture<Result<VerificationReport>> verify(boolean wholeHistory) {
-        if (!verifications.tryAcquire()) {
+        if (!verificationPermits.tryAcquire()) {
             return CompletableFuture.completedFuture(Result.failed(new Failure.Busy("verificationsMax")));
         }
-        return withProjection(configured -> configured.verify(CATCH_UP_TIMEOUT, wholeHistory))
-                .whenComplete((result, error) -> verifications.release());
+        return withProjection(database -> database.verify(CATCH_UP_TIMEOUT, wholeHistory))
+                .whenComplete((result, error) -> verificationPermits.release());
     }
 
     private <R> CompletableFuture<Result<R>> withProjection(Function<Projection, R> work) {
         return projection
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(new Failure.NotNow("this node was started without --postgres")))
-                .then(configured -> gateway.runAsync(() -> runCatchingErrors(() -> work.apply(configured))));
+                .then(database -> gateway.runAsync(() -> runCatchingErrors(() -> work.apply(database))));
     }
 
     // Runs the work, and reports a PostgreSQL error as a temporary failure rather than as a fault of the node.

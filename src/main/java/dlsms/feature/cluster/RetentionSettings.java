@@ -50,7 +50,7 @@ public final class RetentionSettings {
      *
      * @param days 1 to {@link #DAYS_MAX}, or 0 to keep them for ever
      */
-    public CompletableFuture<Result<Integer>> setNameDays(Call call, int days) {
+    public CompletableFuture<Result<Integer>> setNameRetentionDays(Call call, int days) {
         return Inputs.check(validateDays("keep_names_days", days))
                 .then(valid -> gateway.propose(
                         call,

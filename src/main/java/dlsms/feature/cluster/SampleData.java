@@ -17,8 +17,8 @@ final class SampleData {
     // The bcrypt hash of "password123".
     static final String PASSWORD_HASH = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
-    private static final int FIRST_NUMBER = 2_021_001;
-    static final String FIRST_STUDENT_ID = "S" + FIRST_NUMBER;
+    private static final int FIRST_STUDENT_NUMBER = 2_021_001;
+    static final String FIRST_STUDENT_ID = "S" + FIRST_STUDENT_NUMBER;
 
     private static final List<String> NAMES = List.of(
             "Alice Johnson",
@@ -70,20 +70,20 @@ final class SampleData {
      * remaining ones if an earlier leader began. Records that people later delete or change are not added again.
      */
     static List<MissingRecord> findMissing(LibraryState state, String passwordHash) {
-        int accounts = state.lastIds().user(); // includes erased accounts
-        if (accounts >= NAMES.size() || !isEmptyOrPartlyLoaded(state, passwordHash)) {
+        int accountCount = state.lastIds().user(); // includes erased accounts
+        if (accountCount >= NAMES.size() || !isEmptyOrPartlyLoaded(state, passwordHash)) {
             return List.of();
         }
         var missing = new ArrayList<MissingRecord>();
-        List<LibraryCommand.AddSeat> seats = seats();
+        List<LibraryCommand.AddSeat> seats = addSeatCommands();
         for (int number = state.seats().size(); number < seats.size(); number++) {
             missing.add(new MissingRecord("sample-seat-" + (number + 1), seats.get(number)));
         }
         // Count only students, because the first staff account may have been added in the meantime.
-        int students =
+        int studentCount =
                 (int) state.users().stream().filter(user -> !user.isStaff()).count();
-        for (int number = students; number < NAMES.size(); number++) {
-            String studentId = "S" + (FIRST_NUMBER + number);
+        for (int number = studentCount; number < NAMES.size(); number++) {
+            String studentId = "S" + (FIRST_STUDENT_NUMBER + number);
             missing.add(new MissingRecord(
                     "sample-user-" + studentId,
                     new LibraryCommand.Register(studentId, NAMES.get(number), passwordHash, Role.STUDENT)));
@@ -102,14 +102,14 @@ final class SampleData {
                                 || user.passwordHash().equals(passwordHash));
     }
 
-    private static List<LibraryCommand.AddSeat> seats() {
+    private static List<LibraryCommand.AddSeat> addSeatCommands() {
         return AREAS.stream().flatMap(Area::commands).toList();
     }
 
     /** Returns whether the existing seats match the sample seats, up to the length of the shorter list. */
     static boolean hasOnlySampleSeats(LibraryState state) {
         List<Seat> existing = List.copyOf(state.seats());
-        List<LibraryCommand.AddSeat> sample = seats();
+        List<LibraryCommand.AddSeat> sample = addSeatCommands();
         for (int number = 0; number < Math.min(existing.size(), sample.size()); number++) {
             Seat seat = existing.get(number);
             var command = new LibraryCommand.AddSeat(

@@ -38,7 +38,7 @@ final class SamplePlaces {
             return List.of();
         }
         var areas = state.seats().stream().collect(Collectors.groupingBy(Scope::of, TreeMap::new, Collectors.toList()));
-        List<LibraryCommand> missing = new ArrayList<>();
+        List<LibraryCommand> commands = new ArrayList<>();
         List<LibraryCommand.SeatRow> rows = new ArrayList<>();
         String branch = "";
         int floor = 0;
@@ -49,49 +49,49 @@ final class SamplePlaces {
                 Seat seat = area.getValue().get(number);
                 String label = (char) ('A' + floor) + Integer.toString(number + 1);
                 rows.add(new LibraryCommand.SeatRow(
-                        Optional.of(seat.id()), seat.branch(), seat.area(), change(label, position(number))));
+                        Optional.of(seat.id()), seat.branch(), seat.area(), toSeatChange(label, position(number))));
             }
-            missing.add(new LibraryCommand.ChangePlace(
+            commands.add(new LibraryCommand.ChangePlace(
                     area.getKey(),
                     new PlaceDetails.Change(
                             Optional.empty(),
                             Optional.of(Integer.toString(floor)),
                             Optional.empty(),
-                            Optional.of(tables(area.getValue().size())))));
+                            Optional.of(buildTableShapes(area.getValue().size())))));
         }
-        missing.add(new LibraryCommand.ImportSeats(rows));
-        return missing;
+        commands.add(new LibraryCommand.ImportSeats(rows));
+        return commands;
     }
 
-    private static SeatChange change(String label, SeatDetails.Position position) {
+    private static SeatChange toSeatChange(String label, SeatDetails.Position position) {
         return SeatChange.builder().label(label).position(position).build();
     }
 
     private static SeatDetails.Position position(int number) {
         int row = number / SEATS_PER_ROW;
-        return new SeatDetails.Position(left(number % SEATS_PER_ROW), top(row));
+        return new SeatDetails.Position(seatX(number % SEATS_PER_ROW), rowY(row));
     }
 
-    private static int left(int place) {
-        return MARGIN + place * SEAT_SPACING + (place < SEATS_PER_SIDE ? 0 : AISLE_WIDTH);
+    private static int seatX(int column) {
+        return MARGIN + column * SEAT_SPACING + (column < SEATS_PER_SIDE ? 0 : AISLE_WIDTH);
     }
 
     /** Returns the y coordinate of a row of seats. Each table has two rows. */
-    private static int top(int row) {
+    private static int rowY(int row) {
         return MARGIN
                 + row / 2 * (2 * SEAT_SPACING + TABLE_HEIGHT + AISLE_WIDTH)
                 + row % 2 * (SEAT_SPACING + TABLE_HEIGHT);
     }
 
-    private static List<PlanShape> tables(int seats) {
+    private static List<PlanShape> buildTableShapes(int seatCount) {
         List<PlanShape> tables = new ArrayList<>();
-        for (int first = 0; first < seats; first += 2 * SEATS_PER_ROW) {
-            for (int side = 0; side < SEATS_PER_ROW && first + side < seats; side += SEATS_PER_SIDE) {
-                int middle = top(first / SEATS_PER_ROW) + (SEAT_SPACING + TABLE_HEIGHT) / 2;
+        for (int firstSeat = 0; firstSeat < seatCount; firstSeat += 2 * SEATS_PER_ROW) {
+            for (int side = 0; side < SEATS_PER_ROW && firstSeat + side < seatCount; side += SEATS_PER_SIDE) {
+                int centerY = rowY(firstSeat / SEATS_PER_ROW) + (SEAT_SPACING + TABLE_HEIGHT) / 2;
                 tables.add(new PlanShape(
                         PlanShape.Kind.TABLE,
-                        left(side) - SEAT_SPACING / 2 + 100,
-                        middle - TABLE_HEIGHT / 2,
+                        seatX(side) - SEAT_SPACING / 2 + 100,
+                        centerY - TABLE_HEIGHT / 2,
                         SEATS_PER_SIDE * SEAT_SPACING - 200,
                         TABLE_HEIGHT,
                         ""));

@@ -52,7 +52,7 @@ public final class SampleRules {
     private static final String ZONE = "Europe/Berlin";
 
     private final Gateway gateway;
-    private volatile boolean done;
+    private volatile boolean isFinished;
 
     public SampleRules(Gateway gateway) {
         this.gateway = gateway;
@@ -60,7 +60,7 @@ public final class SampleRules {
 
     /** Proposes the missing sample rules if this node is the leader. Must be called periodically. */
     public void proposeMissing() {
-        if (done || !gateway.node().isLeader() || !gateway.has(Behaviour.BOOKING_RULES)) {
+        if (isFinished || !gateway.node().isLeader() || !gateway.has(Behaviour.BOOKING_RULES)) {
             return;
         }
         gateway.read(Call.bySystem("", TIMEOUT), this::missingCommands).thenAccept(result -> {
@@ -69,7 +69,7 @@ public final class SampleRules {
                             instanceof
                             Result.Ok<Optional<List<LibraryCommand>>>(Optional<List<LibraryCommand>> missing, var any)
                     && missing.isPresent()) {
-                done = missing.get().isEmpty(); // only once: rules that staff remove later stay removed
+                isFinished = missing.get().isEmpty(); // only once: rules that staff remove later stay removed
                 missing.get()
                         .forEach(command -> gateway.propose(
                                 Call.bySystem("", TIMEOUT), command, Outcome.class, outcome -> outcome));
@@ -79,7 +79,7 @@ public final class SampleRules {
 
     private Optional<List<LibraryCommand>> missingCommands(LibraryState state) {
         return state.userByStudentId(SampleData.FIRST_STUDENT_ID)
-                .map(first -> first.created().plus(NEW_CLUSTER_AGE_MAX).isAfter(gateway.now()) && !isDone(state)
+                .map(firstUser -> firstUser.created().plus(NEW_CLUSTER_AGE_MAX).isAfter(gateway.now()) && !isDone(state)
                         ? missingRules(state)
                         : List.of());
     }
@@ -93,14 +93,14 @@ public final class SampleRules {
 
     private List<LibraryCommand> missingRules(LibraryState state) {
         // library-wide rules last
-        var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder());
-        wanted.put("", LIBRARY_RULES);
+        var rulesByBranch = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder());
+        rulesByBranch.put("", LIBRARY_RULES);
         SampleData.branches().stream()
                 .filter(state.places()::hasBranch)
-                .forEach(branch -> wanted.put(branch, BRANCH_RULES));
-        state.rules().all().forEach(set -> wanted.remove(set.scope().branch()));
+                .forEach(branch -> rulesByBranch.put(branch, BRANCH_RULES));
+        state.rules().all().forEach(set -> rulesByBranch.remove(set.scope().branch()));
         List<LibraryCommand> missing = new ArrayList<>(SamplePlaces.missingCommands(state));
-        wanted.forEach((branch, rules) ->
+        rulesByBranch.forEach((branch, rules) ->
                 missing.add(new LibraryCommand.SetBookingRules(new Scope(branch, ""), new TreeMap<>(rules))));
         TimeZones.offsetTable(ZONE, gateway.now()).ifPresent(zone -> missing.add(timeZoneCommand(zone)));
         return missing;

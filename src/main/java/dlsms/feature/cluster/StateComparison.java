@@ -26,7 +26,7 @@ public final class StateComparison {
     private final Gateway gateway;
     private final Supplier<SortedMap<String, StateReport>> peerReports;
     private final CompletableFuture<Void> fatalError;
-    private Optional<StateDivergence> lastLogged = Optional.empty();
+    private Optional<StateDivergence> loggedDivergence = Optional.empty();
 
     /**
      * @param peerReports supplies the other nodes' state reports by node name; nodes without a current report are
@@ -58,16 +58,17 @@ public final class StateComparison {
         handleDisagreement(StateDivergence.find(gateway.machine().report().hashes(), voterReports, voters.size()));
     }
 
-    private void handleDisagreement(Optional<StateDivergence> found) {
-        if (!found.equals(lastLogged)) {
-            lastLogged = found;
-            found.ifPresent(each -> LOG.error(
+    private void handleDisagreement(Optional<StateDivergence> divergence) {
+        if (!divergence.equals(loggedDivergence)) {
+            loggedDivergence = divergence;
+            divergence.ifPresent(each -> LOG.error(
                     "event=states-differ node={} index={} outvoted={}",
                     gateway.node().view().self(),
                     each.index(),
-                    each.outvoted()));
+                    each.isOutvoted()));
         }
-        found.filter(StateDivergence::outvoted)
+        divergence
+                .filter(StateDivergence::isOutvoted)
                 .ifPresent(each -> fatalError.completeExceptionally(new StateDiffersException(each.index())));
     }
 }

@@ -29,7 +29,7 @@ public final class WriteProbe {
      *
      * @param leader the current leader as far as this node knows; empty if none
      */
-    public record Executed(String text, long index, long term, String leader) {}
+    public record CommittedProbe(String text, long index, long term, String leader) {}
 
     /**
      * The result of a probe, as readable text.
@@ -44,36 +44,36 @@ public final class WriteProbe {
         return submit(call, text, sourceId).thenApply(this::toProbeResult);
     }
 
-    public CompletableFuture<Result<Executed>> submit(Call call, String text, String sourceId) {
+    public CompletableFuture<Result<CommittedProbe>> submit(Call call, String text, String sourceId) {
         String operation = text.isEmpty() ? DEFAULT_OPERATION : text;
         return Inputs.check(Inputs.text(TextRule.OPERATION, operation), Inputs.text(TextRule.SOURCE_ID, sourceId))
-                .then(valid ->
-                        gateway.propose(call, new LibraryCommand.Operation(operation, sourceId), this::executed));
+                .then(valid -> gateway.propose(
+                        call, new LibraryCommand.Operation(operation, sourceId), this::toCommittedProbe));
     }
 
-    private Executed executed(CommandAnswer answer) {
+    private CommittedProbe toCommittedProbe(CommandAnswer answer) {
         String text = ((Outcome.Executed) answer.outcome()).text();
-        return new Executed(text, answer.index(), answer.term(), leader());
+        return new CommittedProbe(text, answer.index(), answer.term(), leader());
     }
 
-    private Result<ProbeResult> toProbeResult(Result<Executed> result) {
+    private Result<ProbeResult> toProbeResult(Result<CommittedProbe> result) {
         return switch (result) {
-            case Result.Ok<Executed>(var executed, var basis) ->
-                new Result.Ok<>(new ProbeResult(text(executed), executed.leader(), Optional.empty()), basis);
-            case Result.Failed<Executed>(Failure.Unavailable why, var basis) ->
+            case Result.Ok<CommittedProbe>(var probe, var basis) ->
+                new Result.Ok<>(new ProbeResult(describe(probe), probe.leader(), Optional.empty()), basis);
+            case Result.Failed<CommittedProbe>(Failure.Unavailable why, var basis) ->
                 new Result.Ok<>(failedProbe(why, why.reason() != Failure.Reason.NO_LEADER), basis);
-            case Result.Failed<Executed>(Failure.NoMajority why, var basis) ->
+            case Result.Failed<CommittedProbe>(Failure.NoMajority why, var basis) ->
                 new Result.Ok<>(failedProbe(why, why.maybeDone()), basis);
-            case Result.Failed<Executed>(Failure failure, var basis) -> new Result.Failed<>(failure, basis);
+            case Result.Failed<CommittedProbe>(Failure failure, var basis) -> new Result.Failed<>(failure, basis);
         };
     }
 
-    private static String text(Executed executed) {
-        return "Executed " + executed.text() + " at index " + executed.index() + " (term " + executed.term() + ")";
+    private static String describe(CommittedProbe probe) {
+        return "Executed " + probe.text() + " at index " + probe.index() + " (term " + probe.term() + ")";
     }
 
-    private ProbeResult failedProbe(Failure why, boolean maybeDone) {
-        String text = maybeDone ? "Commit timeout" : "No known leader";
+    private ProbeResult failedProbe(Failure why, boolean mayBeCommitted) {
+        String text = mayBeCommitted ? "Commit timeout" : "No known leader";
         return new ProbeResult(text, leader(), Optional.of(Problem.of(why)));
     }
 

@@ -15,14 +15,14 @@ public enum CheckTopic {
     PROXIES("runbook.md#health-checks"),
     POSTGRESQL("running/postgresql.md#monitoring-and-repair");
 
-    private final String section;
+    private final String manualSection;
 
-    CheckTopic(String section) {
-        this.section = section;
+    CheckTopic(String manualSection) {
+        this.manualSection = manualSection;
     }
 
     String manualPath() {
-        return "docs/" + section;
+        return "docs/" + manualSection;
     }
 
     public Finding problem(String text) {

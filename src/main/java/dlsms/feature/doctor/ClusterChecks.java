@@ -22,13 +22,13 @@ final class ClusterChecks {
 
     static List<HealthCheck> of(Gateway gateway) {
         return List.of(
-                HealthCheck.local(CheckTopic.NODES, () -> List.of(majority(gateway))),
-                HealthCheck.local(CheckTopic.NODES, () -> upgrade(gateway)),
-                HealthCheck.local(CheckTopic.KEYS, () -> keys(gateway)),
-                HealthCheck.local(CheckTopic.MESSAGES, () -> messages(gateway)));
+                HealthCheck.local(CheckTopic.NODES, () -> List.of(checkMajority(gateway))),
+                HealthCheck.local(CheckTopic.NODES, () -> checkUpgradeHold(gateway)),
+                HealthCheck.local(CheckTopic.KEYS, () -> checkKeys(gateway)),
+                HealthCheck.local(CheckTopic.MESSAGES, () -> checkMessages(gateway)));
     }
 
-    private static Finding majority(Gateway gateway) {
+    private static Finding checkMajority(Gateway gateway) {
         Voters voters = gateway.voters();
         if (voters.answering() < voters.needed()) {
             return CheckTopic.NODES.problem(
@@ -41,14 +41,14 @@ final class ClusterChecks {
                         "There is no leader. If this lasts, check the network between the nodes."));
     }
 
-    private static List<Finding> upgrade(Gateway gateway) {
+    private static List<Finding> checkUpgradeHold(Gateway gateway) {
         return gateway.machine().upgradeHold().held()
                 ? List.of(CheckTopic.NODES.warning(
                         "Upgrades are on hold, so new features stay disabled. See 'dlsms upgrade --help'."))
                 : List.of();
     }
 
-    private static List<Finding> keys(Gateway gateway) {
+    private static List<Finding> checkKeys(Gateway gateway) {
         Instant now = gateway.now();
         Result<List<User>> read = gateway.read(
                         Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
@@ -62,7 +62,7 @@ final class ClusterChecks {
         return KeyFindings.of(programs, now);
     }
 
-    private static List<Finding> messages(Gateway gateway) {
+    private static List<Finding> checkMessages(Gateway gateway) {
         record Queue(List<QueuedMessage> messages, List<Webhook> webhooks) {}
         Result<Queue> read = gateway.read(
                         Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
@@ -80,24 +80,24 @@ final class ClusterChecks {
      * or unreachable phone can cause it.
      */
     static List<Finding> messages(List<QueuedMessage> queue, List<Webhook> webhooks) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         webhooks.stream()
                 .filter(webhook -> !webhook.isEnabled())
-                .forEach(webhook -> found.add(CheckTopic.MESSAGES.problem("The webhook " + webhook.name()
+                .forEach(webhook -> findings.add(CheckTopic.MESSAGES.problem("The webhook " + webhook.name()
                         + " is disabled. Add it again when its receiver works. Reason: " + webhook.problem())));
         queue.stream()
                 .filter(message -> !message.problem().isEmpty())
                 .collect(Collectors.groupingBy(QueuedMessage::channel, TreeMap::new, Collectors.toList()))
-                .forEach((channel, failed) ->
-                        found.add(CheckTopic.MESSAGES.warning(name(channel) + " waiting for another attempt: "
-                                + failed.size() + ". 'dlsms message list' shows the reasons, such as: "
-                                + failed.getLast().problem())));
-        return found.isEmpty()
+                .forEach((channel, failedMessages) ->
+                        findings.add(CheckTopic.MESSAGES.warning(channelName(channel) + " waiting for another attempt: "
+                                + failedMessages.size() + ". 'dlsms message list' shows the reasons, such as: "
+                                + failedMessages.getLast().problem())));
+        return findings.isEmpty()
                 ? List.of(CheckTopic.MESSAGES.ok("No message is waiting after a failed attempt."))
-                : found;
+                : findings;
     }
 
-    private static String name(MessageChannel channel) {
+    private static String channelName(MessageChannel channel) {
         return switch (channel) {
             case MAIL -> "Emails";
             case PHONE -> "Push notifications";

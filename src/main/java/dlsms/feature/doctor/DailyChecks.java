@@ -37,7 +37,7 @@ public final class DailyChecks {
      */
     private Set<String> unconfirmedKeys = Set.of();
 
-    private Instant emailFailedAt = Instant.EPOCH;
+    private Instant lastEmailFailure = Instant.EPOCH;
 
     /** The cluster as this node sees it. The methods block. */
     public interface Cluster {
@@ -45,7 +45,7 @@ public final class DailyChecks {
         Diagnosis diagnose();
 
         /** Returns the records of the other members that answer, by name. */
-        SortedMap<String, Health> peerHealth();
+        SortedMap<String, Health> fetchPeerHealth();
 
         boolean isMember();
 
@@ -57,22 +57,27 @@ public final class DailyChecks {
     public interface Operator {
 
         /** Sends an email, and returns the error if the mail server didn't accept it. */
-        Optional<String> email(String subject, List<String> paragraphs);
+        Optional<String> sendEmail(String subject, List<String> paragraphs);
     }
 
     public DailyChecks(
-            String self, Cluster cluster, HealthHistory history, Path data, Optional<Operator> operator, Instant now) {
+            String self,
+            Cluster cluster,
+            HealthHistory history,
+            Path dataFolder,
+            Optional<Operator> operator,
+            Instant now) {
         this.self = self;
         this.cluster = cluster;
         this.history = history;
-        this.file = new HealthFile(data);
+        this.file = new HealthFile(dataFolder);
         this.operator = operator;
         history.merge(file.read(), now);
-        history.setCanSend(operator.isPresent());
+        history.setCanSendEmail(operator.isPresent());
     }
 
     public void runIfDue(Instant now) {
-        SortedMap<String, Health> peers = cluster.peerHealth();
+        SortedMap<String, Health> peers = cluster.fetchPeerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
             // A node becomes responsible again after another node or an email has failed, so it should then diagnose at
@@ -82,7 +87,7 @@ public final class DailyChecks {
         } else if (isDue(now)) {
             run(now);
         }
-        history.setCanSend(operator.isPresent() && !isWaitingToRetry(now));
+        history.setCanSendEmail(operator.isPresent() && !isWaitingToRetry(now));
         if (cluster.allowsHealthFile()) {
             file.writeIfChanged(history.current());
         }
@@ -93,24 +98,24 @@ public final class DailyChecks {
      * responsible, so that the staff pages still show a diagnosis.
      */
     private boolean isResponsible(SortedMap<String, Health> peers) {
-        SortedMap<String, Health> earlier = peers.headMap(self);
-        return history.current().canSend()
-                ? earlier.values().stream().noneMatch(Health::canSend)
-                : earlier.isEmpty() && peers.values().stream().noneMatch(Health::canSend);
+        SortedMap<String, Health> precedingPeers = peers.headMap(self);
+        return history.current().canSendEmail()
+                ? precedingPeers.values().stream().noneMatch(Health::canSendEmail)
+                : precedingPeers.isEmpty() && peers.values().stream().noneMatch(Health::canSendEmail);
     }
 
     /**
      * Returns whether an email failed recently. Uses the absolute difference, because the clock may have been set back.
      */
     private boolean isWaitingToRetry(Instant now) {
-        return Duration.between(emailFailedAt, now).abs().compareTo(EMAIL_RETRY_DELAY) < 0;
+        return Duration.between(lastEmailFailure, now).abs().compareTo(EMAIL_RETRY_DELAY) < 0;
     }
 
     private boolean isDue(Instant now) {
         Duration interval = history.current().hasProblem() ? UNHEALTHY_INTERVAL : HEALTHY_INTERVAL;
         return !hasRun
                 || !unconfirmedKeys.isEmpty()
-                || history.current().scheduledAge(now).compareTo(interval) >= 0;
+                || history.current().timeSinceScheduledRun(now).compareTo(interval) >= 0;
     }
 
     private void run(Instant now) {
@@ -118,31 +123,34 @@ public final class DailyChecks {
         if (Thread.currentThread().isInterrupted()) {
             return; // this node is stopping, which makes checks fail
         }
-        var found = new NewFindings(diagnosis, history.current().reportedKeys());
+        var newFindings = new NewFindings(diagnosis, history.current().reportedKeys());
         hasRun = true;
         // A new finding is checked again at the next call, because a node may only be restarting.
         boolean isFirstCheck = unconfirmedKeys.isEmpty();
-        NewFindings confirmed = found.confirmedBy(unconfirmedKeys);
-        unconfirmedKeys = confirmed.lines().equals(found.lines()) ? Set.of() : found.currentKeys();
+        NewFindings confirmedFindings = newFindings.confirmedBy(unconfirmedKeys);
+        unconfirmedKeys = confirmedFindings.unreportedLines().equals(newFindings.unreportedLines())
+                ? Set.of()
+                : newFindings.currentKeys();
         if (isFirstCheck && !unconfirmedKeys.isEmpty()) {
             return;
         }
         history.recordDiagnosis(diagnosis, now);
-        SortedSet<String> reported = found.stillReportedKeys();
-        if (!confirmed.lines().isEmpty() && operator.isPresent()) {
-            Optional<String> failure = operator.get().email(confirmed.subject(), confirmed.paragraphs(self));
+        SortedSet<String> reportedKeys = newFindings.stillReportedKeys();
+        if (!confirmedFindings.unreportedLines().isEmpty() && operator.isPresent()) {
+            Optional<String> failure =
+                    operator.get().sendEmail(confirmedFindings.emailSubject(), confirmedFindings.emailParagraphs(self));
             if (failure.isPresent()) {
                 LOG.warn("event=operator-email-failed why=\"{}\"", failure.get());
-                emailFailedAt = now;
+                lastEmailFailure = now;
                 hasRun = false;
             } else {
-                reported.addAll(confirmed.keysOfLines());
+                reportedKeys.addAll(confirmedFindings.unreportedKeys());
             }
         }
-        history.recordReported(reported, now);
+        history.recordReportedKeys(reportedKeys, now);
         LOG.info(
                 "event=health-checked findings={} new={}",
-                found.currentKeys().size(),
-                confirmed.lines().size());
+                newFindings.currentKeys().size(),
+                confirmedFindings.unreportedLines().size());
     }
 }

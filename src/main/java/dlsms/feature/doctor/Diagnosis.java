@@ -21,20 +21,20 @@ public record Diagnosis(List<Line> lines) {
     /** @param nodes empty if the finding concerns the cluster as a whole */
     public record Line(Finding finding, List<String> nodes) {}
 
-    static Diagnosis of(List<Finding> clusterFindings, SortedMap<String, List<Finding>> byNode) {
+    static Diagnosis of(List<Finding> clusterFindings, SortedMap<String, List<Finding>> findingsByNode) {
         var nodes = new LinkedHashMap<Finding, List<String>>();
         clusterFindings.forEach(finding -> nodes.put(finding, new ArrayList<>()));
-        byNode.forEach((node, findings) -> findings.forEach(finding ->
+        findingsByNode.forEach((node, findings) -> findings.forEach(finding ->
                 nodes.computeIfAbsent(finding, first -> new ArrayList<>()).add(node)));
-        Set<CheckTopic> inUse = nodes.keySet().stream()
+        Set<CheckTopic> enabledTopics = nodes.keySet().stream()
                 .filter(finding -> finding.severity() != Finding.Severity.OFF)
                 .map(Finding::topic)
                 .collect(Collectors.toSet());
         DEFAULT_FINDINGS.stream()
-                .filter(finding -> !inUse.contains(finding.topic()))
+                .filter(finding -> !enabledTopics.contains(finding.topic()))
                 .forEach(finding -> nodes.put(finding, List.of()));
         return new Diagnosis(nodes.entrySet().stream()
-                .map(each -> new Line(flagInconsistentConfig(each.getKey(), inUse), each.getValue()))
+                .map(each -> new Line(flagInconsistentConfig(each.getKey(), enabledTopics), each.getValue()))
                 .sorted(Comparator.comparing(
                         Line::finding, Comparator.comparing(Finding::topic).thenComparing(Finding::severity)))
                 .toList());
@@ -44,8 +44,8 @@ public record Diagnosis(List<Line> lines) {
      * Reports a problem if a feature is off on one node but used by others, because it would stop working whenever that
      * node is the leader or handles the call.
      */
-    private static Finding flagInconsistentConfig(Finding finding, Set<CheckTopic> inUse) {
-        return finding.severity() == Finding.Severity.OFF && inUse.contains(finding.topic())
+    private static Finding flagInconsistentConfig(Finding finding, Set<CheckTopic> enabledTopics) {
+        return finding.severity() == Finding.Severity.OFF && enabledTopics.contains(finding.topic())
                 ? finding.topic().problem(finding.text() + " Other nodes use it, so give all nodes the same options.")
                 : finding;
     }

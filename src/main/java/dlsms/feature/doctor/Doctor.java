@@ -50,37 +50,37 @@ public final class Doctor {
         return DoctorProtos.encodeHealth(history.current());
     }
 
-    CompletableFuture<Result<Diagnosis>> latest() {
+    CompletableFuture<Result<Diagnosis>> latestDiagnosis() {
         return CompletableFuture.completedFuture(Result.ok(history.current().diagnosis()));
     }
 
     /** Diagnoses the cluster for a caller. The result also replaces the one that staff see on their pages. */
     CompletableFuture<Result<Diagnosis>> diagnose() {
-        Supplier<Diagnosis> running = start();
+        Supplier<Diagnosis> pendingResults = startChecks();
         return gateway.runAsync(() -> {
-            Diagnosis diagnosis = running.get();
+            Diagnosis diagnosis = pendingResults.get();
             history.recordDiagnosis(diagnosis, Instant.now());
             return Result.ok(diagnosis);
         });
     }
 
     /** Starts the checks of all nodes. The supplier waits for them. */
-    Supplier<Diagnosis> start() {
+    Supplier<Diagnosis> startChecks() {
         NodeView view = gateway.node().view();
-        var running = new TreeMap<String, CompletableFuture<List<Finding>>>();
-        running.put(view.self(), run(nodeChecks));
-        view.members().members().forEach(member -> running.computeIfAbsent(member.id(), this::diagnosePeer));
+        var pendingResults = new TreeMap<String, CompletableFuture<List<Finding>>>();
+        pendingResults.put(view.self(), runChecks(nodeChecks));
+        view.members().members().forEach(member -> pendingResults.computeIfAbsent(member.id(), this::diagnosePeer));
         return () -> {
-            List<Finding> clusterFindings = run(clusterChecks).join();
+            List<Finding> clusterFindings = runChecks(clusterChecks).join();
             var byNode = new TreeMap<String, List<Finding>>();
-            running.forEach((node, findings) -> byNode.put(node, findings.join()));
+            pendingResults.forEach((node, findings) -> byNode.put(node, findings.join()));
             return Diagnosis.of(clusterFindings, byNode);
         };
     }
 
     /** Runs this node's checks for a peer. */
     public CompletableFuture<byte[]> encodedNodeFindings() {
-        return run(nodeChecks).thenApply(DoctorProtos::encode);
+        return runChecks(nodeChecks).thenApply(DoctorProtos::encode);
     }
 
     private CompletableFuture<List<Finding>> diagnosePeer(String peer) {
@@ -89,10 +89,11 @@ public final class Doctor {
                 .exceptionally(error -> List.of(NODE_UNREACHABLE));
     }
 
-    private static CompletableFuture<List<Finding>> run(List<HealthCheck> checks) {
-        var running = checks.stream().map(HealthCheck::run).toList();
-        return CompletableFuture.allOf(running.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done ->
-                        running.stream().flatMap(each -> each.join().stream()).toList());
+    private static CompletableFuture<List<Finding>> runChecks(List<HealthCheck> checks) {
+        var pendingResults = checks.stream().map(HealthCheck::run).toList();
+        return CompletableFuture.allOf(pendingResults.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> pendingResults.stream()
+                        .flatMap(each -> each.join().stream())
+                        .toList());
     }
 }

@@ -17,6 +17,8 @@ public final class DoctorApi extends DoctorServiceGrpc.DoctorServiceImplBase {
     @Override
     public void getDiagnosis(GetDiagnosisRequest request, StreamObserver<dlsms.wire.v1.Diagnosis> to) {
         Replies.send(
-                to, incoming -> request.getLatest() ? doctor.latest() : doctor.diagnose(), DoctorProtos::diagnosis);
+                to,
+                incoming -> request.getLatest() ? doctor.latestDiagnosis() : doctor.diagnose(),
+                DoctorProtos::toDiagnosisMessage);
     }
 }

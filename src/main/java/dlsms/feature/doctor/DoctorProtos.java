@@ -12,17 +12,18 @@ final class DoctorProtos {
 
     private DoctorProtos() {}
 
-    static dlsms.wire.v1.Diagnosis diagnosis(Diagnosis diagnosis) {
+    static dlsms.wire.v1.Diagnosis toDiagnosisMessage(Diagnosis diagnosis) {
         var message = dlsms.wire.v1.Diagnosis.newBuilder();
         diagnosis
                 .lines()
-                .forEach(line -> message.addFindings(finding(line.finding()).addAllNodes(line.nodes())));
+                .forEach(line ->
+                        message.addFindings(toFindingMessage(line.finding()).addAllNodes(line.nodes())));
         return message.build();
     }
 
     static byte[] encode(List<Finding> findings) {
         var message = dlsms.wire.v1.Diagnosis.newBuilder();
-        findings.forEach(each -> message.addFindings(finding(each)));
+        findings.forEach(each -> message.addFindings(toFindingMessage(each)));
         return message.build().toByteArray();
     }
 
@@ -35,11 +36,11 @@ final class DoctorProtos {
 
     static byte[] encodeHealth(Health health) {
         return HealthRecord.newBuilder()
-                .setDiagnosis(diagnosis(health.diagnosis()).toByteString())
-                .setDiagnosedMillis(health.diagnosedAt().toEpochMilli())
+                .setDiagnosis(toDiagnosisMessage(health.diagnosis()).toByteString())
+                .setDiagnosedMillis(health.diagnosisTime().toEpochMilli())
                 .addAllReported(health.reportedKeys())
-                .setScheduledMillis(health.scheduledAt().toEpochMilli())
-                .setCanSend(health.canSend())
+                .setScheduledMillis(health.lastScheduledRun().toEpochMilli())
+                .setCanSend(health.canSendEmail())
                 .build()
                 .toByteArray();
     }
@@ -62,14 +63,14 @@ final class DoctorProtos {
     private static Diagnosis decodeDiagnosis(byte[] encoded) {
         try {
             return new Diagnosis(dlsms.wire.v1.Diagnosis.parseFrom(encoded).getFindingsList().stream()
-                    .map(DoctorProtos::line)
+                    .map(DoctorProtos::decodeLine)
                     .toList());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    private static Diagnosis.Line line(dlsms.wire.v1.Finding message) {
+    private static Diagnosis.Line decodeLine(dlsms.wire.v1.Finding message) {
         var finding = new Finding(
                 parseEnum(message.getTopic(), CheckTopic.NODES),
                 parseEnum(message.getSeverity(), Finding.Severity.WARNING),
@@ -77,7 +78,7 @@ final class DoctorProtos {
         return new Diagnosis.Line(finding, List.copyOf(message.getNodesList()));
     }
 
-    private static dlsms.wire.v1.Finding.Builder finding(Finding finding) {
+    private static dlsms.wire.v1.Finding.Builder toFindingMessage(Finding finding) {
         return dlsms.wire.v1.Finding.newBuilder()
                 .setTopic(wireName(finding.topic()))
                 .setSeverity(wireName(finding.severity()))
@@ -89,9 +90,9 @@ final class DoctorProtos {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static <E extends Enum<E>> E parseEnum(String word, E fallback) {
+    private static <E extends Enum<E>> E parseEnum(String name, E fallback) {
         return EnumSet.allOf(fallback.getDeclaringClass()).stream()
-                .filter(each -> wireName(each).equals(word))
+                .filter(each -> wireName(each).equals(name))
                 .findFirst()
                 .orElse(fallback);
     }

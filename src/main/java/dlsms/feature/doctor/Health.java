@@ -7,13 +7,18 @@ import java.util.List;
 /**
  * The latest diagnosis, and the findings that were already emailed to the operator.
  *
- * @param diagnosedAt the time of the diagnosis, whether it was scheduled or somebody asked for it
- * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code scheduledAt}
- * @param scheduledAt the time of the latest scheduled diagnosis
- * @param canSend whether the node that holds this record has the operator's address, and no email has failed lately
+ * @param diagnosisTime the time of the diagnosis, whether it was scheduled or somebody asked for it
+ * @param reportedKeys the {@linkplain NewFindings keys} of the emailed findings, as of {@code lastScheduledRun}
+ * @param lastScheduledRun the time of the latest scheduled diagnosis
+ * @param canSendEmail whether the node that holds this record has the operator's address, and no email has failed
+ *     lately
  */
 public record Health(
-        Diagnosis diagnosis, Instant diagnosedAt, List<String> reportedKeys, Instant scheduledAt, boolean canSend) {
+        Diagnosis diagnosis,
+        Instant diagnosisTime,
+        List<String> reportedKeys,
+        Instant lastScheduledRun,
+        boolean canSendEmail) {
 
     static final Health UNKNOWN = new Health(new Diagnosis(List.of()), Instant.EPOCH, List.of(), Instant.EPOCH, false);
 
@@ -23,18 +28,18 @@ public record Health(
      * Merges two records. The diagnosis and the reported keys are each taken from the record in which they are newer.
      */
     Health merge(Health other, Instant now) {
-        Health newerDiagnosis = age(other.diagnosedAt, now).compareTo(age(diagnosedAt, now)) < 0 ? other : this;
-        Health newerReport = other.scheduledAge(now).compareTo(scheduledAge(now)) < 0 ? other : this;
+        Health newerDiagnosis = age(other.diagnosisTime, now).compareTo(age(diagnosisTime, now)) < 0 ? other : this;
+        Health newerReport = other.timeSinceScheduledRun(now).compareTo(timeSinceScheduledRun(now)) < 0 ? other : this;
         return new Health(
                 newerDiagnosis.diagnosis,
-                newerDiagnosis.diagnosedAt,
+                newerDiagnosis.diagnosisTime,
                 newerReport.reportedKeys,
-                newerReport.scheduledAt,
-                canSend);
+                newerReport.lastScheduledRun,
+                canSendEmail);
     }
 
-    Duration scheduledAge(Instant now) {
-        return age(scheduledAt, now);
+    Duration timeSinceScheduledRun(Instant now) {
+        return age(lastScheduledRun, now);
     }
 
     boolean hasProblem() {

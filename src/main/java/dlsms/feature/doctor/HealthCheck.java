@@ -28,29 +28,29 @@ public final class HealthCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheck.class);
 
     private final CheckTopic topic;
-    private final Callable<List<Finding>> work;
+    private final Callable<List<Finding>> task;
     private final Duration resultTtl;
     private final String timeoutText;
     private Optional<CompletableFuture<List<Finding>>> lastRun = Optional.empty();
     private volatile long finishedNanos;
 
-    private HealthCheck(CheckTopic topic, Callable<List<Finding>> work, Duration resultTtl, String timeoutText) {
+    private HealthCheck(CheckTopic topic, Callable<List<Finding>> task, Duration resultTtl, String timeoutText) {
         this.topic = topic;
-        this.work = work;
+        this.task = task;
         this.resultTtl = resultTtl;
         this.timeoutText = timeoutText;
     }
 
     /** Creates a check of this node's memory or files. */
-    public static HealthCheck local(CheckTopic topic, Callable<List<Finding>> work) {
-        return new HealthCheck(topic, work, Duration.ZERO, "The check timed out. Check the server's load and disk.");
+    public static HealthCheck local(CheckTopic topic, Callable<List<Finding>> task) {
+        return new HealthCheck(topic, task, Duration.ZERO, "The check timed out. Check the server's load and disk.");
     }
 
     /** Creates a check that contacts another server. */
-    public static HealthCheck remote(CheckTopic topic, String server, Callable<List<Finding>> work) {
+    public static HealthCheck remote(CheckTopic topic, String server, Callable<List<Finding>> task) {
         return new HealthCheck(
                 topic,
-                work,
+                task,
                 REMOTE_RESULT_TTL,
                 "No answer from " + server + " within " + TIMEOUT.toSeconds()
                         + " s. Check that it is running and that no firewall blocks it.");
@@ -64,15 +64,16 @@ public final class HealthCheck {
     /** Runs the check on another thread. The future never fails. */
     synchronized CompletableFuture<List<Finding>> run() {
         lastRun = lastRun.filter(run -> !run.isDone() || System.nanoTime() - finishedNanos < resultTtl.toNanos())
-                .or(() -> Optional.of(CompletableFuture.supplyAsync(this::findings, Threads.perTask("doctor"))));
+                .or(() -> Optional.of(CompletableFuture.supplyAsync(
+                        this::runCatchingErrors, Threads.threadPerTaskExecutor("doctor"))));
         return lastRun.orElseThrow()
                 .copy()
                 .completeOnTimeout(List.of(topic.problem(timeoutText)), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private List<Finding> findings() {
+    private List<Finding> runCatchingErrors() {
         try {
-            return work.call();
+            return task.call();
         } catch (Exception e) {
             LOG.warn("event=health-check-failed topic={}", topic, e);
             return List.of(topic.problem("The check failed with " + e + ". The node's log has the details."));

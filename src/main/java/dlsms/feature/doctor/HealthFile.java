@@ -10,14 +10,14 @@ import org.slf4j.LoggerFactory;
 /** Keeps the {@link Health} across restarts. Losing the file only repeats an email, so errors aren't fatal. */
 final class HealthFile {
 
-    private static final String NAME = "health";
+    private static final String FILE_NAME = "health";
     private static final Logger LOG = LoggerFactory.getLogger(HealthFile.class);
 
     private final Path file;
     private Health lastWritten = Health.UNKNOWN;
 
     HealthFile(Path dataFolder) {
-        this.file = dataFolder.resolve(NAME);
+        this.file = dataFolder.resolve(FILE_NAME);
     }
 
     Health read() {
@@ -37,7 +37,7 @@ final class HealthFile {
         }
         lastWritten = record;
         try {
-            Path temporary = Files.write(file.resolveSibling(NAME + ".new"), DoctorProtos.encodeHealth(record));
+            Path temporary = Files.write(file.resolveSibling(FILE_NAME + ".new"), DoctorProtos.encodeHealth(record));
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             logFailure(e);

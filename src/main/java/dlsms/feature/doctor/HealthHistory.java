@@ -17,16 +17,22 @@ public final class HealthHistory {
     }
 
     synchronized void recordDiagnosis(Diagnosis diagnosis, Instant now) {
-        current = new Health(diagnosis, now, current.reportedKeys(), current.scheduledAt(), current.canSend());
+        current =
+                new Health(diagnosis, now, current.reportedKeys(), current.lastScheduledRun(), current.canSendEmail());
     }
 
-    synchronized void recordReported(Collection<String> keys, Instant now) {
-        current = new Health(current.diagnosis(), current.diagnosedAt(), List.copyOf(keys), now, current.canSend());
-    }
-
-    synchronized void setCanSend(boolean canSend) {
+    synchronized void recordReportedKeys(Collection<String> keys, Instant now) {
         current = new Health(
-                current.diagnosis(), current.diagnosedAt(), current.reportedKeys(), current.scheduledAt(), canSend);
+                current.diagnosis(), current.diagnosisTime(), List.copyOf(keys), now, current.canSendEmail());
+    }
+
+    synchronized void setCanSendEmail(boolean canSendEmail) {
+        current = new Health(
+                current.diagnosis(),
+                current.diagnosisTime(),
+                current.reportedKeys(),
+                current.lastScheduledRun(),
+                canSendEmail);
     }
 
     synchronized void merge(Health other, Instant now) {

@@ -2,7 +2,7 @@ package dlsms.feature.doctor;
 
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.User;
-import dlsms.integration.language.ShortList;
+import dlsms.integration.language.AbbreviatedList;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -23,29 +23,29 @@ final class KeyFindings {
 
     /** @param programs the accounts of all programs and devices */
     static List<Finding> of(List<User> programs, Instant now) {
-        var expired = new TreeMap<LocalDate, List<String>>();
-        var expiring = new TreeMap<LocalDate, List<String>>();
+        var expiredByDate = new TreeMap<LocalDate, List<String>>();
+        var expiringByDate = new TreeMap<LocalDate, List<String>>();
         programs.forEach(program -> program.security().keys().stream()
                 .max(Comparator.comparing(IssuedKey::expiresAt))
                 .filter(key -> isExpiring(key, now))
-                .ifPresent(key -> (now.isBefore(key.expiresAt()) ? expiring : expired)
-                        .computeIfAbsent(day(key.expiresAt()), first -> new ArrayList<>())
+                .ifPresent(key -> (now.isBefore(key.expiresAt()) ? expiringByDate : expiredByDate)
+                        .computeIfAbsent(toUtcDate(key.expiresAt()), first -> new ArrayList<>())
                         .add(program.studentId())));
-        var found = new ArrayList<Finding>();
-        expired.forEach((end, accounts) ->
-                found.add(CheckTopic.KEYS.problem("Keys expired on " + end + ": " + advice(accounts))));
-        expiring.forEach((end, accounts) -> found.add(finding(end, accounts, now)));
-        List<String> unrecorded = programs.stream()
+        var findings = new ArrayList<Finding>();
+        expiredByDate.forEach((expiryDate, accounts) ->
+                findings.add(CheckTopic.KEYS.problem("Keys expired on " + expiryDate + ": " + formatAdvice(accounts))));
+        expiringByDate.forEach((expiryDate, accounts) -> findings.add(expiryFinding(expiryDate, accounts, now)));
+        List<String> unrecordedAccounts = programs.stream()
                 .filter(KeyFindings::hasOnlyUnrecordedKeys)
                 .map(User::studentId)
                 .toList();
-        if (!unrecorded.isEmpty()) {
-            found.add(
-                    CheckTopic.KEYS.warning("Keys from before level 4 expire without warning: " + advice(unrecorded)));
+        if (!unrecordedAccounts.isEmpty()) {
+            findings.add(CheckTopic.KEYS.warning(
+                    "Keys from before level 4 expire without warning: " + formatAdvice(unrecordedAccounts)));
         }
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(CheckTopic.KEYS.ok("No key of a program or device needs to be replaced."))
-                : found;
+                : findings;
     }
 
     /**
@@ -63,19 +63,19 @@ final class KeyFindings {
                 && key.expiresAt().isAfter(key.created().plus(WARNING_LEAD_TIME));
     }
 
-    private static Finding finding(LocalDate end, List<String> accounts, Instant now) {
-        String text = "Keys expire on " + end + ": " + advice(accounts);
-        return end.isAfter(day(now.plus(PROBLEM_LEAD_TIME)))
+    private static Finding expiryFinding(LocalDate expiryDate, List<String> accounts, Instant now) {
+        String text = "Keys expire on " + expiryDate + ": " + formatAdvice(accounts);
+        return expiryDate.isAfter(toUtcDate(now.plus(PROBLEM_LEAD_TIME)))
                 ? CheckTopic.KEYS.warning(text)
                 : CheckTopic.KEYS.problem(text);
     }
 
-    private static String advice(List<String> accounts) {
-        return ShortList.of(accounts.stream().sorted().toList(), NAMES_MAX)
+    private static String formatAdvice(List<String> accounts) {
+        return AbbreviatedList.of(accounts.stream().sorted().toList(), NAMES_MAX)
                 + ". Give each a new key under the same name, or revoke it with 'dlsms user sign-out ID'.";
     }
 
-    private static LocalDate day(Instant time) {
+    private static LocalDate toUtcDate(Instant time) {
         return LocalDate.ofInstant(time, ZoneOffset.UTC);
     }
 }

@@ -21,18 +21,18 @@ public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implement
 
     @Override
     public Diagnosis diagnose() {
-        return doctor.start().get();
+        return doctor.startChecks().get();
     }
 
     @Override
-    public SortedMap<String, Health> peerHealth() {
+    public SortedMap<String, Health> fetchPeerHealth() {
         NodeView view = gateway.node().view();
         var answers = new TreeMap<String, CompletableFuture<Optional<byte[]>>>();
         view.members().members().stream()
                 .filter(member -> !member.id().equals(view.self()))
                 .forEach(member -> answers.put(member.id(), peers.readHealth(member.id(), HealthCheck.TIMEOUT)));
         var records = new TreeMap<String, Health>();
-        answers.forEach((peer, answer) -> answer.exceptionally(silent -> Optional.empty())
+        answers.forEach((peer, answer) -> answer.exceptionally(error -> Optional.empty())
                 .join()
                 .ifPresent(each -> records.put(peer, DoctorProtos.decodeHealth(each))));
         return records;

@@ -9,56 +9,56 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the problems and warnings that have not been reported to the operator yet, and writes the email about them. */
-record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
+record NewFindings(Diagnosis diagnosis, Collection<String> reportedKeys) {
 
     private static final Pattern CLAUSE_END = Pattern.compile("[.:] ");
     private static final Pattern MEASUREMENT = Pattern.compile("\\b\\d+(?= (MiB|s|seconds?|minutes?|hours?|days?)\\b)");
 
-    List<Diagnosis.Line> lines() {
-        return emailedLines()
-                .filter(line -> !keys(line).allMatch(reported::contains))
+    List<Diagnosis.Line> unreportedLines() {
+        return reportableLines()
+                .filter(line -> !keys(line).allMatch(reportedKeys::contains))
                 .toList();
     }
 
-    /** Returns the keys of the {@link #lines}. */
-    List<String> keysOfLines() {
-        return lines().stream().flatMap(NewFindings::keys).toList();
+    /** Returns the keys of the {@link #unreportedLines}. */
+    List<String> unreportedKeys() {
+        return unreportedLines().stream().flatMap(NewFindings::keys).toList();
     }
 
     /** Returns only the findings that an earlier diagnosis also had, given the keys of that diagnosis. */
-    NewFindings confirmedBy(Collection<String> earlier) {
-        SortedSet<String> omitted = currentKeys();
-        omitted.removeIf(earlier::contains);
-        omitted.addAll(reported);
-        return new NewFindings(diagnosis, omitted);
+    NewFindings confirmedBy(Collection<String> earlierKeys) {
+        SortedSet<String> omittedKeys = currentKeys();
+        omittedKeys.removeIf(earlierKeys::contains);
+        omittedKeys.addAll(reportedKeys);
+        return new NewFindings(diagnosis, omittedKeys);
     }
 
     /** Returns the reported keys that still apply. Keeps the keys of unreachable nodes, whose state is unknown. */
     SortedSet<String> stillReportedKeys() {
         SortedSet<String> current = currentKeys();
-        List<String> unreachable = diagnosis.lines().stream()
+        List<String> unreachableNodes = diagnosis.lines().stream()
                 .filter(line -> line.finding().equals(Doctor.NODE_UNREACHABLE))
                 .flatMap(line -> line.nodes().stream())
                 .toList();
-        var keys = new TreeSet<>(reported);
-        keys.removeIf(
-                key -> !current.contains(key) && unreachable.stream().noneMatch(node -> key.startsWith(node + " ")));
+        var keys = new TreeSet<>(reportedKeys);
+        keys.removeIf(key ->
+                !current.contains(key) && unreachableNodes.stream().noneMatch(node -> key.startsWith(node + " ")));
         return keys;
     }
 
     SortedSet<String> currentKeys() {
-        return new TreeSet<>(emailedLines().flatMap(NewFindings::keys).toList());
+        return new TreeSet<>(reportableLines().flatMap(NewFindings::keys).toList());
     }
 
-    private Stream<Diagnosis.Line> emailedLines() {
-        return diagnosis.lines().stream().filter(line -> isEmailed(line.finding()));
+    private Stream<Diagnosis.Line> reportableLines() {
+        return diagnosis.lines().stream().filter(line -> isReportable(line.finding()));
     }
 
     /**
      * Returns whether a finding is emailed to the operator. Warnings about messages are not, because any student's full
      * mailbox or unreachable phone causes one.
      */
-    private static boolean isEmailed(Finding finding) {
+    private static boolean isReportable(Finding finding) {
         return finding.severity() == Finding.Severity.PROBLEM
                 || finding.severity() == Finding.Severity.WARNING && finding.topic() != CheckTopic.MESSAGES;
     }
@@ -79,9 +79,10 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
                 .map(node -> node + " " + finding.topic() + " " + finding.severity() + " " + clause);
     }
 
-    String subject() {
-        boolean hasProblem = lines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
-        List<String> topics = lines().stream()
+    String emailSubject() {
+        boolean hasProblem =
+                unreportedLines().stream().anyMatch(line -> line.finding().severity() == Finding.Severity.PROBLEM);
+        List<String> topics = unreportedLines().stream()
                 .map(line -> DoctorProtos.wireName(line.finding().topic()))
                 .distinct()
                 .toList();
@@ -89,9 +90,9 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reported) {
     }
 
     /** Returns the paragraphs of the email. */
-    List<String> paragraphs(String sender) {
+    List<String> emailParagraphs(String sender) {
         var text = new ArrayList<String>();
-        for (Diagnosis.Line line : lines()) {
+        for (Diagnosis.Line line : unreportedLines()) {
             Finding finding = line.finding();
             text.add(
                     "\n" + finding.severity() + (line.nodes().isEmpty() ? "" : " on " + String.join(", ", line.nodes()))

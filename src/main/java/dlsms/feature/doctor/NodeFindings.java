@@ -22,11 +22,11 @@ public final class NodeFindings {
     private static final long STATE_AHEAD_MILLIS_MAX = 60_000;
     private static final Duration CERTIFICATE_VALIDITY_MIN = Duration.ofDays(14);
     private static final Duration LONG_LIVED_VALIDITY_MIN = Duration.ofDays(30);
-    private static final Duration LONG_LIVED_WARNING = Duration.ofDays(60);
+    private static final Duration LONG_LIVED_WARNING_PERIOD = Duration.ofDays(60);
     private static final Duration BACKUP_AGE_MAX = Duration.ofDays(2);
     private static final Duration PROJECTION_LAG_MAX = Duration.ofMinutes(1);
 
-    private static final DateTimeFormatter TIME =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private NodeFindings() {}
@@ -61,35 +61,41 @@ public final class NodeFindings {
                 : CheckTopic.CLOCKS.warning("Too few nodes answer to compare the clocks. Start the others.");
     }
 
-    /** @param renewal the sentence that says how to renew the certificate */
-    public static Finding certificate(Path file, Instant end, Instant now, String renewal) {
-        return certificate(file, end, now, renewal, CERTIFICATE_VALIDITY_MIN, CERTIFICATE_VALIDITY_MIN);
+    /** @param renewalAdvice the sentence that says how to renew the certificate */
+    public static Finding certificate(Path file, Instant expiry, Instant now, String renewalAdvice) {
+        return certificate(file, expiry, now, renewalAdvice, CERTIFICATE_VALIDITY_MIN, CERTIFICATE_VALIDITY_MIN);
     }
 
     /** Like {@link #certificate}, but warns earlier, because long-lived certificates are renewed by hand. */
-    public static Finding longLivedCertificate(Path file, Instant end, Instant now, String renewal) {
-        return certificate(file, end, now, renewal, LONG_LIVED_WARNING, LONG_LIVED_VALIDITY_MIN);
+    public static Finding checkLongLivedCertificate(Path file, Instant expiry, Instant now, String renewalAdvice) {
+        return certificate(file, expiry, now, renewalAdvice, LONG_LIVED_WARNING_PERIOD, LONG_LIVED_VALIDITY_MIN);
     }
 
     private static Finding certificate(
-            Path file, Instant end, Instant now, String renewal, Duration warning, Duration validityMin) {
-        if (end.isAfter(now.plus(warning))) {
-            return CheckTopic.CERTIFICATES.ok(file + " is valid until " + TIME.format(end) + ".");
+            Path file,
+            Instant expiry,
+            Instant now,
+            String renewalAdvice,
+            Duration warningPeriod,
+            Duration validityMin) {
+        if (expiry.isAfter(now.plus(warningPeriod))) {
+            return CheckTopic.CERTIFICATES.ok(file + " is valid until " + TIME_FORMAT.format(expiry) + ".");
         }
-        String text = file + (end.isAfter(now) ? " expires at " : " expired at ") + TIME.format(end) + ". " + renewal;
-        return end.isAfter(now.plus(validityMin))
+        String text = file + (expiry.isAfter(now) ? " expires at " : " expired at ") + TIME_FORMAT.format(expiry) + ". "
+                + renewalAdvice;
+        return expiry.isAfter(now.plus(validityMin))
                 ? CheckTopic.CERTIFICATES.warning(text)
                 : CheckTopic.CERTIFICATES.problem(text);
     }
 
     /** Returns empty if this server has never attempted a backup. */
-    public static Optional<Finding> backup(Optional<Instant> completed, boolean failed, Instant now) {
-        if (failed) {
+    public static Optional<Finding> backup(Optional<Instant> lastSuccess, boolean hasFailed, Instant now) {
+        if (hasFailed) {
             return Optional.of(CheckTopic.BACKUPS.problem("The last backup failed. 'journalctl -u dlsms-backup*' or"
                     + " the log of the backup container says why."));
         }
-        return completed.map(time -> {
-            String text = "The last backup was made at " + TIME.format(time) + ".";
+        return lastSuccess.map(time -> {
+            String text = "The last backup was made at " + TIME_FORMAT.format(time) + ".";
             return time.isAfter(now.minus(BACKUP_AGE_MAX))
                     ? CheckTopic.BACKUPS.ok(text)
                     : CheckTopic.BACKUPS.problem(

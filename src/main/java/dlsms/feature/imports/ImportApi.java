@@ -72,8 +72,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void importBookingRules(ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
-                incoming -> rules.importFile(incoming.call(""), upload(request), request.getValidateOnly()),
-                ImportApi::message);
+                incoming -> rules.importFile(incoming.call(""), toUpload(request), request.getValidateOnly()),
+                ImportApi::toReportMessage);
     }
 
     @Override
@@ -86,8 +86,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         Replies.send(
                 to,
                 incoming -> loans.importFile(
-                        incoming.call(""), upload(request), request.getValidateOnly(), request.getRemoveMissing()),
-                ImportApi::message);
+                        incoming.call(""), toUpload(request), request.getValidateOnly(), request.getRemoveMissing()),
+                ImportApi::toReportMessage);
     }
 
     @Override
@@ -111,9 +111,9 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> hours.importFile(
                         incoming.call(""),
-                        upload(request),
+                        toUpload(request),
                         new HoursImports.Options(request.getValidateOnly(), request.getCancelReservations())),
-                ImportApi::message);
+                ImportApi::toReportMessage);
     }
 
     @Override
@@ -126,8 +126,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         sendFile(
                 request,
                 to,
-                (call, excel) -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reservations.export(call, days, excel)));
+                (call, asExcel) -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
+                        .then(days -> reservations.export(call, days, asExcel)));
     }
 
     @Override
@@ -136,11 +136,11 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> reservations.importFile(
                         incoming.call(""),
-                        upload(request),
+                        toUpload(request),
                         request.getValidateOnly(),
                         new ReservationImports.Options(
                                 request.getSkipConflicts(), request.getRemoveMissing(), request.getRemoveAllMissing())),
-                ImportApi::message);
+                ImportApi::toReportMessage);
     }
 
     @Override
@@ -148,7 +148,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         Replies.send(
                 to,
                 incoming -> CompletableFuture.completedFuture(queue.progress(incoming.read(), request.getImportId())),
-                ImportApi::progress);
+                ImportApi::toProgressMessage);
     }
 
     @Override
@@ -157,24 +157,24 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> imports.codes(incoming.read(), request.getImportId()),
                 codes -> ImportCodeList.newBuilder()
-                        .addAllNewAccounts(accounts(codes))
+                        .addAllNewAccounts(toNewAccounts(codes))
                         .build());
     }
 
-    private static Upload upload(ImportRequest request) {
+    private static Upload toUpload(ImportRequest request) {
         List<Mapping.Word> words = request.getWordsList().stream()
                 .map(each -> new Mapping.Word(each.getColumn(), each.getWord(), each.getMeaning()))
                 .toList();
-        var mapping =
-                new Mapping(columns(request.getColumnsList()), new LinkedHashMap<>(request.getFixedValuesMap()), words);
-        var skip = request.getSkippedRowsFormat() == ExportRequest.Format.CSV
+        var mapping = new Mapping(
+                toColumnMapping(request.getColumnsList()), new LinkedHashMap<>(request.getFixedValuesMap()), words);
+        var skipMode = request.getSkippedRowsFormat() == ExportRequest.Format.CSV
                 ? Upload.InvalidRows.SKIP_TO_CSV
                 : Upload.InvalidRows.SKIP_TO_XLSX;
         return new Upload(
                 request.getFile(),
                 request.getEncoding(),
                 mapping,
-                request.getSkipInvalidRows() ? skip : Upload.InvalidRows.REFUSE);
+                request.getSkipInvalidRows() ? skipMode : Upload.InvalidRows.REFUSE);
     }
 
     private void importTable(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
@@ -184,43 +184,43 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                                 ? incoming.requireRecentSignIn()
                                 : Inputs.check())
                         .then(recent -> imports.importFile(
-                                incoming.call(""), kind, upload(request), request.getValidateOnly())),
-                ImportApi::message);
+                                incoming.call(""), kind, toUpload(request), request.getValidateOnly())),
+                ImportApi::toReportMessage);
     }
 
     private void sendFile(
             ExportRequest request,
             StreamObserver<HttpBody> to,
             BiFunction<Call, Boolean, CompletableFuture<Result<byte[]>>> export) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        boolean asExcel = request.getFormat() != ExportRequest.Format.CSV;
         Replies.send(
                 to,
                 incoming -> {
                     Call call = incoming.read();
-                    return export.apply(call, excel).thenApply(file -> queue.holdDuringCall(call, file));
+                    return export.apply(call, asExcel).thenApply(file -> queue.reserveMemoryDuringCall(call, file));
                 },
-                file -> file(file, excel));
+                file -> file(file, asExcel));
     }
 
     private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
-        sendFile(request, to, (call, excel) -> imports.export(call, kind, excel));
+        sendFile(request, to, (call, asExcel) -> imports.export(call, kind, asExcel));
     }
 
     /** Wraps a spreadsheet file in an HTTP body with the matching content type. The array must not change any more. */
-    public static HttpBody file(byte[] table, boolean excel) {
+    public static HttpBody file(byte[] table, boolean asExcel) {
         return HttpBody.newBuilder()
-                .setContentType(excel ? XLSX_CONTENT_TYPE : CSV_CONTENT_TYPE)
+                .setContentType(asExcel ? XLSX_CONTENT_TYPE : CSV_CONTENT_TYPE)
                 .setData(UnsafeByteOperations.unsafeWrap(table))
                 .build();
     }
 
-    private static Map<String, String> columns(List<TableColumn> chosen) {
+    private static Map<String, String> toColumnMapping(List<TableColumn> chosenColumns) {
         var columns = new LinkedHashMap<String, String>();
-        chosen.forEach(each -> columns.put(each.getTitle(), each.getName()));
+        chosenColumns.forEach(each -> columns.put(each.getTitle(), each.getName()));
         return columns;
     }
 
-    private static Import progress(ImportProgress progress) {
+    private static Import toProgressMessage(ImportProgress progress) {
         var message = Import.newBuilder()
                 .setStep(Import.Step.valueOf(progress.step().name()))
                 .setRowsDone(progress.rowsDone())
@@ -236,7 +236,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         return message.build();
     }
 
-    private static List<NewAccount> accounts(List<dlsms.feature.imports.table.ImportReport.AccountCode> codes) {
+    private static List<NewAccount> toNewAccounts(List<dlsms.feature.imports.table.ImportReport.AccountCode> codes) {
         return codes.stream()
                 .map(each -> NewAccount.newBuilder()
                         .setStudentId(each.studentId())
@@ -260,7 +260,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         .setLeftOut(each.isLeftOut()));
     }
 
-    private static ImportedRow row(dlsms.feature.imports.table.ImportReport.Change change) {
+    private static ImportedRow toImportedRow(dlsms.feature.imports.table.ImportReport.Change change) {
         var row = ImportedRow.newBuilder()
                 .setRow(change.row())
                 .setChange(ImportedRow.Change.valueOf(change.kind().name()))
@@ -275,7 +275,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         return row.build();
     }
 
-    private static List<ImportProblem> problems(List<dlsms.feature.imports.table.ImportReport.Problem> problems) {
+    private static List<ImportProblem> toProblemMessages(
+            List<dlsms.feature.imports.table.ImportReport.Problem> problems) {
         return problems.stream()
                 .map(each -> ImportProblem.newBuilder()
                         .setRow(each.row())
@@ -285,7 +286,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
     }
 
-    private static ImportReport message(dlsms.feature.imports.table.ImportReport report) {
+    private static ImportReport toReportMessage(dlsms.feature.imports.table.ImportReport report) {
         var message = ImportReport.newBuilder()
                 .setFormat(report.format())
                 .addAllIgnoredColumns(report.ignoredColumns())
@@ -295,16 +296,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setMissing(report.counts().missing())
                 .setProblemCount(report.counts().problems())
                 .setSkippedCount(report.counts().skipped())
-                .addAllSkippedRows(problems(report.skipped().reasons()))
+                .addAllSkippedRows(toProblemMessages(report.skipped().reasons()))
                 .setSkippedRowsFile(report.skipped().file())
                 .setDrawEntryCount(report.displaced().drawEntries())
                 .setWaitlistEntryCount(report.displaced().waitlistEntries())
                 .setOfferCount(report.displaced().offers())
-                .addAllProblems(problems(report.problems()))
+                .addAllProblems(toProblemMessages(report.problems()))
                 .setDone(report.done())
-                .addAllNewAccounts(accounts(report.codes()));
+                .addAllNewAccounts(toNewAccounts(report.codes()));
         addReview(message, report.review());
-        report.changes().forEach(each -> message.addRows(row(each)));
+        report.changes().forEach(each -> message.addRows(toImportedRow(each)));
         report.columns()
                 .titles()
                 .forEach((title, name) -> message.addColumns(

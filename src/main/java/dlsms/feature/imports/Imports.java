@@ -51,17 +51,19 @@ public final class Imports {
         SEATS
     }
 
-    private ImportTable<?, ?> table(Kind kind) {
+    private ImportTable<?, ?> tableFor(Kind kind) {
         return kind == Kind.PEOPLE ? people : new SeatTable();
     }
 
     /** @param validateOnly whether to validate only, without changing anything */
     public CompletableFuture<Result<ImportReport>> importFile(
             Call call, Kind kind, Upload upload, boolean validateOnly) {
-        return queue.submit(call, kind.name(), upload, validateOnly, job -> importFile(job, table(kind), validateOnly))
+        return queue.submit(
+                        call, kind.name(), upload, validateOnly, job -> importFile(job, tableFor(kind), validateOnly))
                 .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
                         ? result.thenRead(report -> codes(call, call.requestId())
-                                .thenApply(codes -> codes.map(found -> report.done() ? report.done(found) : report)))
+                                .thenApply(
+                                        codes -> codes.map(found -> report.done() ? report.asImported(found) : report)))
                         : CompletableFuture.completedFuture(result));
     }
 
@@ -70,14 +72,15 @@ public final class Imports {
                 .runImport(
                         job,
                         file -> table.checkTable(file)
-                                .map(ImportReport::unreadable)
+                                .map(ImportReport::ofUnreadableFile)
                                 .orElseGet(() -> {
                                     var rows = new TableImport<>(job, table.forFile(file, today(job)), file);
                                     ImportReport report = rows.preview(
-                                            table.max(gateway.machine().policy()));
+                                            table.recordsMax(gateway.machine().policy()));
                                     return validateOnly || !report.isValid()
                                             ? report
-                                            : report.done(rows.write(new ImportCodes(gateway, job.user(), job.id())));
+                                            : report.asImported(
+                                                    rows.write(new ImportCodes(gateway, job.user(), job.id())));
                                 }));
     }
 
@@ -107,10 +110,10 @@ public final class Imports {
     /**
      * Exports all records as a spreadsheet.
      *
-     * @param excel true for an Excel workbook, false for CSV
+     * @param asExcel true for an Excel workbook, false for CSV
      */
-    public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean excel) {
-        return export(call, table(kind), excel)
+    public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean asExcel) {
+        return export(call, tableFor(kind), asExcel)
                 .thenCompose(file -> kind == Kind.PEOPLE
                         ? Exports.audit(gateway, call, Optional.empty(), file)
                         : CompletableFuture.completedFuture(file));
@@ -119,26 +122,27 @@ public final class Imports {
     private record ExportData<R>(List<R> records, Calendars calendars) {}
 
     private <W, R extends StateRecord> CompletableFuture<Result<byte[]>> export(
-            Call call, ImportTable<W, R> table, boolean excel) {
+            Call call, ImportTable<W, R> table, boolean asExcel) {
         return gateway.read(call, state -> new ExportData<>(table.existingRecords(state), state.calendars()))
-                .thenCompose(result -> result.then(
-                        data -> gateway.runAsync(() -> new Result.Ok<>(file(table, data, excel), result.basis()))));
+                .thenCompose(result -> result.then(data ->
+                        gateway.runAsync(() -> new Result.Ok<>(writeFile(table, data, asExcel), result.basis()))));
     }
 
-    private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> data, boolean excel) {
+    private static <W, R extends StateRecord> byte[] writeFile(
+            ImportTable<W, R> table, ExportData<R> data, boolean asExcel) {
         // Skip erased accounts: they are removed soon, and importing their rows would then create new accounts.
         List<R> records = data.records().stream()
                 .filter(record -> !(record instanceof User user && user.isErasedPlaceholder()))
                 .toList();
         Stream<List<String>> header = records.stream()
                 .limit(1)
-                .map(first -> table.cells(first, data.calendars()).stream()
+                .map(first -> table.toCells(first, data.calendars()).stream()
                         .map(ImportTable.Cell::column)
                         .toList());
         Stream<List<String>> rows = records.stream()
-                .map(record -> table.cells(record, data.calendars()).stream()
+                .map(record -> table.toCells(record, data.calendars()).stream()
                         .map(ImportTable.Cell::text)
                         .toList());
-        return SheetWriter.write(Stream.concat(header, rows)::iterator, excel);
+        return SheetWriter.write(Stream.concat(header, rows)::iterator, asExcel);
     }
 }

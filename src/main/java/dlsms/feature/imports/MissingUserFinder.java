@@ -44,28 +44,28 @@ public final class MissingUserFinder {
     }
 
     /** Refuses a table with any invalid row, because that row's person would wrongly appear to be missing. */
-    private static List<User> findMissing(SheetFile.Table table, List<User> existing) {
+    private static List<User> findMissing(SheetFile.Table table, List<User> existingUsers) {
         if (SkippedRowsFile.isSourceOf(table)) {
             throw invalidFile(
                     "this file has only the rows that an import has skipped, so it can't be the list of all people");
         }
         var skipped = new SkippedRows(false);
-        skipped.findShifted(table);
-        var rows = new ValidatedRows<>(TABLE, table, existing, Calendars.NONE, skipped);
+        skipped.recordShiftedRows(table);
+        var rows = new ValidatedRows<>(TABLE, table, existingUsers, Calendars.NONE, skipped);
         List<ImportReport.Problem> problems = rows.cells().problems();
         if (!problems.isEmpty()) {
             throw invalidFile("row " + problems.getFirst().row() + ": "
                     + problems.getFirst().text());
         }
-        if (existing.stream().allMatch(user -> rows.rowOf(user) == 0)) {
+        if (existingUsers.stream().allMatch(user -> rows.rowOf(user) == 0)) {
             throw invalidFile("nobody in the table has an account, so it can't be the list of all people");
         }
-        return existing.stream()
+        return existingUsers.stream()
                 .filter(user -> user.canExpire() && !user.lifecycle().endedByStaff() && rows.rowOf(user) == 0)
                 .toList();
     }
 
-    private static ImportJob.Stopped invalidFile(String why) {
-        return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "file", why));
+    private static ImportJob.Stopped invalidFile(String reason) {
+        return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "file", reason));
     }
 }

@@ -39,7 +39,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
 
     private final Allocations allocations;
     private final Accounts accounts;
-    private final IdentityCache<DrawRecords.Draw, Draw> draws =
+    private final IdentityCache<DrawRecords.Draw, Draw> drawMessageCache =
             new IdentityCache<>(DrawRecords.CACHED_DRAWS_MAX, AllocationProtos::of);
 
     public AllocationApi(Allocations allocations, Accounts accounts) {
@@ -83,7 +83,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> allocations.draw(incoming.read(), request.getAllocationId()),
                 draw -> draw.tickets().size() + draw.view().places().size(),
-                draws::get);
+                drawMessageCache::get);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
         Replies.send(
                 to,
                 incoming -> allocations.withdraw(incoming.call(""), request.getAllocationId()),
-                AllocationProtos::withdrawn);
+                AllocationProtos::toWithdrawalResponse);
     }
 
     @Override
@@ -120,7 +120,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> accounts.withUser(
                         incoming.read(), request.getUser(), user -> allocations.listForUser(incoming.read(), user)),
-                all -> AllocationProtos.list(all).build());
+                all -> AllocationProtos.toListResponse(all).build());
     }
 
     @Override
@@ -132,15 +132,15 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                                 request.getPageToken(),
                                 LoanApi.PAGE_SIZE_DEFAULT,
                                 LoanApi.PAGE_SIZE_MAX)
-                        .then(page -> query(request, page)
+                        .then(page -> toQuery(request, page)
                                 .then(query -> allocations.list(incoming.read(), query))
-                                .thenApply(result -> result.map(found -> Map.entry(page, found)))),
-                listed -> listed.getValue().size(),
-                listed -> response(listed.getKey(), listed.getValue()));
+                                .thenApply(result -> result.map(applications -> Map.entry(page, applications)))),
+                pageAndItems -> pageAndItems.getValue().size(),
+                pageAndItems -> toResponse(pageAndItems.getKey(), pageAndItems.getValue()));
     }
 
-    private static Result<Allocations.Query> query(ListApplicationsRequest request, Page page) {
-        Result<Optional<dlsms.core.model.Application.Status>> known = switch (request.getStatus()) {
+    private static Result<Allocations.Query> toQuery(ListApplicationsRequest request, Page page) {
+        Result<Optional<dlsms.core.model.Application.Status>> statusFilter = switch (request.getStatus()) {
             case STATUS_UNSPECIFIED -> Result.ok(Optional.empty());
             case WAITING, OFFERED, ACCEPTED, LEFT ->
                 Result.ok(Optional.of(dlsms.core.model.Application.Status.valueOf(
@@ -148,14 +148,15 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
             case APPLIED, LISTED, WITHDRAWN, UNRECOGNIZED ->
                 Convert.badValue("status", "status is WAITING, OFFERED, ACCEPTED or LEFT");
         };
-        return known.flatMap(status -> page.afterNumber()
+        return statusFilter.flatMap(status -> page.afterNumber()
                 .map(after -> new Allocations.Query(
                         request.getAllocationId(), status, request.getQuery(), after, page.size() + 1)));
     }
 
-    private static ListApplicationsResponse response(Page page, List<ApplicationView> found) {
-        return AllocationProtos.list(page.of(found))
-                .setNextPageToken(page.nextToken(found, view -> view.rank().rank()))
+    private static ListApplicationsResponse toResponse(Page page, List<ApplicationView> applications) {
+        return AllocationProtos.toListResponse(page.of(applications))
+                .setNextPageToken(
+                        page.nextToken(applications, view -> view.rank().rank()))
                 .build();
     }
 

@@ -75,7 +75,7 @@ public final class AllocationProtos {
      * Returns the response to a withdrawal. If the withdrawal deleted the application, its status is reported as
      * WITHDRAWN.
      */
-    static Application withdrawn(ApplicationView view) {
+    static Application toWithdrawalResponse(ApplicationView view) {
         return view.application().hasLeft()
                 ? of(view)
                 : of(view).toBuilder().setStatus(Application.Status.WITHDRAWN).build();
@@ -90,7 +90,7 @@ public final class AllocationProtos {
                 .build();
     }
 
-    static ListApplicationsResponse.Builder list(List<ApplicationView> all) {
+    static ListApplicationsResponse.Builder toListResponse(List<ApplicationView> all) {
         return ListApplicationsResponse.newBuilder()
                 .addAllApplications(all.stream().map(AllocationProtos::of).toList());
     }
@@ -101,7 +101,7 @@ public final class AllocationProtos {
                 .setAllocation(of(draw.view()))
                 .setList(draw.ticketList())
                 .setRounds(allocation.draw().rounds());
-        draw.tickets().forEach(application -> message.addTickets(ticket(application)));
+        draw.tickets().forEach(application -> message.addTickets(toTicketMessage(application)));
         allocation
                 .changes()
                 .forEach(change -> message.addChanges(Draw.PlaceChange.newBuilder()
@@ -113,7 +113,7 @@ public final class AllocationProtos {
         return message.build();
     }
 
-    private static Draw.Ticket.Builder ticket(dlsms.core.model.Application application) {
+    private static Draw.Ticket.Builder toTicketMessage(dlsms.core.model.Application application) {
         var ticket = Draw.Ticket.newBuilder()
                 .setCode(application.ticket().code())
                 .setPlaceId(application.award().place())

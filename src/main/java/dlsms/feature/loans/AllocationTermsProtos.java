@@ -51,7 +51,8 @@ final class AllocationTermsProtos {
 
     static Result<dlsms.core.model.AllocationTerms> read(AllocationTerms message, List<Integer> places) {
         return LoanProtos.parseDays(message.getFirstDay(), message.getLastDay())
-                .flatMap(days -> applicants(message).flatMap(applicants -> read(message, places, days, applicants)));
+                .flatMap(
+                        days -> readApplicants(message).flatMap(applicants -> read(message, places, days, applicants)));
     }
 
     private static Result<dlsms.core.model.AllocationTerms> read(
@@ -59,27 +60,27 @@ final class AllocationTermsProtos {
         String note = message.getNote().replace("\r\n", "\n").strip();
         int answerHours = message.getAnswerHours() == 0 ? ANSWER_HOURS_DEFAULT : message.getAnswerHours();
         return Convert.instant("apply_until_time", message.getApplyUntilTime())
-                .flatMap(until -> read("number", message.getNumber())
+                .flatMap(deadline -> read("number", message.getNumber())
                         .flatMap(number -> read("substitute", message.getSubstitute())
-                                .map(substitute -> new dlsms.core.model.AllocationTerms(
+                                .map(fallbackNumber -> new dlsms.core.model.AllocationTerms(
                                         message.getTitle().strip(),
                                         note,
                                         message.getBranch(),
                                         places,
                                         days,
-                                        until,
+                                        deadline,
                                         applicants,
                                         number,
-                                        substitute,
+                                        fallbackNumber,
                                         answerHours,
                                         message.getExtensionDays()))));
     }
 
-    private static Result<Applicants> applicants(AllocationTerms message) {
+    private static Result<Applicants> readApplicants(AllocationTerms message) {
         var weights = new TreeMap<String, Integer>();
-        var seen = new TreeSet<String>();
+        var seenGroups = new TreeSet<String>();
         for (AllocationTerms.Weight weight : message.getWeightsList()) {
-            if (!seen.add(TypedText.key(weight.getGroup()))) {
+            if (!seenGroups.add(TypedText.comparisonKey(weight.getGroup()))) {
                 return Convert.badValue("weights", "weights names a group twice");
             }
             weights.put(TypedText.clean(weight.getGroup()), weight.getWeight());

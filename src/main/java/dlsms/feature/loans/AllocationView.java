@@ -38,13 +38,13 @@ public record AllocationView(
     public record Counts(int tickets, int offered, int accepted, int waiting) {}
 
     static AllocationView of(LibraryState state, Allocation allocation, Instant now, boolean withPlaces) {
-        Applications all = state.loans().applications(allocation.number());
+        Applications applications = state.loans().applications(allocation.number());
         var counts = new Counts(
-                allocation.draw().freeze().map(DrawProgress.Freeze::tickets).orElse(all.size()),
-                all.count(Status.OFFERED),
-                all.count(Status.ACCEPTED),
-                all.count(Status.APPLIED, Status.LISTED, Status.WAITING));
-        Instant decided = allocation
+                allocation.draw().freeze().map(DrawProgress.Freeze::tickets).orElse(applications.size()),
+                applications.count(Status.OFFERED),
+                applications.count(Status.ACCEPTED),
+                applications.count(Status.APPLIED, Status.LISTED, Status.WAITING));
+        Instant decisionTime = allocation
                 .draw()
                 .drawn()
                 .map(DrawProgress.Drawn::time)
@@ -52,8 +52,8 @@ public record AllocationView(
                 .orElse(now);
         return new AllocationView(
                 allocation,
-                stage(allocation, now),
-                allocation.usesFallbackNumber(decided),
+                stageAt(allocation, now),
+                allocation.usesFallbackNumber(decisionTime),
                 withPlaces ? state.loans().placesOf(allocation) : List.of(),
                 counts,
                 state.calendars()
@@ -62,7 +62,7 @@ public record AllocationView(
                         .zone());
     }
 
-    static Stage stage(Allocation allocation, Instant now) {
+    static Stage stageAt(Allocation allocation, Instant now) {
         if (allocation.archived()) {
             return Stage.ARCHIVED;
         }
@@ -75,6 +75,6 @@ public record AllocationView(
         if (allocation.acceptsApplications(now)) {
             return Stage.OPEN;
         }
-        return now.isBefore(allocation.numberAt(now).time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;
+        return now.isBefore(allocation.publicNumberAt(now).time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;
     }
 }

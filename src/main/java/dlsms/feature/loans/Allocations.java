@@ -62,23 +62,23 @@ public final class Allocations {
         return LoanInputs.validate(terms)
                 .then(valid -> gateway.read(call, state -> state.places().findBranch(terms.branch())))
                 .thenCompose(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
-                        .then(branch -> change(
+                        .then(branch -> changeAllocation(
                                 call, new AllocationCommand.Announce(terms.withBranch(branch), cancelReservations))));
     }
 
     public CompletableFuture<Result<AllocationView>> setPlaceExcluded(
             Call call, int allocation, int place, boolean isExcluded) {
-        return change(call, new AllocationCommand.TakeOut(allocation, place, isExcluded));
+        return changeAllocation(call, new AllocationCommand.TakeOut(allocation, place, isExcluded));
     }
 
     public CompletableFuture<Result<AllocationView>> cancel(Call call, int allocation) {
-        return change(call, new AllocationCommand.CancelAllocation(allocation));
+        return changeAllocation(call, new AllocationCommand.CancelAllocation(allocation));
     }
 
-    private CompletableFuture<Result<AllocationView>> change(Call call, AllocationCommand command) {
+    private CompletableFuture<Result<AllocationView>> changeAllocation(Call call, AllocationCommand command) {
         return gateway.change(call, command, Allocation.class)
-                .thenCompose(written -> gateway.readAfterWrite(
-                        call, written, (state, changed) -> AllocationView.of(state, changed, gateway.now(), true)));
+                .thenCompose(writeResult -> gateway.readAfterWrite(
+                        call, writeResult, (state, changed) -> AllocationView.of(state, changed, gateway.now(), true)));
     }
 
     /** Lists the allocations that are not archived, newest first. */
@@ -87,7 +87,7 @@ public final class Allocations {
         return gateway.read(
                 call,
                 state -> state.loans()
-                        .recentAllocations()
+                        .unarchivedAllocations()
                         .map(each -> AllocationView.of(state, each, now, false))
                         .toList()
                         .reversed());
@@ -99,7 +99,7 @@ public final class Allocations {
 
     /** Returns the public record of a draw. The same instance is returned until the allocation changes. */
     public CompletableFuture<Result<DrawRecords.Draw>> draw(Call call, int allocation) {
-        return read(call, allocation, (state, found) -> draws.of(state, found, gateway.now()));
+        return read(call, allocation, (state, found) -> draws.getOrBuild(state, found, gateway.now()));
     }
 
     private <R> CompletableFuture<Result<R>> read(
@@ -121,36 +121,37 @@ public final class Allocations {
     }
 
     public CompletableFuture<Result<ApplicationView>> apply(
-            Call call, int allocation, List<Integer> preferences, boolean anyOther) {
+            Call call, int allocation, List<Integer> preferences, boolean acceptsAnyPlace) {
         byte[] bytes = new byte[Ticket.CODE_BYTES];
         random.nextBytes(bytes);
-        return LoanInputs.validate(preferences, anyOther)
-                .then(valid -> write(
-                        call, new AllocationCommand.Apply(allocation, Ticket.code(bytes), preferences, anyOther)));
+        return LoanInputs.validate(preferences, acceptsAnyPlace)
+                .then(valid -> changeApplication(
+                        call,
+                        new AllocationCommand.Apply(allocation, Ticket.code(bytes), preferences, acceptsAnyPlace)));
     }
 
     public CompletableFuture<Result<ApplicationView>> withdraw(Call call, int allocation) {
-        return write(call, new AllocationCommand.Withdraw(allocation));
+        return changeApplication(call, new AllocationCommand.Withdraw(allocation));
     }
 
     public CompletableFuture<Result<ApplicationView>> accept(Call call, AllocationCommand.Accept command) {
-        return write(call, command);
+        return changeApplication(call, command);
     }
 
     public CompletableFuture<Result<ApplicationView>> removeTicket(Call call, int allocation, String code) {
-        return write(call, new AllocationCommand.RemoveTicket(allocation, TypedText.key(code)));
+        return changeApplication(call, new AllocationCommand.RemoveTicket(allocation, TypedText.comparisonKey(code)));
     }
 
-    private CompletableFuture<Result<ApplicationView>> write(Call call, AllocationCommand command) {
+    private CompletableFuture<Result<ApplicationView>> changeApplication(Call call, AllocationCommand command) {
         return gateway.change(call, command, Application.class)
-                .thenCompose(written -> gateway.readAfterWrite(
-                        call, written, (state, changed) -> ApplicationView.of(state, changed, gateway.now())));
+                .thenCompose(writeResult -> gateway.readAfterWrite(
+                        call, writeResult, (state, changed) -> ApplicationView.of(state, changed, gateway.now())));
     }
 
     /** Lists a user's applications, newest first. Before the draw, only the applicant can see an application. */
     public CompletableFuture<Result<List<ApplicationView>>> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(
                         call,
                         state -> visibleApplications(state, call.actor(), user)
@@ -189,26 +190,26 @@ public final class Allocations {
         for (Application each : ApplicationView.inDrawOrder(state, allocation.number())) {
             if (rank.rank() > query.afterRank()
                     && found.size() < query.max()
-                    && query.status().stream().allMatch(ApplicationView.status(allocation, each, now)::equals)
+                    && query.status().stream().allMatch(ApplicationView.effectiveStatus(allocation, each, now)::equals)
                     && search.matches(state.user(each.user()), each.ticket().code())) {
                 found.add(ApplicationView.of(state, each, rank, now));
             }
-            rank = rank.after(each);
+            rank = rank.nextRank(each);
         }
         return found;
     }
 
     public CompletableFuture<Result<NumberEntryList>> enterNumber(
-            Call call, int allocation, String pasted, boolean substitute) {
+            Call call, int allocation, String numberText, boolean isFallback) {
         return Inputs.check(Inputs.require(
-                        pasted.length() <= NUMBER_CHARS_MAX,
+                        numberText.length() <= NUMBER_CHARS_MAX,
                         "number",
                         "number is longer than " + NUMBER_CHARS_MAX + " characters"))
                 .then(valid -> gateway.change(
-                        call, new AllocationCommand.EnterNumber(allocation, pasted, substitute), Allocation.class))
+                        call, new AllocationCommand.EnterNumber(allocation, numberText, isFallback), Allocation.class))
                 .thenApply(result -> result.map(Allocations::logNumberEntry))
-                .thenCompose(written ->
-                        gateway.readAfterWrite(call, written, (state, changed) -> entries(call, state, changed)));
+                .thenCompose(writeResult ->
+                        gateway.readAfterWrite(call, writeResult, (state, changed) -> entries(call, state, changed)));
     }
 
     private static Allocation logNumberEntry(Allocation entered) {
@@ -235,7 +236,7 @@ public final class Allocations {
     private NumberEntryList entries(Call call, LibraryState state, Allocation allocation) {
         return new NumberEntryList(
                 allocation.isDrawn(),
-                allocation.entriesAt(gateway.now()).stream()
+                allocation.enteredNumbersAt(gateway.now()).stream()
                         .map(entry -> new EnteredNumber(
                                 state.user(entry.by()).map(User::name).orElse(""),
                                 entry.time(),

@@ -35,7 +35,7 @@ public record ApplicationView(
         static final Rank FIRST = new Rank(1, 0);
 
         /** Returns the next ticket's rank. */
-        Rank after(Application application) {
+        Rank nextRank(Application application) {
             return new Rank(rank + 1, waitingAhead + (application.hasLeft() || application.hasPlace() ? 0 : 1));
         }
     }
@@ -46,7 +46,7 @@ public record ApplicationView(
             if (other.number() == application.number()) {
                 return of(state, application, rank, now);
             }
-            rank = rank.after(other);
+            rank = rank.nextRank(other);
         }
         return of(state, application, Rank.NONE, now);
     }
@@ -66,7 +66,7 @@ public record ApplicationView(
         LoanBook book = state.loans();
         return new ApplicationView(
                 application,
-                status(book.allocation(application.allocation()).orElseThrow(), application, now),
+                effectiveStatus(book.allocation(application.allocation()).orElseThrow(), application, now),
                 application.ticket().wishes().stream()
                         .flatMap(preference -> book.place(preference).stream())
                         .toList(),
@@ -75,7 +75,7 @@ public record ApplicationView(
                 state.user(application.user()));
     }
 
-    static Status status(Allocation allocation, Application application, Instant now) {
+    static Status effectiveStatus(Allocation allocation, Application application, Instant now) {
         if (application.status() != Status.APPLIED && application.status() != Status.LISTED) {
             return application.status();
         }

@@ -9,26 +9,26 @@ import java.util.stream.Stream;
 /** Matches what staff type at the desk: a part of a name, or a whole student ID, card number or label. */
 final class DeskSearch {
 
-    private final String key;
-    private final String card;
+    private final String queryKey;
+    private final String cardKey;
 
     DeskSearch(String query) {
-        this.key = TypedText.key(query);
-        this.card = CardNumber.key(query);
+        this.queryKey = TypedText.comparisonKey(query);
+        this.cardKey = CardNumber.key(query);
     }
 
     boolean matches(Optional<User> user, String... labels) {
-        return key.isEmpty()
+        return queryKey.isEmpty()
                 || Stream.of(labels).anyMatch(this::matchesExactly)
-                || user.filter(known -> matchesExactly(known.studentId())
-                                || !card.isEmpty()
-                                        && CardNumber.key(known.details().card())
-                                                .equals(card)
-                                || TypedText.key(known.name()).contains(key))
+                || user.filter(account -> matchesExactly(account.studentId())
+                                || !cardKey.isEmpty()
+                                        && CardNumber.key(account.details().card())
+                                                .equals(cardKey)
+                                || TypedText.comparisonKey(account.name()).contains(queryKey))
                         .isPresent();
     }
 
     private boolean matchesExactly(String text) {
-        return TypedText.key(text).equals(key);
+        return TypedText.comparisonKey(text).equals(queryKey);
     }
 }

@@ -37,11 +37,11 @@ public final class DrawRecords {
             if (view.allocation().draw().freeze().isEmpty() || view.allocation().archived()) {
                 return "";
             }
-            List<Ticket> byCode = tickets.stream()
+            List<Ticket> sortedTickets = tickets.stream()
                     .map(Application::ticket)
                     .sorted(Comparator.comparing(Ticket::code))
                     .toList();
-            return FrozenTicketList.text(view.allocation(), view.places(), byCode);
+            return FrozenTicketList.format(view.allocation(), view.places(), sortedTickets);
         }
     }
 
@@ -53,21 +53,21 @@ public final class DrawRecords {
 
     DrawRecords() {}
 
-    Draw of(LibraryState state, Allocation allocation, Instant now) {
+    Draw getOrBuild(LibraryState state, Allocation allocation, Instant now) {
         LoanBook book = state.loans();
         int number = allocation.number();
         var view = AllocationView.of(state, allocation, now, true);
-        CacheEntry current = Optional.ofNullable(cache.remove(number))
+        CacheEntry entry = Optional.ofNullable(cache.remove(number))
                 .filter(old -> old.book().refersTo(book)
                         && old.version() == book.version(number)
                         && old.draw().view().equals(view))
                 .orElseGet(() -> new CacheEntry(
                         new WeakReference<>(book), book.version(number), new Draw(view, tickets(state, allocation))));
-        cache.put(number, current);
+        cache.put(number, entry);
         if (cache.size() > CACHED_DRAWS_MAX) {
             cache.pollFirstEntry();
         }
-        return current.draw();
+        return entry.draw();
     }
 
     private static List<Application> tickets(LibraryState state, Allocation allocation) {

@@ -26,26 +26,26 @@ final class LabelRanges {
     /** Matches a malformed range such as {@code A1-B20}, which is unlikely to be meant as a single label. */
     private static final Pattern MISMATCHED_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
 
-    private static final int RANGE_CHARS_MAX = 2 * TextRule.LABEL.max() + " .. ".length();
+    private static final int RANGE_CHARS_MAX = 2 * TextRule.LABEL.maxLength() + " .. ".length();
 
     private LabelRanges() {}
 
     static Result<List<String>> parse(String input) {
         List<String> labels = new ArrayList<>();
         for (String part : SEPARATOR.split(input)) {
-            String clean = TypedText.clean(part);
-            Matcher range = RANGE.matcher(clean);
-            if (clean.length() <= RANGE_CHARS_MAX && range.matches()) {
+            String item = TypedText.clean(part);
+            Matcher range = RANGE.matcher(item);
+            if (item.length() <= RANGE_CHARS_MAX && range.matches()) {
                 if (Integer.parseInt(range.group(2)) > Integer.parseInt(range.group(4))) {
-                    return Result.failed(Inputs.invalid("labels", "'" + clean + "' runs backwards"));
+                    return Result.failed(Inputs.invalid("labels", "'" + item + "' runs backwards"));
                 }
                 expand(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
-            } else if (clean.length() <= RANGE_CHARS_MAX
-                    && MISMATCHED_RANGE.matcher(clean).matches()) {
+            } else if (item.length() <= RANGE_CHARS_MAX
+                    && MISMATCHED_RANGE.matcher(item).matches()) {
                 return Result.failed(Inputs.invalid(
-                        "labels", "'" + clean + "' is no range: its ends must differ only in their numbers"));
-            } else if (!clean.isEmpty()) {
-                labels.add(clean);
+                        "labels", "'" + item + "' is no range: its ends must differ only in their numbers"));
+            } else if (!item.isEmpty()) {
+                labels.add(item);
             }
             if (labels.size() > LoanLimits.ALLOCATION_PLACES_MAX) {
                 return Result.failed(new Failure.Rejected(

@@ -56,7 +56,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         List<SeatId> seats = request.getSeatIdsList().stream().map(SeatId::new).toList();
         Replies.send(
                 to,
-                incoming -> kind(request.getKind())
+                incoming -> parseKind(request.getKind())
                         .then(kind -> loans.addPlaces(incoming.call(""), scope, kind, request.getLabels(), seats)),
                 done -> AddLoanPlacesResponse.newBuilder()
                         .setAdded(done.added())
@@ -64,7 +64,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                         .build());
     }
 
-    private static Result<dlsms.core.model.LoanPlace.Kind> kind(LoanPlace.Kind kind) {
+    private static Result<dlsms.core.model.LoanPlace.Kind> parseKind(LoanPlace.Kind kind) {
         return switch (kind) {
             case LOCKER, CARREL, SEAT -> Result.ok(dlsms.core.model.LoanPlace.Kind.valueOf(kind.name()));
             case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind is LOCKER, CARREL or SEAT");
@@ -110,10 +110,10 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
         // Refuse an empty user, which would otherwise resolve to the calling staff member.
-        Result<RuleTerms.Days> checked = request.getUser().isEmpty()
+        Result<RuleTerms.Days> parsedDays = request.getUser().isEmpty()
                 ? Convert.badValue("user", "user must not be empty")
                 : LoanProtos.parseDays(request.getFirstDay(), request.getLastDay());
-        return checked.then(days -> accounts.resolve(call, request.getUser())
+        return parsedDays.then(days -> accounts.resolve(call, request.getUser())
                 .thenApply(result -> result.map(user -> new LoanCommand.Lend(
                         request.getPlaceId(),
                         user,
@@ -127,14 +127,14 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
         Replies.sendSized(
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> query(request, page)
+                        .then(page -> toQuery(request, page)
                                 .then(query -> loans.list(incoming.read(), query))
-                                .thenApply(result -> result.map(found -> Map.entry(page, found)))),
-                listed -> listed.getValue().size(),
-                listed -> response(listed.getKey(), listed.getValue()));
+                                .thenApply(result -> result.map(views -> Map.entry(page, views)))),
+                pageAndItems -> pageAndItems.getValue().size(),
+                pageAndItems -> toResponse(pageAndItems.getKey(), pageAndItems.getValue()));
     }
 
-    private static Result<Loans.Query> query(ListLoansRequest request, Page page) {
+    private static Result<Loans.Query> toQuery(ListLoansRequest request, Page page) {
         Result<Loans.Filter> parsed = switch (request.getFilter()) {
             case FILTER_UNSPECIFIED -> Result.ok(Loans.Filter.OPEN);
             case WITHOUT_KEY, OVERDUE, ALL ->
@@ -146,9 +146,9 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                         new Loans.Query(request.getBranch(), filter, request.getQuery(), after, page.size() + 1)));
     }
 
-    private static ListLoansResponse response(Page page, List<Loans.LoanView> found) {
-        return LoanProtos.list(page.of(found))
-                .setNextPageToken(page.nextToken(found, view -> view.loan().number()))
+    private static ListLoansResponse toResponse(Page page, List<Loans.LoanView> views) {
+        return LoanProtos.toListResponse(page.of(views))
+                .setNextPageToken(page.nextToken(views, view -> view.loan().number()))
                 .build();
     }
 
@@ -158,7 +158,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                 to,
                 incoming -> accounts.withUser(
                         incoming.read(), request.getUser(), user -> loans.listForUser(incoming.read(), user)),
-                all -> LoanProtos.list(all).build());
+                all -> LoanProtos.toListResponse(all).build());
     }
 
     @Override
@@ -185,12 +185,12 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     @Override
     public void extendLoan(ExtendLoanRequest request, StreamObserver<Loan> to) {
-        Result<Optional<LocalDate>> last = request.getLastDay().isEmpty()
+        Result<Optional<LocalDate>> lastDay = request.getLastDay().isEmpty()
                 ? Result.ok(Optional.empty())
                 : Inputs.date("last_day", request.getLastDay()).map(Optional::of);
         Replies.send(
                 to,
-                incoming -> last.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),
+                incoming -> lastDay.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),
                 LoanProtos::of);
     }
 

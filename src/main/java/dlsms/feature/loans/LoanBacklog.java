@@ -23,9 +23,9 @@ public final class LoanBacklog {
 
     private final Gateway gateway;
     private CompletableFuture<?> countTask = CompletableFuture.completedFuture(null);
-    private volatile Instant countedAt = Instant.EPOCH;
-    private volatile int overdueKeys;
-    private volatile int awaitingNumber;
+    private volatile Instant lastCountTime = Instant.EPOCH;
+    private volatile int overdueKeyCount;
+    private volatile int awaitingNumberCount;
 
     // The progress of the current count. Accessed only by the main loop's thread.
     private int lastCountedLoan;
@@ -38,37 +38,38 @@ public final class LoanBacklog {
     /** Counts the next batch of loans if a count is due. Never blocks. */
     public void countIfDue() {
         Instant now = gateway.now();
-        if (countTask.isDone() && Duration.between(countedAt, now).abs().compareTo(COUNT_INTERVAL) >= 0) {
-            countTask = gateway.read(Call.bySystem("", TIMEOUT).withLocalRead(0), state -> count(state.loans(), now));
+        if (countTask.isDone() && Duration.between(lastCountTime, now).abs().compareTo(COUNT_INTERVAL) >= 0) {
+            countTask = gateway.read(
+                    Call.bySystem("", TIMEOUT).withLocalRead(0), state -> countNextBatch(state.loans(), now));
         }
     }
 
     /** Returns the number of ended loans with an unreturned key or an unchanged code. Thread-safe. */
     public int overdueKeys() {
-        return overdueKeys;
+        return overdueKeyCount;
     }
 
     /** Returns the number of allocations waiting for two people to enter the draw's public number. Thread-safe. */
     public int awaitingNumber() {
-        return awaitingNumber;
+        return awaitingNumberCount;
     }
 
-    private boolean count(LoanBook book, Instant now) {
-        List<Loan> next = book.loansAfter(lastCountedLoan, SCAN_LOANS_MAX);
+    private boolean countNextBatch(LoanBook book, Instant now) {
+        List<Loan> batch = book.loansAfter(lastCountedLoan, SCAN_LOANS_MAX);
         partialOverdueCount +=
-                (int) next.stream().filter(loan -> loan.isOverdue(now)).count();
-        if (next.size() == SCAN_LOANS_MAX) {
-            lastCountedLoan = next.getLast().number();
+                (int) batch.stream().filter(loan -> loan.isOverdue(now)).count();
+        if (batch.size() == SCAN_LOANS_MAX) {
+            lastCountedLoan = batch.getLast().number();
             return false;
         }
-        overdueKeys = partialOverdueCount;
-        awaitingNumber = (int) book.recentAllocations()
+        overdueKeyCount = partialOverdueCount;
+        awaitingNumberCount = (int) book.unarchivedAllocations()
                 .filter(each -> each.canMakeOffers(now)
-                        && AllocationView.stage(each, now) == AllocationView.Stage.AWAITS_NUMBER)
+                        && AllocationView.stageAt(each, now) == AllocationView.Stage.AWAITS_NUMBER)
                 .count();
         lastCountedLoan = 0;
         partialOverdueCount = 0;
-        countedAt = now;
+        lastCountTime = now;
         return true;
     }
 }

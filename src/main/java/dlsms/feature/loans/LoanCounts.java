@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A branch's point-in-time counts for one kind of loan place. */
-public record LoanCounts(LoanPlace.Kind kind, int places, int lent, int outOfOrder, int overdueKeys) {
+public record LoanCounts(LoanPlace.Kind kind, int placeCount, int lentCount, int outOfOrderCount, int overdueKeyCount) {
 
     /** Returns the counts for each kind of loan place that the branch has. */
     public static List<LoanCounts> of(LoanBook book, String branch, Instant now) {
@@ -24,16 +24,16 @@ public record LoanCounts(LoanPlace.Kind kind, int places, int lent, int outOfOrd
     private static LoanCounts of(LoanPlace place, List<Loan> loans, Instant now) {
         boolean isLent = loans.stream()
                 .anyMatch(loan -> !loan.isOver(now) && loan.term().slot().contains(now));
-        long overdue = loans.stream().filter(loan -> loan.isOverdue(now)).count();
-        return new LoanCounts(place.kind(), 1, isLent ? 1 : 0, place.outOfOrder() ? 1 : 0, (int) overdue);
+        long overdueCount = loans.stream().filter(loan -> loan.isOverdue(now)).count();
+        return new LoanCounts(place.kind(), 1, isLent ? 1 : 0, place.outOfOrder() ? 1 : 0, (int) overdueCount);
     }
 
     private LoanCounts plus(LoanCounts other) {
         return new LoanCounts(
                 kind,
-                places + other.places,
-                lent + other.lent,
-                outOfOrder + other.outOfOrder,
-                overdueKeys + other.overdueKeys);
+                placeCount + other.placeCount,
+                lentCount + other.lentCount,
+                outOfOrderCount + other.outOfOrderCount,
+                overdueKeyCount + other.overdueKeyCount);
     }
 }

@@ -48,7 +48,7 @@ final class LoanInputs {
         Instant answerDeadline = terms.substitute()
                 .time()
                 .plus(LoanLimits.PUBLIC_NUMBER_LEAD_TIME)
-                .plus(terms.answerTime());
+                .plus(terms.offerDuration());
         return LocalDate.ofInstant(answerDeadline, ZoneOffset.UTC)
                 .isBefore(terms.days().last());
     }
@@ -68,11 +68,11 @@ final class LoanInputs {
     }
 
     private static Optional<Failure> validateNumber(
-            String field, PublicNumber number, Instant after, String afterName) {
+            String field, PublicNumber number, Instant precedingTime, String precedingName) {
         boolean isCountValid = number.count() == 0
                 || number.count() >= PublicNumber.COUNT_MIN && number.count() <= PublicNumber.COUNT_MAX;
         return TextRule.TITLE
-                .problemIfRequired(number.name())
+                .validateRequired(number.name())
                 .map(problem -> Inputs.invalid(field + ".name", problem.replace("title", field + ".name")))
                 .or(() -> Inputs.text(TextRule.URL, number.url()))
                 .or(() -> Inputs.require(
@@ -84,16 +84,18 @@ final class LoanInputs {
                         field + ".count",
                         field + ".count is 0, or " + PublicNumber.COUNT_MIN + " to " + PublicNumber.COUNT_MAX))
                 .or(() -> Inputs.require(
-                        !number.time().isBefore(after.plus(LoanLimits.PUBLIC_NUMBER_LEAD_TIME)),
+                        !number.time().isBefore(precedingTime.plus(LoanLimits.PUBLIC_NUMBER_LEAD_TIME)),
                         field + ".time",
-                        field + ".time must be at least 24 hours after " + afterName));
+                        field + ".time must be at least 24 hours after " + precedingName));
     }
 
-    static Result<Inputs.Success> validate(List<Integer> preferences, boolean anyOther) {
+    static Result<Inputs.Success> validate(List<Integer> preferences, boolean acceptsAnyPlace) {
         return Inputs.check(
                 checkLimit("wishesMax", preferences.size(), LoanLimits.PREFERENCES_MAX),
                 Inputs.require(
-                        !preferences.isEmpty() || anyOther, "wishes", "an application needs a wish or any_other"),
+                        !preferences.isEmpty() || acceptsAnyPlace,
+                        "wishes",
+                        "an application needs a wish or any_other"),
                 Inputs.require(
                         preferences.stream().distinct().count() == preferences.size(),
                         "wishes",

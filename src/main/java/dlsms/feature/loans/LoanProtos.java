@@ -46,7 +46,7 @@ public final class LoanProtos {
                 .setAllocationId(loan.allocation())
                 .setFirstDay(term.days().first().toString())
                 .setLastDay(term.days().last().toString())
-                .setState(state(view))
+                .setState(stateOf(view))
                 .setExtended(term.extended())
                 .setOverdue(loan.isOverdue(view.now()));
         view.holder().ifPresent(user -> message.setStudentId(user.studentId()).setUserName(user.name()));
@@ -58,7 +58,7 @@ public final class LoanProtos {
         return withKey(message, loan.key()).build();
     }
 
-    private static Loan.State state(Loans.LoanView view) {
+    private static Loan.State stateOf(Loans.LoanView view) {
         if (view.loan().isOver(view.now())) {
             return Loan.State.OVER;
         }
@@ -76,7 +76,7 @@ public final class LoanProtos {
                         key.reminders().stream().map(Convert::timestamp).toList());
     }
 
-    static ListLoansResponse.Builder list(List<Loans.LoanView> loans) {
+    static ListLoansResponse.Builder toListResponse(List<Loans.LoanView> loans) {
         return ListLoansResponse.newBuilder()
                 .addAllLoans(loans.stream().map(LoanProtos::of).toList());
     }

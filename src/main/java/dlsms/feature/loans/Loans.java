@@ -116,8 +116,9 @@ public final class Loans {
         Instant now = gateway.now();
         return gateway.readBranch(call, branch, (state, name) -> {
             LoanBook book = state.loans();
-            List<Allocation> running =
-                    book.recentAllocations().filter(each -> each.isRunning(now)).toList();
+            List<Allocation> runningAllocations = book.unarchivedAllocations()
+                    .filter(each -> each.isRunning(now))
+                    .toList();
             return book.places().stream()
                     .filter(place -> place.branch().equals(name))
                     .map(place -> new PlaceView(
@@ -126,7 +127,7 @@ public final class Loans {
                                     .filter(loan -> !loan.isOver(now))
                                     .map(Loan::number)
                                     .toList(),
-                            running.stream()
+                            runningAllocations.stream()
                                     .filter(each -> each.holdsPlace(place.number(), now))
                                     .map(Allocation::number)
                                     .toList()))
@@ -167,26 +168,26 @@ public final class Loans {
                 .then(valid -> write(call, new LoanCommand.HandOver(loan, TypedText.clean(key), isCode)));
     }
 
-    public CompletableFuture<Result<LoanView>> returnKey(Call call, int loan, boolean lost) {
-        return write(call, new LoanCommand.TakeBack(loan, lost));
+    public CompletableFuture<Result<LoanView>> returnKey(Call call, int loan, boolean isLost) {
+        return write(call, new LoanCommand.TakeBack(loan, isLost));
     }
 
     public CompletableFuture<Result<LoanView>> remind(Call call, int loan) {
         return write(call, new LoanCommand.Remind(loan));
     }
 
-    public CompletableFuture<Result<LoanView>> extend(Call call, int loan, Optional<LocalDate> last) {
-        return write(call, new LoanCommand.ExtendLoan(loan, last));
+    public CompletableFuture<Result<LoanView>> extend(Call call, int loan, Optional<LocalDate> lastDay) {
+        return write(call, new LoanCommand.ExtendLoan(loan, lastDay));
     }
 
-    public CompletableFuture<Result<LoanView>> end(Call call, int loan, boolean atDesk) {
-        return write(call, new LoanCommand.EndLoan(loan, atDesk));
+    public CompletableFuture<Result<LoanView>> end(Call call, int loan, boolean isAtDesk) {
+        return write(call, new LoanCommand.EndLoan(loan, isAtDesk));
     }
 
     private CompletableFuture<Result<LoanView>> write(Call call, LoanCommand command) {
         return gateway.change(call, command, Loan.class)
-                .thenCompose(written -> gateway.readAfterWrite(
-                        call, written, (state, loan) -> LoanView.of(state, loan, gateway.now())));
+                .thenCompose(writeResult -> gateway.readAfterWrite(
+                        call, writeResult, (state, loan) -> LoanView.of(state, loan, gateway.now())));
     }
 
     /** Lists the loans of a branch, ordered by number. */
@@ -212,7 +213,7 @@ public final class Loans {
     /** Lists the loans of a user, newest first. */
     public CompletableFuture<Result<List<LoanView>>> listForUser(Call call, UserId user) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(
                         call,
                         state -> state.loans()

@@ -19,26 +19,27 @@ record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<L
     /**
      * Returns the plan for a link whose reservation was cancelled or released.
      *
-     * @param past the reservation from the history; empty if it was deleted
+     * @param pastReservation the reservation from the history; empty if it was deleted
      */
-    static LinkPlan ofPast(ActionLink link, Optional<Reservation> past) {
+    static LinkPlan forPastReservation(ActionLink link, Optional<Reservation> pastReservation) {
         var linkedAction = new LinkedActions.LinkedAction(
                 link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());
-        Outcome.Rejected why = switch (link.action()) {
+        Outcome.Rejected rejection = switch (link.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
-            case CHECK_IN -> rejected(Refusal.CANNOT_CHECK_IN, past);
-            default -> rejected(Refusal.CANNOT_EXTEND, past);
+            case CHECK_IN -> toRejection(Refusal.CANNOT_CHECK_IN, pastReservation);
+            default -> toRejection(Refusal.CANNOT_EXTEND, pastReservation);
         };
         return new LinkPlan(
                 link.action() == ActionLink.Action.GIVE_BACK
                         ? linkedAction
-                        : linkedAction.refused(new Failure.Rejected(why)),
+                        : linkedAction.asRefused(new Failure.Rejected(rejection)),
                 Actor.SYSTEM,
                 Optional.empty());
     }
 
-    private static Outcome.Rejected rejected(Refusal refusal, Optional<Reservation> past) {
-        return past.map(reservation -> refusal.rejected(reservation.status()))
+    private static Outcome.Rejected toRejection(Refusal refusal, Optional<Reservation> pastReservation) {
+        return pastReservation
+                .map(reservation -> refusal.rejected(reservation.status()))
                 .orElseGet(Refusal.RESERVATION_UNKNOWN::rejected);
     }
 }

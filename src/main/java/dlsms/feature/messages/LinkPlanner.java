@@ -55,40 +55,46 @@ final class LinkPlanner {
     /**
      * Returns the link's plan, or empty if no reservation of its stay is in the state.
      *
-     * @param past the link's reservation, if it is known from the history
+     * @param pastReservation the link's reservation, if it is known from the history
      */
-    Optional<LinkPlan> plan(Optional<Reservation> past) {
+    Optional<LinkPlan> plan(Optional<Reservation> pastReservation) {
         return switch (link.action()) {
             case TAKE_SEAT -> Optional.of(planTakeSeat());
             case LEAVE_WAITLIST -> Optional.of(planLeaveWaitlist());
             case CHECK_IN ->
                 currentReservation(
-                                past,
+                                pastReservation,
                                 Stream.concat(
                                                 state.reservationsOf(link.user()).stream(),
                                                 state.parties().confirmedBy(link.user()))
                                         .toList())
                         .map(this::planChange);
             case GIVE_BACK, STAY_LONGER ->
-                currentReservation(past, state.reservationsOf(link.user())).map(this::planChange);
-            case ACCEPT_INVITATION, DECLINE_INVITATION -> invitation(past).map(this::planAnswer);
+                currentReservation(pastReservation, state.reservationsOf(link.user()))
+                        .map(this::planChange);
+            case ACCEPT_INVITATION, DECLINE_INVITATION ->
+                findInvitation(pastReservation).map(this::planAnswer);
         };
     }
 
     /** Returns the latest reservation of the link's stay. */
-    private Optional<Reservation> currentReservation(Optional<Reservation> past, Collection<Reservation> own) {
-        Optional<Reservation> live = state.reservation(new ReservationId(link.target()));
-        return live.or(() -> past).flatMap(named -> named.latestOfStay(own)).or(() -> live);
+    private Optional<Reservation> currentReservation(
+            Optional<Reservation> pastReservation, Collection<Reservation> ownReservations) {
+        Optional<Reservation> liveReservation = state.reservation(new ReservationId(link.target()));
+        return liveReservation
+                .or(() -> pastReservation)
+                .flatMap(linkedReservation -> linkedReservation.findLatestOfStay(ownReservations))
+                .or(() -> liveReservation);
     }
 
     /** Returns the link's invitation or, if that is over, the next unanswered invitation of its series. */
-    private Optional<Reservation> invitation(Optional<Reservation> past) {
+    private Optional<Reservation> findInvitation(Optional<Reservation> pastReservation) {
         List<Reservation> invitations = state.parties().invitationsOf(link.user());
-        Optional<Reservation> current = currentReservation(past, invitations);
+        Optional<Reservation> current = currentReservation(pastReservation, invitations);
         return current.filter(room -> room.status().isOpen())
-                .or(() -> current.or(() -> past)
-                        .flatMap(named -> invitations.stream()
-                                .filter(each -> each.isInSeriesWith(named)
+                .or(() -> current.or(() -> pastReservation)
+                        .flatMap(linkedReservation -> invitations.stream()
+                                .filter(each -> each.isInSeriesWith(linkedReservation)
                                         && each.party().awaitsAnswerOf(link.user()))
                                 .findFirst()))
                 .or(() -> current);
@@ -97,10 +103,10 @@ final class LinkPlanner {
     private LinkPlan planTakeSeat() {
         var id = new SeatId(link.target());
         Optional<Seat> seat = state.seat(id);
-        Optional<WaitlistEntry> entry = waitlistEntry();
+        Optional<WaitlistEntry> entry = findWaitlistEntry();
         if (entry.isEmpty()) {
             return withoutCommand(possibleAction(seat, Optional.empty())
-                    .refused(new Failure.Rejected(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected())));
+                    .asRefused(new Failure.Rejected(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected())));
         }
         List<Slot> slots = candidateSlots(entry.get());
         var party = new PartyRequest(
@@ -110,8 +116,8 @@ final class LinkPlanner {
                 .map(Reservation::slot)
                 .filter(slots.getFirst()::overlaps)
                 .findFirst()
-                .map(taken ->
-                        withoutCommand(possibleAction(seat, Optional.of(taken)).done()))
+                .map(reservedSlot -> withoutCommand(
+                        possibleAction(seat, Optional.of(reservedSlot)).asDone()))
                 .orElseGet(() -> planFirstPossible(
                         possibleAction(seat, Optional.of(slots.getFirst())),
                         slots.stream()
@@ -119,7 +125,7 @@ final class LinkPlanner {
                                 .toList()));
     }
 
-    private Optional<WaitlistEntry> waitlistEntry() {
+    private Optional<WaitlistEntry> findWaitlistEntry() {
         return state.waitlistOf(link.user()).stream()
                 .filter(entry -> entry.created().equals(link.targetTime()))
                 .findFirst();
@@ -134,51 +140,57 @@ final class LinkPlanner {
         return entry.end()
                 .map(Stream::of)
                 .orElseGet(() -> SeatActions.candidateEnds(
-                        state, new SeatId(link.target()), link.user(), start, SeatActions.DEFAULT_STAY))
+                        state, new SeatId(link.target()), link.user(), start, SeatActions.DEFAULT_STAY_LENGTH))
                 .map(end -> new Slot(start, end))
                 .toList();
     }
 
     private LinkPlan planAnswer(Reservation reservation) {
-        LinkedAction linked = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
-        boolean accepts = link.action() == ActionLink.Action.ACCEPT_INVITATION;
-        boolean wholeSeries = reservation.details().series().isPresent()
+        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+        boolean isAccepting = link.action() == ActionLink.Action.ACCEPT_INVITATION;
+        boolean isForWholeSeries = reservation.details().series().isPresent()
                 && reservation.party().awaitsAnswerOf(link.user());
-        return reservation.party().guest(link.user()).flatMap(Guest::accepted).equals(Optional.of(accepts))
-                ? withoutCommand(linked.done())
+        return reservation
+                        .party()
+                        .findGuest(link.user())
+                        .flatMap(Guest::accepted)
+                        .equals(Optional.of(isAccepting))
+                ? withoutCommand(linkedAction.asDone())
                 : planFirstPossible(
-                        linked,
+                        linkedAction,
                         List.of(new PartyCommand.AnswerInvitation(
-                                reservation.id(), link.user(), accepts, wholeSeries)));
+                                reservation.id(), link.user(), isAccepting, isForWholeSeries)));
     }
 
     /** Plans leaving the waitlist. A user who holds an offer but has not taken the seat is still on the waitlist. */
     private LinkPlan planLeaveWaitlist() {
-        LinkedAction linked = possibleAction(Optional.empty(), Optional.empty());
-        return waitlistEntry()
+        LinkedAction linkedAction = possibleAction(Optional.empty(), Optional.empty());
+        return findWaitlistEntry()
                 .filter(entry -> entry.notified().isEmpty() || entry.offer().isPresent())
-                .map(entry -> planFirstPossible(linked, List.of(new LibraryCommand.LeaveWaitlist(entry.id()))))
-                .orElseGet(() -> withoutCommand(linked.done()));
+                .map(entry -> planFirstPossible(linkedAction, List.of(new LibraryCommand.LeaveWaitlist(entry.id()))))
+                .orElseGet(() -> withoutCommand(linkedAction.asDone()));
     }
 
     private LinkPlan planChange(Reservation reservation) {
-        LinkedAction linked = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
         boolean isOpen = reservation.status().isOpen();
         boolean isPresent = reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
         Optional<Proof> proof =
-                PresenceProofs.Target.of(state, reservation).flatMap(target -> target.proofByAddress(callerAddress));
+                PresenceProofs.AreaRules.of(state, reservation).flatMap(target -> target.proofByAddress(callerAddress));
         return switch (link.action()) {
             case CHECK_IN ->
                 isPresent
-                        ? withoutCommand(linked.done())
-                        : planFirstPossible(linked, List.of(new LibraryCommand.CheckIn(reservation.id(), proof)));
+                        ? withoutCommand(linkedAction.asDone())
+                        : planFirstPossible(linkedAction, List.of(new LibraryCommand.CheckIn(reservation.id(), proof)));
             case GIVE_BACK ->
-                isOpen ? planFirstPossible(linked, List.of(endCommand(reservation))) : withoutCommand(linked.done());
+                isOpen
+                        ? planFirstPossible(linkedAction, List.of(endCommand(reservation)))
+                        : withoutCommand(linkedAction.asDone());
             default ->
                 isOpen && reservation.slot().end().isAfter(link.targetTime())
-                        ? withoutCommand(linked.done())
+                        ? withoutCommand(linkedAction.asDone())
                         : planFirstPossible(
-                                linked,
+                                linkedAction,
                                 SeatActions.candidateEnds(
                                                 state,
                                                 reservation.seat(),
@@ -201,22 +213,23 @@ final class LinkPlanner {
                 link.action(), State.POSSIBLE, Optional.empty(), seat.map(each -> LinkedSeat.of(state, each)), slot);
     }
 
-    private LinkPlan withoutCommand(LinkedAction linked) {
-        return new LinkPlan(linked, actor, Optional.empty());
+    private LinkPlan withoutCommand(LinkedAction linkedAction) {
+        return new LinkPlan(linkedAction, actor, Optional.empty());
     }
 
-    private LinkPlan planFirstPossible(LinkedAction linked, List<? extends LibraryCommand> commands) {
-        DryRun attempt = DryRun.firstAccepted(gateway, state, actor, now, commands);
-        if (attempt.refusal().isPresent()) {
-            return withoutCommand(linked.refused(attempt.refusal().get()));
+    private LinkPlan planFirstPossible(LinkedAction linkedAction, List<? extends LibraryCommand> commands) {
+        DryRun dryRun = DryRun.firstAccepted(gateway, state, actor, now, commands);
+        if (dryRun.refusal().isPresent()) {
+            return withoutCommand(linkedAction.asRefused(dryRun.refusal().get()));
         }
-        Optional<Slot> slot = linked.slot();
-        if (attempt.command() instanceof LibraryCommand.Reserve reserve) {
+        Optional<Slot> slot = linkedAction.slot();
+        if (dryRun.command() instanceof LibraryCommand.Reserve reserve) {
             slot = Optional.of(reserve.slot());
-        } else if (attempt.command() instanceof LibraryCommand.ChangeEnd change) {
+        } else if (dryRun.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }
-        var possible = new LinkedAction(linked.action(), State.POSSIBLE, Optional.empty(), linked.place(), slot);
-        return new LinkPlan(possible, actor, Optional.of(attempt.command()));
+        var possible =
+                new LinkedAction(linkedAction.action(), State.POSSIBLE, Optional.empty(), linkedAction.place(), slot);
+        return new LinkPlan(possible, actor, Optional.of(dryRun.command()));
     }
 }

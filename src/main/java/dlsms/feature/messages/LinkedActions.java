@@ -67,11 +67,11 @@ public final class LinkedActions {
             Optional<LinkedSeat> place,
             Optional<Slot> slot) {
 
-        LinkedAction done() {
+        LinkedAction asDone() {
             return new LinkedAction(action, State.DONE, Optional.empty(), place, slot);
         }
 
-        LinkedAction refused(Failure why) {
+        LinkedAction asRefused(Failure why) {
             return new LinkedAction(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot);
         }
     }
@@ -88,7 +88,7 @@ public final class LinkedActions {
                         .map(command -> gateway.propose(
                                         call.withActor(plan.actor()),
                                         command,
-                                        answer -> plan.linkedAction().done())
+                                        answer -> plan.linkedAction().asDone())
                                 .thenApply(done -> refusalAsState(plan.linkedAction(), done)))
                         .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linkedAction)))));
     }
@@ -97,9 +97,9 @@ public final class LinkedActions {
      * Converts a refused command to the link state REFUSED. This can happen if another user has acted since the plan
      * was made.
      */
-    private static Result<LinkedAction> refusalAsState(LinkedAction linked, Result<LinkedAction> done) {
+    private static Result<LinkedAction> refusalAsState(LinkedAction linkedAction, Result<LinkedAction> done) {
         return done instanceof Result.Failed<LinkedAction>(Failure.Rejected why, Result.Basis basis)
-                ? new Result.Ok<>(linked.refused(why), basis)
+                ? new Result.Ok<>(linkedAction.asRefused(why), basis)
                 : done;
     }
 
@@ -107,7 +107,7 @@ public final class LinkedActions {
     private record ResolvedLink(ActionLink link, Optional<LinkPlan> plan) {}
 
     private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {
-        return find(call, text, Optional.empty())
+        return resolveLink(call, text, Optional.empty())
                 .thenCompose(result -> result.then(found -> found.plan()
                         .map(plan -> CompletableFuture.completedFuture(result.map(same -> plan)))
                         .orElseGet(() -> planFromHistory(call, text, found.link()))));
@@ -116,22 +116,25 @@ public final class LinkedActions {
     /** Plans a link whose reservation has left the state. Another reservation may continue its stay. */
     private CompletableFuture<Result<LinkPlan>> planFromHistory(Call call, String text, ActionLink link) {
         return gateway.runAsync(() -> gateway.machine()
-                        .past(new ReservationId(link.target()))
-                        .map(named -> named.latestOfStay(gateway.machine().pastOf(named.user(), HISTORY_SEARCH_MAX))
-                                .orElse(named)))
-                .thenCompose(past -> find(call, text, past)
-                        .thenApply(result ->
-                                result.map(found -> found.plan().orElseGet(() -> LinkPlan.ofPast(link, past)))));
+                        .readPastReservation(new ReservationId(link.target()))
+                        .map(linkedReservation -> linkedReservation
+                                .findLatestOfStay(gateway.machine()
+                                        .readPastReservationsOf(linkedReservation.user(), HISTORY_SEARCH_MAX))
+                                .orElse(linkedReservation)))
+                .thenCompose(pastReservation -> resolveLink(call, text, pastReservation)
+                        .thenApply(result -> result.map(found ->
+                                found.plan().orElseGet(() -> LinkPlan.forPastReservation(link, pastReservation)))));
     }
 
-    private CompletableFuture<Result<ResolvedLink>> find(Call call, String text, Optional<Reservation> past) {
+    private CompletableFuture<Result<ResolvedLink>> resolveLink(
+            Call call, String text, Optional<Reservation> pastReservation) {
         return gateway.read(
                         call,
                         state -> ActionLinks.parse(text)
                                 .flatMap(link -> state.user(link.user())
                                         .filter(user -> isValid(text, user))
                                         .map(user -> new LinkPlanner(gateway, state, link, user, call.address()))
-                                        .map(planner -> new ResolvedLink(link, planner.plan(past)))))
+                                        .map(planner -> new ResolvedLink(link, planner.plan(pastReservation)))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
     }
 

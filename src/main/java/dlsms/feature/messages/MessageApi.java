@@ -48,7 +48,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     private final PushSubscriptions subscriptions;
     private final LinkedActions links;
     private final Accounts accounts;
-    private final SignInFlow signIns;
+    private final SignInFlow signInFlow;
 
     public MessageApi(
             dlsms.feature.messages.MessageSettings settings,
@@ -59,7 +59,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         this.subscriptions = subscriptions;
         this.links = links;
         this.accounts = access.accounts();
-        this.signIns = access.logIns();
+        this.signInFlow = access.logIns();
     }
 
     @Override
@@ -68,7 +68,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 to,
                 incoming -> accounts.withUser(
                         incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user)),
-                this::message);
+                this::toMessage);
     }
 
     @Override
@@ -78,16 +78,18 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 request.hasPageLanguage() ? Optional.of(request.getPageLanguage()) : Optional.empty();
         Replies.send(
                 to,
-                incoming -> choices(request.getChoicesList())
+                incoming -> parseChoices(request.getChoicesList())
                         .then(choices -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
                                 user -> settings.update(incoming.call(""), user, language, pageLanguage, choices))),
-                this::message);
+                this::toMessage);
     }
 
-    private static Result<Map<MessagePreferences.Group, Set<MessageChannel>>> choices(List<MessageChoice> choices) {
-        Map<MessagePreferences.Group, Set<MessageChannel>> chosen = new EnumMap<>(MessagePreferences.Group.class);
+    private static Result<Map<MessagePreferences.Group, Set<MessageChannel>>> parseChoices(
+            List<MessageChoice> choices) {
+        Map<MessagePreferences.Group, Set<MessageChannel>> channelsByTopic =
+                new EnumMap<>(MessagePreferences.Group.class);
         for (MessageChoice choice : choices) {
             if (choice.getTopic().getNumber() <= 0) {
                 return invalidChoices("a choice needs a topic");
@@ -99,11 +101,13 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
             if (choice.getPhone()) {
                 channels.add(MessageChannel.PHONE);
             }
-            if (chosen.put(MessagePreferences.Group.valueOf(choice.getTopic().name()), channels) != null) {
+            if (channelsByTopic.put(
+                            MessagePreferences.Group.valueOf(choice.getTopic().name()), channels)
+                    != null) {
                 return invalidChoices("there are two choices for " + choice.getTopic());
             }
         }
-        return Result.ok(chosen);
+        return Result.ok(channelsByTopic);
     }
 
     private static <T> Result<T> invalidChoices(String text) {
@@ -128,14 +132,15 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> signIns.checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
+                        user -> signInFlow
+                                .checkOwnPassword(incoming.read(), incoming.origin(), request.getPassword())
                                 .thenCompose(result -> result.then(knowsPassword -> settings.confirmEmail(
                                         incoming.call(""),
                                         user,
                                         request.getEmail(),
                                         request.getCode(),
                                         knowsPassword)))),
-                this::message);
+                this::toMessage);
     }
 
     @Override
@@ -145,10 +150,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 incoming -> accounts.withUser(
                                 incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user))
                         .thenCompose(result -> result.then(user -> settings.resumeMail(incoming.call(""), user))),
-                this::message);
+                this::toMessage);
     }
 
-    private MessageSettings message(User user) {
+    private MessageSettings toMessage(User user) {
         var message = MessageSettings.newBuilder()
                 .setEmail(user.details().profile().get(ProfileField.EMAIL))
                 .setLanguage(user.details().profile().get(ProfileField.LANGUAGE))
@@ -193,23 +198,25 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void getActionLink(GetActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), MessageApi::message);
+        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), MessageApi::toMessage);
     }
 
     @Override
     public void useActionLink(UseActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), MessageApi::message);
+        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), MessageApi::toMessage);
     }
 
-    private static ActionLink message(LinkedActions.LinkedAction linked) {
+    private static ActionLink toMessage(LinkedActions.LinkedAction linkedAction) {
         var message = ActionLink.newBuilder()
-                .setAction(ActionLink.Action.valueOf(linked.action().name()))
-                .setState(ActionLink.State.valueOf(linked.state().name()));
-        linked.refused()
+                .setAction(ActionLink.Action.valueOf(linkedAction.action().name()))
+                .setState(ActionLink.State.valueOf(linkedAction.state().name()));
+        linkedAction
+                .refused()
                 .ifPresent(problem -> message.setReason(problem.reason())
                         .setText(problem.text())
                         .putAllDetails(problem.isoDetails()));
-        linked.place()
+        linkedAction
+                .place()
                 .ifPresent(place -> message.setSeat(place.seat())
                         .setGroupRoom(place.isRoom())
                         .setTimeZone(place.timeZone())
@@ -217,7 +224,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                         .setBranch(place.branch().displayName())
                         .putAllAreaNames(place.area().translatedNames())
                         .putAllBranchNames(place.branch().translatedNames()));
-        linked.slot()
+        linkedAction
+                .slot()
                 .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
                         .setEndTime(Convert.timestamp(slot.end())));
         return message.build();

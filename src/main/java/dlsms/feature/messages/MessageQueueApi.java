@@ -49,17 +49,20 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 to,
                 incoming -> queues.status(incoming.read())
                         .thenCombine(
-                                mailProblem, (result, problem) -> result.map(waiting -> response(waiting, problem))),
+                                mailProblem,
+                                (result, problem) -> result.map(queueStatus -> toResponse(queueStatus, problem))),
                 response -> response);
     }
 
-    private ListWaitingMessagesResponse response(MessageQueues.QueueStatus waiting, Optional<String> mailProblem) {
+    private ListWaitingMessagesResponse toResponse(
+            MessageQueues.QueueStatus queueStatus, Optional<String> mailProblem) {
         return ListWaitingMessagesResponse.newBuilder()
-                .addAllMessages(
-                        waiting.listed().stream().map(MessageQueueApi::message).toList())
-                .setTotal(waiting.total())
-                .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
-                .setDropped(waiting.progress().map(MessageProgress::dropped).orElse(0L))
+                .addAllMessages(queueStatus.listed().stream()
+                        .map(MessageQueueApi::message)
+                        .toList())
+                .setTotal(queueStatus.total())
+                .setSent(queueStatus.progress().map(MessageProgress::sent).orElse(0L))
+                .setDropped(queueStatus.progress().map(MessageProgress::dropped).orElse(0L))
                 .setMailProblem(mailProblem.orElse(""))
                 .setMailOff(!queues.hasMailServer())
                 .build();
@@ -90,19 +93,19 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                         .setSendsMessages(found.isPresent())
                         .setMailOff(!queues.hasMailServer())
                         .addAllAnnouncements(found.orElse(List.of()).stream()
-                                .map(MessageQueueApi::announcement)
+                                .map(MessageQueueApi::toAnnouncement)
                                 .toList())
                         .build());
     }
 
-    private static Announcement announcement(MessageQueues.AnnouncementStatus announced) {
-        dlsms.core.model.Announcement step = announced.announcement();
+    private static Announcement toAnnouncement(MessageQueues.AnnouncementStatus status) {
+        dlsms.core.model.Announcement announcement = status.announcement();
         return Announcement.newBuilder()
-                .setTime(Convert.timestamp(step.time()))
-                .setReason(step.reason())
-                .setPeople(step.people().size())
-                .setTold(step.told().size())
-                .setWaiting(announced.waiting())
+                .setTime(Convert.timestamp(announcement.time()))
+                .setReason(announcement.reason())
+                .setPeople(announcement.people().size())
+                .setTold(announcement.told().size())
+                .setWaiting(status.waiting())
                 .build();
     }
 
@@ -121,12 +124,12 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 incoming -> queues.webhooks(incoming.read()),
                 webhooks -> ListWebhooksResponse.newBuilder()
                         .addAllWebhooks(webhooks.stream()
-                                .map(webhook -> webhook(webhook).build())
+                                .map(webhook -> toWebhook(webhook).build())
                                 .toList())
                         .build());
     }
 
-    private static Webhook.Builder webhook(dlsms.core.model.Webhook webhook) {
+    private static Webhook.Builder toWebhook(dlsms.core.model.Webhook webhook) {
         return Webhook.newBuilder()
                 .setName(webhook.name())
                 .setUrl(webhook.url())
@@ -148,7 +151,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
         Replies.send(
                 to,
                 incoming -> queues.setWebhook(incoming.callWithInputHash(request), webhookRequest),
-                webhook -> webhook(webhook).setSecret(webhook.secret()).build());
+                webhook -> toWebhook(webhook).setSecret(webhook.secret()).build());
     }
 
     @Override
@@ -172,10 +175,11 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
         Replies.send(
                 to,
                 incoming -> Convert.instant("from_time", request.getFromTime())
-                        .then(from -> queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
-                replayed -> {
-                    var response = ReplayWebhookResponse.newBuilder().setMessages(replayed.messages());
-                    replayed.next().map(Convert::timestamp).ifPresent(response::setNextTime);
+                        .then(from ->
+                                queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
+                replayResult -> {
+                    var response = ReplayWebhookResponse.newBuilder().setMessages(replayResult.messages());
+                    replayResult.next().map(Convert::timestamp).ifPresent(response::setNextTime);
                     return response.build();
                 });
     }

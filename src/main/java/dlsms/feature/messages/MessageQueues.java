@@ -33,8 +33,8 @@ public final class MessageQueues {
 
     private static final int LISTED_MAX = 100;
     private static final Duration ANNOUNCEMENT_AGE_MAX = Duration.ofDays(1);
-    private static final int RETRIED_MAX = 1_000;
-    private static final int REPLAYED_MAX = 10_000;
+    private static final int RETRY_MESSAGES_MAX = 1_000;
+    private static final int REPLAY_NOTICES_MAX = 10_000;
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
     private static final Comparator<QueuedMessage> PROBLEMS_FIRST =
@@ -42,21 +42,24 @@ public final class MessageQueues {
 
     private final Gateway gateway;
     private final PersonalNotices notices;
-    private final Optional<WebhookSender> sender;
-    private final Optional<MailSender> mail;
+    private final Optional<WebhookSender> webhookSender;
+    private final Optional<MailSender> mailSender;
 
-    /** @param sender empty if webhooks are disabled on this node */
-    public MessageQueues(Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender) {
-        this(gateway, notices, sender, Optional.empty());
+    /** @param webhookSender empty if webhooks are disabled on this node */
+    public MessageQueues(Gateway gateway, PersonalNotices notices, Optional<WebhookSender> webhookSender) {
+        this(gateway, notices, webhookSender, Optional.empty());
     }
 
-    /** @param mail empty if this node sends no emails */
+    /** @param mailSender empty if this node sends no emails */
     public MessageQueues(
-            Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender, Optional<MailSender> mail) {
-        this.mail = mail;
+            Gateway gateway,
+            PersonalNotices notices,
+            Optional<WebhookSender> webhookSender,
+            Optional<MailSender> mailSender) {
+        this.mailSender = mailSender;
         this.gateway = gateway;
         this.notices = notices;
-        this.sender = sender;
+        this.webhookSender = webhookSender;
     }
 
     /**
@@ -81,12 +84,14 @@ public final class MessageQueues {
     }
 
     public boolean hasMailServer() {
-        return mail.isPresent();
+        return mailSender.isPresent();
     }
 
     /** Connects to the mail server, if one is configured, and returns why this node can't send emails. */
     public CompletableFuture<Optional<String>> mailProblem() {
-        return mail.map(MailSender::check).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+        return mailSender
+                .map(MailSender::checkServer)
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /** @param waiting the number of people who have not been notified yet and whose message is still queued */
@@ -114,8 +119,8 @@ public final class MessageQueues {
 
         List<AnnouncementStatus> toStatuses() {
             return announcements.stream()
-                    .map(each ->
-                            new AnnouncementStatus(each, each.reachedBy(waiting).size()))
+                    .map(each -> new AnnouncementStatus(
+                            each, each.findNewlyNotifiedUsers(waiting).size()))
                     .toList();
         }
     }
@@ -127,7 +132,7 @@ public final class MessageQueues {
                         call,
                         state -> state.messages().all().stream()
                                 .filter(message -> message.nextAttempt().isAfter(now))
-                                .limit(RETRIED_MAX)
+                                .limit(RETRY_MESSAGES_MAX)
                                 .map(message -> new MessagingCommand.Postponed(message.id(), now, message.problem()))
                                 .toList())
                 .thenCompose(result -> result.then(postponed -> gateway.propose(
@@ -150,11 +155,11 @@ public final class MessageQueues {
     }
 
     CompletableFuture<Result<Webhook>> setWebhook(Call call, WebhookRequest request) {
-        return Inputs.check(request.validate(sender))
+        return Inputs.check(request.validate(webhookSender))
                 .then(valid -> gateway.read(call, state -> state.messages().webhook(request.name())))
-                .thenCompose(result -> result.then(replaced -> {
+                .thenCompose(result -> result.then(oldWebhook -> {
                     Webhook webhook =
-                            request.toWebhook(replaced, gateway.machine().level(), gateway.now());
+                            request.toWebhook(oldWebhook, gateway.machine().level(), gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
                 }))
                 // A retry generates a new secret that is never stored, so return the stored webhook instead.
@@ -168,7 +173,7 @@ public final class MessageQueues {
         CompletableFuture<Result<String>> attempt = findWebhook(call, name)
                 .thenCompose(result -> result.then(
                         webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> name)));
-        return gateway.orFirstOutcome(
+        return gateway.orOriginalOutcome(
                 call, attempt, first -> CompletableFuture.completedFuture(first.map(outcome -> name)));
     }
 
@@ -176,7 +181,7 @@ public final class MessageQueues {
         return gateway.read(call, state -> state.messages().webhook(name))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
                         .orElseGet(() -> Result.failed(
-                                WebhookRequest.invalid("webhook", "there is no webhook '" + name + "'")))));
+                                WebhookRequest.invalidField("webhook", "there is no webhook '" + name + "'")))));
     }
 
     /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
@@ -186,10 +191,11 @@ public final class MessageQueues {
     }
 
     private String testWebhook(Webhook webhook) {
-        if (sender.isEmpty()) {
+        if (webhookSender.isEmpty()) {
             return "this node's option --webhook-hosts names no host";
         }
-        return sender.get()
+        return webhookSender
+                .get()
                 .sendTest(webhook, "test-" + UUID.randomUUID())
                 .failure()
                 .orElse("");
@@ -215,8 +221,8 @@ public final class MessageQueues {
     private List<PersonalNotice> noticesSince(Instant from, Webhook webhook) {
         var found = new ArrayList<PersonalNotice>();
         long index = 0;
-        long applied = gateway.appliedIndex();
-        while (index < applied && found.size() <= REPLAYED_MAX) {
+        long appliedIndex = gateway.appliedIndex();
+        while (index < appliedIndex && found.size() <= REPLAY_NOTICES_MAX) {
             PersonalNotices.Batch batch = notices.forMessages(index, user -> webhook.ownActions());
             batch.notices().stream()
                     .filter(notice ->
@@ -228,27 +234,28 @@ public final class MessageQueues {
     }
 
     private CompletableFuture<Result<ReplayResult>> replay(Call call, String name, List<PersonalNotice> found) {
-        List<PersonalNotice> selected = found.subList(0, Math.min(found.size(), REPLAYED_MAX));
-        Optional<Instant> next = found.size() > REPLAYED_MAX
-                ? Optional.of(found.get(REPLAYED_MAX).time())
+        List<PersonalNotice> selectedNotices = found.subList(0, Math.min(found.size(), REPLAY_NOTICES_MAX));
+        Optional<Instant> next = found.size() > REPLAY_NOTICES_MAX
+                ? Optional.of(found.get(REPLAY_NOTICES_MAX).time())
                 : Optional.empty();
-        CompletableFuture<Result<Integer>> queued = CompletableFuture.completedFuture(Result.ok(0));
-        for (int offset = 0; offset < selected.size(); offset += MESSAGES_PER_ENTRY_MAX) {
+        CompletableFuture<Result<Integer>> enqueueResult = CompletableFuture.completedFuture(Result.ok(0));
+        for (int offset = 0; offset < selectedNotices.size(); offset += MESSAGES_PER_ENTRY_MAX) {
             List<PersonalNotice> part =
-                    selected.subList(offset, Math.min(offset + MESSAGES_PER_ENTRY_MAX, selected.size()));
+                    selectedNotices.subList(offset, Math.min(offset + MESSAGES_PER_ENTRY_MAX, selectedNotices.size()));
             Call step =
                     offset == 0 ? call : call.forStep(Integer.toString(offset)).withInputHash(call.inputHash());
-            queued = queued.thenCompose(before -> before.then(count -> enqueue(step, name, part)));
+            enqueueResult = enqueueResult.thenCompose(before -> before.then(count -> enqueue(step, name, part)));
         }
-        return queued.thenApply(result -> result.map(count -> new ReplayResult(selected.size(), next)));
+        return enqueueResult.thenApply(result -> result.map(count -> new ReplayResult(selectedNotices.size(), next)));
     }
 
     private CompletableFuture<Result<Integer>> enqueue(Call call, String name, List<PersonalNotice> part) {
         Instant now = gateway.now();
         List<QueuedMessage> messages = part.stream()
-                .map(notice -> MessageFactory.toWebhook(
+                .map(notice -> MessageFactory.createWebhookMessage(
                         name,
-                        MessageFactory.forLevel(notice, gateway.machine().level()),
+                        MessageFactory.downgradeToLevel(
+                                notice, gateway.machine().level()),
                         MessageFactory.withClusterPrefix(
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))

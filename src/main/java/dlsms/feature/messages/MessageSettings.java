@@ -32,24 +32,24 @@ import java.util.function.BiConsumer;
 public final class MessageSettings {
 
     private final Gateway gateway;
-    private final Optional<EmailCodeSender> mails;
+    private final Optional<EmailCodeSender> mailSender;
     private final EmailCodes codes;
 
-    /** @param mails empty if the library sends no emails */
-    public MessageSettings(Gateway gateway, Optional<EmailCodeSender> mails) {
+    /** @param mailSender empty if the library sends no emails */
+    public MessageSettings(Gateway gateway, Optional<EmailCodeSender> mailSender) {
         this.gateway = gateway;
-        this.mails = mails;
+        this.mailSender = mailSender;
         this.codes = new EmailCodes(gateway::clusterSecret, System::nanoTime);
     }
 
     public boolean sendsMail() {
-        return mails.isPresent();
+        return mailSender.isPresent();
     }
 
     /** Returns the sender of codes for forgotten passwords, or empty if the library sends no emails. */
     public Optional<BiConsumer<User, String>> resetCodeSender() {
         String minutes = Long.toString(ResetCodes.LIFETIME.toMinutes());
-        return mails.map(sender -> (user, code) -> sender.sendToOwner(
+        return mailSender.map(sender -> (user, code) -> sender.sendToOwner(
                 user, "reset", Map.of("code", code, "id", user.studentId(), "minutes", minutes, "count", minutes)));
     }
 
@@ -82,10 +82,10 @@ public final class MessageSettings {
         Optional<String> tag =
                 pageLanguage.flatMap(input -> input.isEmpty() ? pageLanguage : LanguageTags.normalize(input));
         Optional<Failure> invalidTag = pageLanguage.isPresent() && tag.isEmpty()
-                ? Optional.of(Inputs.invalid("page_language", "page_language " + LanguageTags.INVALID_MESSAGE))
+                ? Optional.of(Inputs.invalid("page_language", "page_language " + LanguageTags.INVALID_TAG_MESSAGE))
                 : Optional.empty();
         var command = new LibraryCommand.ChooseMessages(user, texts, false, tag);
-        return Inputs.check(Inputs.checkActsFor(call, user), Inputs.texts(texts), invalidTag)
+        return Inputs.check(Inputs.checkMayQueryUser(call, user), Inputs.texts(texts), invalidTag)
                 .then(valid -> gateway.change(call, command, User.class));
     }
 
@@ -102,11 +102,14 @@ public final class MessageSettings {
                         requireOwnAccount(call, user),
                         Inputs.required(TextRule.EMAIL, email),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
-                        mails.isEmpty() ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL)) : Optional.empty(),
+                        mailSender.isEmpty()
+                                ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL))
+                                : Optional.empty(),
                         checkLimit(EmailCodes.Limit.SENT, user))
                 .then(valid -> gateway.read(call, state -> state.user(user)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
-                .thenCompose(result -> result.then(recipient -> sendCode(mails.orElseThrow(), recipient, address)));
+                .thenCompose(
+                        result -> result.then(recipient -> sendCode(mailSender.orElseThrow(), recipient, address)));
     }
 
     /** Sends a code. If the mail server is down, the attempt doesn't count towards the user's limit. */
@@ -125,16 +128,16 @@ public final class MessageSettings {
      * Sets the caller's email address if the code is the one that was sent to it.
      *
      * @param email empty to remove the address
-     * @param knowsPassword whether the caller has entered their password. Only then may the new address be used for
-     *     password resets
+     * @param hasEnteredPassword whether the caller has entered their password. Only then may the new address be used
+     *     for password resets
      */
     public CompletableFuture<Result<User>> confirmEmail(
-            Call call, UserId user, String email, String code, boolean knowsPassword) {
+            Call call, UserId user, String email, String code, boolean hasEnteredPassword) {
         String address = TypedText.clean(email);
         var command = new LibraryCommand.ChooseMessages(
                 user,
                 new TreeMap<>(Map.of(ProfileField.EMAIL, address)),
-                !knowsPassword && !address.isEmpty() && gateway.has(Behaviour.PASSWORD_RESETS));
+                !hasEnteredPassword && !address.isEmpty() && gateway.has(Behaviour.PASSWORD_RESETS));
         return Inputs.check(
                         requireOwnAccount(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
@@ -150,25 +153,25 @@ public final class MessageSettings {
     /** Warns the old address about a change, which somebody else may have made in an unattended session. */
     private void warnOldAddress(User before, String address) {
         if (!TypedText.areEquivalent(before.details().profile().get(ProfileField.EMAIL), address)) {
-            ownerMails().send(before, "address-changed");
+            ownerMailer().send(before, "address-changed");
         }
     }
 
     /** Returns the sender of warnings. It skips accounts without a working address. */
-    public AccountOwnerMailer ownerMails() {
+    public AccountOwnerMailer ownerMailer() {
         return (owner, text) -> {
             Profile profile = owner.details().profile();
             if (!profile.get(ProfileField.EMAIL).isEmpty()
                     && profile.bouncedAt().isEmpty()) {
-                mails.ifPresent(sender -> sender.sendToOwner(owner, text, Map.of("id", owner.studentId())));
+                mailSender.ifPresent(sender -> sender.sendToOwner(owner, text, Map.of("id", owner.studentId())));
             }
         };
     }
 
     private Optional<Failure> checkCode(UserId user, String address, String code) {
-        Optional<Failure> refused = checkLimit(EmailCodes.Limit.WRONG, user);
-        if (refused.isPresent() || codes.isValid(user, address, code, gateway.now())) {
-            return refused;
+        Optional<Failure> limitFailure = checkLimit(EmailCodes.Limit.WRONG, user);
+        if (limitFailure.isPresent() || codes.isValid(user, address, code, gateway.now())) {
+            return limitFailure;
         }
         codes.consume(EmailCodes.Limit.WRONG, user);
         return Optional.of(new Failure.Rejected(Refusal.EMAIL_CODE_WRONG.rejected()));

@@ -41,9 +41,9 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                 .setReason(notice.kind() == PersonalNotice.Kind.SEAT_FREE ? "" : notice.reason());
         notice.seat().ifPresent(seat -> message.setSeatId(seat.value()));
         notice.loan()
-                .ifPresent(news -> message.setAllocationId(news.allocation())
-                        .setLoanId(news.loan().map(Loan::number).orElse(0))
-                        .setPlaceId(news.place()));
+                .ifPresent(update -> message.setAllocationId(update.allocation())
+                        .setLoanId(update.loan().map(Loan::number).orElse(0))
+                        .setPlaceId(update.place()));
         notice.until()
                 .map(Convert::timestamp)
                 .ifPresent(
@@ -51,8 +51,8 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                                 ? message::setResumeTime
                                 : message::setEndTime);
         notice.period()
-                .ifPresent(wanted -> message.setStartTime(Convert.timestamp(wanted.start()))
-                        .setEndTime(Convert.timestamp(wanted.end())));
+                .ifPresent(period -> message.setStartTime(Convert.timestamp(period.start()))
+                        .setEndTime(Convert.timestamp(period.end())));
         notice.reservation()
                 .ifPresent(reservation -> message.setReservationId(reservation.number())
                         .setStartTime(Convert.timestamp(reservation.slot().start()))

@@ -47,12 +47,12 @@ public final class NoticeFeed implements AutoCloseable {
 
     // The listeners of each user. This field and those below are confined to the feed's thread.
     private final Map<UserId, Set<Subscription>> subscriptions = new HashMap<>();
-    private final Set<Subscription> lagging = new LinkedHashSet<>();
-    private final List<Subscription> catchingUp = new ArrayList<>();
+    private final Set<Subscription> laggingSubscriptions = new LinkedHashSet<>();
+    private final List<Subscription> catchUpGroup = new ArrayList<>();
     private boolean isCatchUpScheduled;
 
     /** The log index up to which notices have been delivered to all non-lagging listeners. */
-    private long readTo;
+    private long lastReadIndex;
 
     public NoticeFeed(Gateway gateway, PersonalNotices notices) {
         this.gateway = gateway;
@@ -61,7 +61,7 @@ public final class NoticeFeed implements AutoCloseable {
                 new ScheduledThreadPoolExecutor(1, Threads.named("notice-feed").factory());
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        gateway.machine().onStateChanged(this::onStateChanged);
+        gateway.machine().addStateListener(this::onStateChanged);
     }
 
     /** Receives a user's notices. Called on the feed's thread, so it must not block. */
@@ -90,14 +90,14 @@ public final class NoticeFeed implements AutoCloseable {
         private final Listener listener;
 
         /** The position up to which all notices have been delivered. */
-        private NoticeId deliveredTo;
+        private NoticeId lastDeliveredId;
 
         private volatile boolean isLagging;
 
         private Subscription(UserId user, Listener listener, NoticeId from) {
             this.user = user;
             this.listener = listener;
-            this.deliveredTo = from;
+            this.lastDeliveredId = from;
         }
 
         /** Signals that the listener can take notices again. */
@@ -108,7 +108,7 @@ public final class NoticeFeed implements AutoCloseable {
         }
 
         private boolean isNew(PersonalNotice notice) {
-            return notice.id().compareTo(deliveredTo) > 0;
+            return notice.id().compareTo(lastDeliveredId) > 0;
         }
 
         private void offer(PersonalNotice notice) {
@@ -118,24 +118,24 @@ public final class NoticeFeed implements AutoCloseable {
             if (listener.isReady()) {
                 deliver(notice);
             } else {
-                deliveredTo = notice.id().before();
+                lastDeliveredId = notice.id().before();
                 markLagging();
             }
         }
 
         private void deliver(PersonalNotice notice) {
             listener.onNotice(notice);
-            deliveredTo = notice.id();
+            lastDeliveredId = notice.id();
         }
 
         private void markLagging() {
             isLagging = true;
-            lagging.add(this);
+            laggingSubscriptions.add(this);
             scheduleCatchUp();
         }
 
-        /** @param userNotices this user's notices up to the log index {@code through} */
-        private void catchUp(List<PersonalNotice> userNotices, long through) {
+        /** @param userNotices this user's notices up to the log index {@code lastIndex} */
+        private void catchUp(List<PersonalNotice> userNotices, long lastIndex) {
             for (PersonalNotice notice : userNotices) {
                 if (isNew(notice)) {
                     if (!listener.isReady()) {
@@ -144,12 +144,12 @@ public final class NoticeFeed implements AutoCloseable {
                     deliver(notice);
                 }
             }
-            if (deliveredTo.index() <= through) {
-                deliveredTo = NoticeId.after(through);
+            if (lastDeliveredId.index() <= lastIndex) {
+                lastDeliveredId = NoticeId.after(lastIndex);
             }
-            if (deliveredTo.index() > readTo) {
+            if (lastDeliveredId.index() > lastReadIndex) {
                 isLagging = false;
-                lagging.remove(this);
+                laggingSubscriptions.remove(this);
             }
         }
 
@@ -157,12 +157,12 @@ public final class NoticeFeed implements AutoCloseable {
         public void close() {
             run(() -> {
                 isLagging = false;
-                lagging.remove(this);
-                Set<Subscription> others = subscriptions.getOrDefault(user, Set.of());
-                if (others.remove(this)) {
+                laggingSubscriptions.remove(this);
+                Set<Subscription> userSubscriptions = subscriptions.getOrDefault(user, Set.of());
+                if (userSubscriptions.remove(this)) {
                     listenerCount.decrementAndGet();
                 }
-                if (others.isEmpty()) {
+                if (userSubscriptions.isEmpty()) {
                     subscriptions.remove(user);
                 }
             });
@@ -198,19 +198,19 @@ public final class NoticeFeed implements AutoCloseable {
     }
 
     private Subscription subscribe(UserId user, Listener listener, Optional<NoticeId> resumeFrom) {
-        long applied = gateway.appliedIndex();
+        long appliedIndex = gateway.appliedIndex();
         if (subscriptions.isEmpty()) { // skip entries written while nobody was listening
-            readTo = applied;
+            lastReadIndex = appliedIndex;
         }
         // A position beyond the applied index must predate a restore, so ignore it.
-        NoticeId now = NoticeId.after(applied);
+        NoticeId now = NoticeId.after(appliedIndex);
         NoticeId from =
                 resumeFrom.filter(position -> position.compareTo(now) < 0).orElse(now);
         var subscription = new Subscription(user, listener, from);
         listener.onStart(from, user);
         subscriptions.computeIfAbsent(user, key -> new LinkedHashSet<>()).add(subscription);
         listenerCount.incrementAndGet();
-        if (from.index() <= readTo) {
+        if (from.index() <= lastReadIndex) {
             subscription.markLagging();
         }
         onStateChanged();
@@ -230,19 +230,19 @@ public final class NoticeFeed implements AutoCloseable {
     // Schedules a read on the feed's thread. Runs on the main loop, so it must stay cheap.
     private void onStateChanged() {
         if (listenerCount.get() > 0 && isReadScheduled.compareAndSet(false, true)) {
-            runAfterInterval(this::readNew);
+            runAfterInterval(this::readNewNotices);
         }
     }
 
-    private void readNew() {
+    private void readNewNotices() {
         isReadScheduled.set(false); // reset first, so that later changes trigger another read
-        long applied = gateway.appliedIndex();
+        long appliedIndex = gateway.appliedIndex();
         boolean hasMore = true;
-        while (hasMore && readTo < applied) {
-            PersonalNotices.Batch batch = notices.after(readTo);
+        while (hasMore && lastReadIndex < appliedIndex) {
+            PersonalNotices.Batch batch = notices.after(lastReadIndex);
             batch.notices().forEach(this::deliver);
-            hasMore = batch.through() > readTo;
-            readTo = Math.max(readTo, batch.through());
+            hasMore = batch.through() > lastReadIndex;
+            lastReadIndex = Math.max(lastReadIndex, batch.through());
         }
     }
 
@@ -263,21 +263,23 @@ public final class NoticeFeed implements AutoCloseable {
      * others.
      */
     private void catchUp() {
-        catchingUp.removeIf(each -> !each.isLagging || !each.listener.isReady());
-        if (catchingUp.isEmpty()) {
-            lagging.stream().filter(each -> each.listener.isReady()).forEach(catchingUp::add);
+        catchUpGroup.removeIf(each -> !each.isLagging || !each.listener.isReady());
+        if (catchUpGroup.isEmpty()) {
+            laggingSubscriptions.stream()
+                    .filter(each -> each.listener.isReady())
+                    .forEach(catchUpGroup::add);
         }
         isCatchUpScheduled = false; // reset first, so that a failed read can be retried
-        if (!catchingUp.isEmpty()) {
-            long from = catchingUp.stream()
-                            .mapToLong(each -> each.deliveredTo.index())
+        if (!catchUpGroup.isEmpty()) {
+            long from = catchUpGroup.stream()
+                            .mapToLong(each -> each.lastDeliveredId.index())
                             .min()
                             .orElseThrow()
                     - 1;
             PersonalNotices.Batch batch = notices.after(Math.max(0, from));
             Map<UserId, List<PersonalNotice>> byUser =
                     batch.notices().stream().collect(Collectors.groupingBy(PersonalNotice::user));
-            catchingUp.forEach(each -> each.catchUp(byUser.getOrDefault(each.user, List.of()), batch.through()));
+            catchUpGroup.forEach(each -> each.catchUp(byUser.getOrDefault(each.user, List.of()), batch.through()));
             isCatchUpScheduled = true;
             run(this::catchUp); // requeue, so that new notices go out between batches
         }

@@ -51,11 +51,11 @@ public final class NoticeList {
 
     // Guarded by this.
     private final Deque<PersonalNotice> cache = new ArrayDeque<>();
-    private long readTo;
+    private long lastReadIndex;
 
     // The cached notices of each user, newest first, complete up to the log index below. Only writers need the lock.
-    private final Map<UserId, Deque<PersonalNotice>> byUser = new ConcurrentHashMap<>();
-    private volatile long indexedTo;
+    private final Map<UserId, Deque<PersonalNotice>> noticesByUser = new ConcurrentHashMap<>();
+    private volatile long lastCachedIndex;
     private final AtomicBoolean isLoading = new AtomicBoolean();
 
     public NoticeList(Gateway gateway, PersonalNotices notices) {
@@ -69,7 +69,7 @@ public final class NoticeList {
     }
 
     public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, UserId user, int max) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(call, state -> reader(state, user)))
                 .thenCompose(reader -> list(call, reader, max));
     }
@@ -101,7 +101,7 @@ public final class NoticeList {
 
     /** Returns whether notices can be listed without reading much of the log. */
     public boolean isNearlyLoaded() {
-        return gateway.appliedIndex() - indexedTo <= BACKLOG_ENTRIES_MAX;
+        return gateway.appliedIndex() - lastCachedIndex <= BACKLOG_ENTRIES_MAX;
     }
 
     /** Starts reading the unread log entries, unless that is already in progress. */
@@ -113,13 +113,13 @@ public final class NoticeList {
 
     private synchronized long loadAll() {
         readUpTo(gateway.appliedIndex());
-        return readTo;
+        return lastReadIndex;
     }
 
     private CompletableFuture<List<PersonalNotice>> load(Reader reader) {
-        return indexedTo >= reader.appliedIndex() && !reader.receivesStaffNotices()
-                ? CompletableFuture.completedFuture(fromIndex(reader))
-                : gateway.runAsync(() -> newestFirst(reader));
+        return lastCachedIndex >= reader.appliedIndex() && !reader.receivesStaffNotices()
+                ? CompletableFuture.completedFuture(cachedNoticesOf(reader))
+                : gateway.runAsync(() -> loadNewestFirst(reader));
     }
 
     /**
@@ -165,11 +165,11 @@ public final class NoticeList {
                 .flatMap(state::seat)
                 .map(Seat::branch)
                 .or(() -> notice.loan()
-                        .flatMap(news -> state.loans()
-                                .place(news.place())
+                        .flatMap(update -> state.loans()
+                                .place(update.place())
                                 .map(LoanPlace::branch)
                                 .or(() -> state.loans()
-                                        .allocation(news.allocation())
+                                        .allocation(update.allocation())
                                         .map(found -> found.terms().branch()))))
                 .orElse(notice.branch());
     }
@@ -177,7 +177,7 @@ public final class NoticeList {
     private boolean hasRemovedHost(PersonalNotice notice) {
         return notice.kind() == PersonalNotice.Kind.INVITED
                 && gateway.machine()
-                        .accounts()
+                        .accountTracker()
                         .isRemoved(notice.reservation().orElseThrow().user());
     }
 
@@ -209,47 +209,48 @@ public final class NoticeList {
     }
 
     private void readUpTo(long applied) {
-        readTo = Math.max(readTo, applied - SEARCHED_ENTRIES_MAX);
+        lastReadIndex = Math.max(lastReadIndex, applied - SEARCHED_ENTRIES_MAX);
         boolean hasMore = true;
-        while (hasMore && readTo < applied) {
-            PersonalNotices.Batch batch = notices.after(readTo);
+        while (hasMore && lastReadIndex < applied) {
+            PersonalNotices.Batch batch = notices.after(lastReadIndex);
             batch.notices().forEach(this::addToCache);
             while (cache.size() > CACHED_NOTICES_MAX) {
                 evictOldest();
             }
-            hasMore = batch.through() > readTo;
-            readTo = Math.max(readTo, batch.through());
+            hasMore = batch.through() > lastReadIndex;
+            lastReadIndex = Math.max(lastReadIndex, batch.through());
         }
         evictExpired();
-        indexedTo = readTo;
+        lastCachedIndex = lastReadIndex;
     }
 
     private void addToCache(PersonalNotice notice) {
         cache.addLast(notice);
-        byUser.computeIfAbsent(notice.user(), any -> new ConcurrentLinkedDeque<>())
+        noticesByUser
+                .computeIfAbsent(notice.user(), any -> new ConcurrentLinkedDeque<>())
                 .addFirst(notice);
     }
 
     private void evictOldest() {
         UserId user = cache.removeFirst().user();
-        Deque<PersonalNotice> userNotices = byUser.get(user);
+        Deque<PersonalNotice> userNotices = noticesByUser.get(user);
         userNotices.removeLast();
         if (userNotices.isEmpty()) {
-            byUser.remove(user);
+            noticesByUser.remove(user);
         }
     }
 
-    private synchronized List<PersonalNotice> newestFirst(Reader reader) {
+    private synchronized List<PersonalNotice> loadNewestFirst(Reader reader) {
         readUpTo(reader.appliedIndex());
-        return reader.receivesStaffNotices() ? select(cache.reversed(), reader) : fromIndex(reader);
+        return reader.receivesStaffNotices() ? filterForReader(cache.reversed(), reader) : cachedNoticesOf(reader);
     }
 
-    private List<PersonalNotice> fromIndex(Reader reader) {
-        Deque<PersonalNotice> userNotices = byUser.get(reader.user().id());
-        return userNotices == null ? List.of() : select(userNotices, reader);
+    private List<PersonalNotice> cachedNoticesOf(Reader reader) {
+        Deque<PersonalNotice> userNotices = noticesByUser.get(reader.user().id());
+        return userNotices == null ? List.of() : filterForReader(userNotices, reader);
     }
 
-    private List<PersonalNotice> select(Deque<PersonalNotice> candidates, Reader reader) {
+    private List<PersonalNotice> filterForReader(Deque<PersonalNotice> candidates, Reader reader) {
         return candidates.stream()
                 .filter(notice -> reader.receives(notice) && !hasRemovedHost(notice))
                 .toList();

@@ -38,10 +38,10 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
     private final Accounts accounts;
 
     // All callers get the same message instances, so that the HTTP port can reuse their encoding.
-    private final IdentityCache<PlaceView, PlaceOverview> places =
-            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::place);
-    private final IdentityCache<PlaceView, OwnPlace> ownPlaces =
-            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::ownPlace);
+    private final IdentityCache<PlaceView, PlaceOverview> placeCache =
+            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::toPlaceOverview);
+    private final IdentityCache<PlaceView, OwnPlace> ownPlaceCache =
+            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::toOwnPlace);
 
     private record OwnPlace(Area area, BookingRules rules) {}
 
@@ -58,12 +58,12 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
         Replies.send(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> overviews.of(incoming.read(), user, query)),
-                this::overview);
+                        incoming.read(), request.getUser(), user -> overviews.load(incoming.read(), user, query)),
+                this::toProto);
     }
 
-    private Overview overview(Overviews.OverviewData found) {
-        Overviews.Snapshot snapshot = found.snapshot();
+    private Overview toProto(Overviews.OverviewData found) {
+        Overviews.UserState snapshot = found.snapshot();
         User user = snapshot.reader().user();
         Timetable seats = snapshot.reader().seats();
         var message = Overview.newBuilder()
@@ -90,10 +90,10 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
             each.seat().ifPresent(seat -> addLabel(message, seats, seat));
         }
         for (PlaceView view : snapshot.ownPlaces()) {
-            OwnPlace own = ownPlaces.get(view);
+            OwnPlace own = ownPlaceCache.get(view);
             message.addOwnAreas(own.area()).addOwnRules(own.rules());
         }
-        snapshot.place().map(places::get).ifPresent(message::setPlace);
+        snapshot.place().map(placeCache::get).ifPresent(message::setPlace);
         return message.build();
     }
 
@@ -110,7 +110,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
         });
     }
 
-    private static PlaceOverview place(PlaceView view) {
+    private static PlaceOverview toPlaceOverview(PlaceView view) {
         PlaceCatalogue catalogue = view.catalogue();
         var message = PlaceOverview.newBuilder()
                 .setLibrary(LibraryApi.library(catalogue.detailsOf(Scope.ALL)).toBuilder()
@@ -119,10 +119,10 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setArea(view.area().area())
                 .setBookingRules(BookingRulesApi.message(view.rules()))
                 .setOpenDays(OpeningHoursApi.days(view.calendar(), view.today(), PlaceView.DAYS_SHOWN));
-        catalogue.branches().forEach(each -> message.addBranches(SeatProtos.branch(each, catalogue.details())));
+        catalogue.branches().forEach(each -> message.addBranches(SeatProtos.toBranchProto(each, catalogue.details())));
         catalogue
                 .areasOf(view.area().branch())
-                .map(each -> area(catalogue, each))
+                .map(each -> toAreaProto(catalogue, each))
                 .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .forEach(message::addAreas);
         view.upcomingRules()
@@ -131,13 +131,15 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
         return message.build();
     }
 
-    private static OwnPlace ownPlace(PlaceView view) {
+    private static OwnPlace toOwnPlace(PlaceView view) {
         return new OwnPlace(
-                area(view.catalogue(), view.area()).toBuilder().clearPlan().build(),
+                toAreaProto(view.catalogue(), view.area()).toBuilder()
+                        .clearPlan()
+                        .build(),
                 BookingRulesApi.message(view.rules().rules()));
     }
 
-    private static Area area(PlaceCatalogue catalogue, Scope area) {
+    private static Area toAreaProto(PlaceCatalogue catalogue, Scope area) {
         return SeatProtos.area(area, catalogue.seatCount(area), catalogue.details());
     }
 }

@@ -47,7 +47,7 @@ public final class Overviews {
     record Query(Scope place, boolean prefersReserved, boolean ownOnly) {}
 
     /** @param ownPlaces the areas of the reservations and waitlist entries */
-    record Snapshot(
+    record UserState(
             NoticeList.Reader reader,
             List<Reservations.Detail> reservations,
             List<Reservations.Detail> invitations,
@@ -58,26 +58,26 @@ public final class Overviews {
             Optional<PlaceView> place) {}
 
     /** @param notices empty if loading them would delay the response */
-    record OverviewData(Snapshot snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
+    record OverviewData(UserState snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
 
     /** Lets a page decide whether it needs to load allocations and loans. */
     record LoanHints(boolean needAttention, int openAllocation) {
 
         static LoanHints of(LoanBook loans, UserId user, Instant now) {
-            List<Application> own = loans.applicationsOf(user).toList();
+            List<Application> applications = loans.applicationsOf(user).toList();
             return new LoanHints(
-                    own.stream().anyMatch(each -> each.status() == Application.Status.OFFERED)
+                    applications.stream().anyMatch(each -> each.status() == Application.Status.OFFERED)
                             || loans.loansOf(user).anyMatch(loan -> loan.isOverdue(now)),
-                    loans.recentAllocations()
+                    loans.unarchivedAllocations()
                             .filter(each -> each.acceptsApplications(now))
                             .mapToInt(Allocation::number)
-                            .filter(number -> own.stream().noneMatch(each -> each.allocation() == number))
+                            .filter(number -> applications.stream().noneMatch(each -> each.allocation() == number))
                             .max()
                             .orElse(0));
         }
     }
 
-    CompletableFuture<Result<OverviewData>> of(Call call, UserId user, Query query) {
+    CompletableFuture<Result<OverviewData>> load(Call call, UserId user, Query query) {
         boolean outdated =
                 call.freshness().stale() && gateway.readiness().notReadyReason().isPresent();
         return Inputs.check(
@@ -85,13 +85,13 @@ public final class Overviews {
                         Inputs.text(TextRule.BRANCH, query.place().branch()),
                         Inputs.text(TextRule.AREA, query.place().area()))
                 .then(valid -> gateway.read(
-                        call, state -> notices.reader(state, user).map(reader -> read(state, reader, query))))
+                        call, state -> notices.reader(state, user).map(reader -> readUserState(state, reader, query))))
                 .thenApply(read -> read.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
-                .thenCompose(read -> read.then(snapshot -> noticesOf(call, read)
+                .thenCompose(read -> read.then(snapshot -> loadNotices(call, read)
                         .thenApply(result -> result.map(found -> new OverviewData(snapshot, found, outdated)))));
     }
 
-    private Snapshot read(LibraryState state, NoticeList.Reader reader, Query query) {
+    private UserState readUserState(LibraryState state, NoticeList.Reader reader, Query query) {
         User user = reader.user();
         Instant now = gateway.now();
         PlaceViewCache views =
@@ -105,23 +105,23 @@ public final class Overviews {
         List<Waitlist.EntryView> waiting = Waitlist.visibleEntries(state, Actor.of(user), user.id())
                 .map(entry -> Waitlist.EntryView.of(state, entry))
                 .toList();
-        List<Scope> reserved =
+        List<Scope> reservedAreas =
                 reservations.stream().map(each -> Scope.of(each.seat())).toList();
         String group = User.groupOf(Optional.of(user));
         List<PlaceView> ownPlaces = Stream.concat(
-                        reserved.stream(), waiting.stream().map(each -> areaOf(state, each.entry())))
+                        reservedAreas.stream(), waiting.stream().map(each -> areaOf(state, each.entry())))
                 .distinct()
-                .filter(views.catalogue()::has)
-                .map(area -> views.of(state, area.of(group), now))
+                .filter(views.catalogue()::hasArea)
+                .map(area -> views.getOrCreate(state, area.of(group), now))
                 .toList();
         Optional<PlaceView> place = Optional.of(query)
                 .filter(requested -> !requested.ownOnly())
-                .map(requested -> views.catalogue().choose(preferredPlaces(state, requested, reserved)))
-                .map(area -> views.of(state, area.of(group), now));
+                .map(requested -> views.catalogue().chooseArea(preferredPlaces(state, requested, reservedAreas)))
+                .map(area -> views.getOrCreate(state, area.of(group), now));
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
-        return new Snapshot(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
+        return new UserState(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
     }
 
     private static Scope areaOf(LibraryState state, WaitlistEntry entry) {
@@ -133,14 +133,14 @@ public final class Overviews {
                 .orElseGet(() -> new Scope(entry.branch(), entry.area()));
     }
 
-    private static List<Scope> preferredPlaces(LibraryState state, Query query, List<Scope> reserved) {
+    private static List<Scope> preferredPlaces(LibraryState state, Query query, List<Scope> reservedAreas) {
         Stream<Scope> requested = state.places().find(query.place()).stream();
         return query.prefersReserved()
-                ? Stream.concat(reserved.stream(), requested).toList()
-                : Stream.concat(requested, reserved.stream()).toList();
+                ? Stream.concat(reservedAreas.stream(), requested).toList()
+                : Stream.concat(requested, reservedAreas.stream()).toList();
     }
 
-    private CompletableFuture<Result<Optional<List<PersonalNotice>>>> noticesOf(Call call, Result<Snapshot> read) {
+    private CompletableFuture<Result<Optional<List<PersonalNotice>>>> loadNotices(Call call, Result<UserState> read) {
         if (!notices.isNearlyLoaded()) {
             notices.loadInBackground();
             return CompletableFuture.completedFuture(read.map(any -> Optional.empty()));

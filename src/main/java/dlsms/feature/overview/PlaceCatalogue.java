@@ -46,12 +46,12 @@ final class PlaceCatalogue {
      * @param preferences the preferred places, best first. They determine first the branch and then the area within it;
      *     places without seats are skipped
      */
-    Scope choose(List<Scope> preferences) {
+    Scope chooseArea(List<Scope> preferences) {
         return Stream.concat(
                         preferences.stream().map(Scope::branch),
                         branches.stream().map(Seats.Branch::name))
                 .flatMap(branch -> preferences.stream()
-                        .filter(preference -> preference.branch().equals(branch) && has(preference))
+                        .filter(preference -> preference.branch().equals(branch) && hasArea(preference))
                         .findFirst()
                         .or(() -> areasOf(branch).findFirst())
                         .stream())
@@ -59,7 +59,7 @@ final class PlaceCatalogue {
                 .orElse(Scope.ALL);
     }
 
-    boolean has(Scope area) {
+    boolean hasArea(Scope area) {
         return seatCounts.containsKey(area);
     }
 

@@ -35,21 +35,21 @@ record PlaceView(
     static PlaceView of(LibraryState state, PlaceCatalogue catalogue, Scope scope, Instant now) {
         Calendar calendar = state.calendars().at(scope.of(""));
         LocalDate today = calendar.day(now);
-        LocalDate ruleDay = state.rules().day(scope, now);
+        LocalDate ruleDay = state.rules().effectiveDay(scope, now);
         RuleBook.EffectiveRules rules = state.rules().resolve(scope, ruleDay);
         var later = new TreeMap<LocalDate, RuleBook.EffectiveRules>();
-        RuleBook.EffectiveRules before = rules;
+        RuleBook.EffectiveRules previousRules = rules;
         for (int days = 0; days < DAYS_SHOWN; days++) {
-            RuleBook.EffectiveRules ofDay = state.rules().resolve(scope, today.plusDays(days));
-            if (!ofDay.sources().equals(before.sources())) {
-                later.put(today.plusDays(days), ofDay);
+            RuleBook.EffectiveRules dayRules = state.rules().resolve(scope, today.plusDays(days));
+            if (!dayRules.sources().equals(previousRules.sources())) {
+                later.put(today.plusDays(days), dayRules);
             }
-            before = ofDay;
+            previousRules = dayRules;
         }
         List<BookingRules> otherAreas = catalogue
                 .areasOf(scope.branch())
                 .map(other -> state.rules()
-                        .resolve(other.of(scope.group()), state.rules().day(other, now)))
+                        .resolve(other.of(scope.group()), state.rules().effectiveDay(other, now)))
                 .filter(other -> !other.sources().equals(rules.sources()))
                 .map(RuleBook.EffectiveRules::rules)
                 .toList();
@@ -58,6 +58,6 @@ record PlaceView(
 
     /** Returns whether the day is unchanged since this view was created. */
     boolean isCurrent(LibraryState state, Instant now) {
-        return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().day(area, now));
+        return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().effectiveDay(area, now));
     }
 }

@@ -13,19 +13,19 @@ final class PlaceViewCache {
     static final int CACHED_VIEWS_MAX = 256;
 
     // Weak, so that the old state can be garbage-collected after a snapshot is installed.
-    private final WeakReference<LibraryState> source;
+    private final WeakReference<LibraryState> sourceState;
     private final long version;
     private final PlaceCatalogue catalogue;
     private final LinkedHashMap<Scope, PlaceView> views = new LinkedHashMap<>();
 
     PlaceViewCache(LibraryState state) {
-        source = new WeakReference<>(state);
+        sourceState = new WeakReference<>(state);
         version = state.catalogueVersion();
         catalogue = new PlaceCatalogue(state);
     }
 
     boolean isCurrent(LibraryState state) {
-        return source.refersTo(state) && version == state.catalogueVersion();
+        return sourceState.refersTo(state) && version == state.catalogueVersion();
     }
 
     PlaceCatalogue catalogue() {
@@ -33,7 +33,7 @@ final class PlaceViewCache {
     }
 
     /** @param scope the area and the user group */
-    PlaceView of(LibraryState state, Scope scope, Instant now) {
+    PlaceView getOrCreate(LibraryState state, Scope scope, Instant now) {
         PlaceView view = views.get(scope);
         if (view == null || !view.isCurrent(state, now)) {
             view = PlaceView.of(state, catalogue, scope, now);

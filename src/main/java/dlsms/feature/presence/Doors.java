@@ -39,28 +39,28 @@ final class Doors {
 
     CompletableFuture<Result<DoorAccess.Reason>> open(Call call, String key, String card) {
         // A check-in is refused if the reservation has changed since the read. In that case, read again and retry once.
-        return find(call, key, card)
-                .thenCompose(read -> read.then(found -> checkIn(call, found)
+        return checkAccess(call, key, card)
+                .thenCompose(read -> read.then(accessCheck -> checkIn(call, accessCheck)
                         .thenCompose(result -> isRefused(result)
                                 ? retry(call, key, card)
                                 : CompletableFuture.completedFuture(result))));
     }
 
     private CompletableFuture<Result<DoorAccess.Reason>> retry(Call call, String key, String card) {
-        return find(call, key, card).thenCompose(read -> read.then(found -> checkIn(call, found)));
+        return checkAccess(call, key, card).thenCompose(read -> read.then(accessCheck -> checkIn(call, accessCheck)));
     }
 
     private static boolean isRefused(Result<?> result) {
         return result instanceof Result.Failed<?> failed && failed.failure() instanceof Failure.Rejected;
     }
 
-    private CompletableFuture<Result<AccessCheck>> find(Call call, String key, String card) {
+    private CompletableFuture<Result<AccessCheck>> checkAccess(Call call, String key, String card) {
         return Inputs.check(Inputs.required(TextRule.CARD, card))
-                .then(valid -> gateway.read(call, state -> find(state, key, card)))
-                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID)));
+                .then(valid -> gateway.read(call, state -> checkAccess(state, key, card)))
+                .thenApply(result -> result.flatMap(accessCheck -> Result.of(accessCheck, Refusal.DEVICE_KEY_INVALID)));
     }
 
-    private Optional<AccessCheck> find(LibraryState state, String key, String card) {
+    private Optional<AccessCheck> checkAccess(LibraryState state, String key, String card) {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.DOOR, state::user, now).flatMap(lock -> {
             Optional<User> holder = state.userByField(ProfileField.CARD, card);
@@ -70,18 +70,18 @@ final class Doors {
     }
 
     /** Checks in as the card's holder, so that the rules refuse a guest who was removed since the read. */
-    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, AccessCheck found) {
-        DoorAccess access = found.access();
+    private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, AccessCheck accessCheck) {
+        DoorAccess access = accessCheck.access();
         if (access.toCheckIn().isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(access.reason()));
         }
-        User holder = found.holder().orElseThrow();
+        User holder = accessCheck.holder().orElseThrow();
         var command = new LibraryCommand.CheckIn(access.toCheckIn().orElseThrow(), Optional.of(Proof.GATE));
         return gateway.propose(call.withActor(new Actor(holder.id(), Role.STUDENT, holder.name())), command, answer -> {
             LOG.info(
                     "event=door-checked-in user={} seat={}",
-                    found.lock().account().id(),
-                    found.lock().room().value());
+                    accessCheck.lock().account().id(),
+                    accessCheck.lock().room().value());
             return access.reason();
         });
     }

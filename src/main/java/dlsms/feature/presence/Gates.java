@@ -87,17 +87,17 @@ public final class Gates {
         return gateway.read(
                         call,
                         state -> keys.read(key, DeviceKeys.Kind.GATE, state::user, gateway.now())
-                                .map(gate -> find(state, gate, report)))
-                .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
-                        .flatMap(found -> Inputs.check(
-                                        Inputs.required(TextRule.CARD, report.card()), checkClockSkew(found, report))
-                                .map(valid -> found))
-                        .then(found -> found.user()
-                                .map(user -> recordPassage(call, found, user, report))
+                                .map(gate -> readContext(state, gate, report)))
+                .thenCompose(result -> result.flatMap(context -> Result.of(context, Refusal.DEVICE_KEY_INVALID))
+                        .flatMap(context -> Inputs.check(
+                                        Inputs.required(TextRule.CARD, report.card()), checkClockSkew(context, report))
+                                .map(valid -> context))
+                        .then(context -> context.user()
+                                .map(user -> recordPassage(call, context, user, report))
                                 .orElseGet(() -> completed(Effect.CARD_UNKNOWN))));
     }
 
-    private static PassageContext find(LibraryState state, DeviceKeys.Device gate, PassageReport report) {
+    private static PassageContext readContext(LibraryState state, DeviceKeys.Device gate, PassageReport report) {
         Optional<User> user = state.userByField(ProfileField.CARD, report.card());
         boolean needsGate = state.rules().all().stream()
                 .filter(rules ->
@@ -121,13 +121,15 @@ public final class Gates {
                 || user.details().history().missedMeetingsAt(time).findAny().isPresent();
     }
 
-    private Optional<Failure> checkClockSkew(PassageContext found, PassageReport report) {
+    private Optional<Failure> checkClockSkew(PassageContext context, PassageReport report) {
         Instant now = gateway.now();
         if (!report.time().isAfter(now.plus(CLOCK_SKEW_MAX))) {
             return Optional.empty();
         }
         LOG.warn(
-                "event=gate-clock-ahead user={} time={}", found.gate().account().id(), report.time());
+                "event=gate-clock-ahead user={} time={}",
+                context.gate().account().id(),
+                report.time());
         return Optional.of(Failure.Invalid.of(
                 Failure.InvalidReason.BAD_TIME,
                 "time",
@@ -139,37 +141,37 @@ public final class Gates {
      * From level 3 on, this includes every entry, because reservations that the user makes while inside are checked in.
      */
     private CompletableFuture<Result<Effect>> recordPassage(
-            Call call, PassageContext found, User user, PassageReport report) {
-        var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
-        Optional<Passage> newest = user.details().history().passage();
-        boolean isNewest = newest.stream().allMatch(passage::isNewerThan);
+            Call call, PassageContext context, User user, PassageReport report) {
+        var passage = new Passage(context.gate().place().branch(), report.time(), report.number(), report.entered());
+        Optional<Passage> latestPassage = user.details().history().passage();
+        boolean isNewest = latestPassage.stream().allMatch(passage::isNewerThan);
         if (!isNewest
                 && !(passage.entered()
-                        && newest.get().isNewerThan(passage)
+                        && latestPassage.get().isNewerThan(passage)
                         && gateway.has(Behaviour.UNORDERED_PASSAGES))) {
             return completed(Effect.OUTDATED);
         }
         boolean affectsLaterCheckIns = isNewest
-                && (found.needsGate()
+                && (context.needsGate()
                         || passage.entered() && gateway.has(Behaviour.CHECK_IN_WHILE_INSIDE)
-                        || newest.filter(Passage::entered).isPresent());
+                        || latestPassage.filter(Passage::entered).isPresent());
         return gateway.runAsync(() ->
-                        PresenceProofs.recentReservations(gateway, user.id(), found.reservations(), report.time())
+                        PresenceProofs.recentReservations(gateway, user.id(), context.reservations(), report.time())
                                 .stream()
-                                .filter(each -> found.seats().seat(each.seat()).stream()
-                                        .anyMatch(
-                                                schedule -> found.gate().place().contains(schedule.seat())))
+                                .filter(each -> context.seats().seat(each.seat()).stream()
+                                        .anyMatch(schedule ->
+                                                context.gate().place().contains(schedule.seat())))
                                 .map(Reservation::id)
                                 .toList())
-                .thenCompose(recent -> recent.isEmpty() && !affectsLaterCheckIns && !found.isGuest()
+                .thenCompose(recentIds -> recentIds.isEmpty() && !affectsLaterCheckIns && !context.isGuest()
                         ? completed(isNewest ? Effect.NOTHING_DUE : Effect.OUTDATED)
                         : gateway.propose(
-                                call.withActor(actor(found.gate())),
-                                new PresenceCommand.PassGate(user.id(), passage, recent),
-                                answer -> effect(answer.outcome(), passage)));
+                                call.withActor(actor(context.gate())),
+                                new PresenceCommand.PassGate(user.id(), passage, recentIds),
+                                answer -> effectOf(answer.outcome(), passage)));
     }
 
-    private static Effect effect(Outcome outcome, Passage passage) {
+    private static Effect effectOf(Outcome outcome, Passage passage) {
         if (!(outcome instanceof Outcome.ReservedSeveral(List<Reservation> changed))) {
             return Effect.OUTDATED;
         }

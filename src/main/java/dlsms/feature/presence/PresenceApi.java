@@ -80,7 +80,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
         Replies.send(
                 to,
-                incoming -> kind(request)
+                incoming -> parseKind(request)
                         .then(kind -> kind.belongsToRoom()
                                 ? createRoomKey(incoming, request, kind, expiresAt)
                                 : createPlaceKey(incoming, request, kind, expiresAt)),
@@ -116,7 +116,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         return incoming.requireRecentSignIn()
                 .then(recent -> apiKeys.findOrCreateDeviceAccount(
                         incoming.call(""),
-                        incoming.person(),
+                        incoming.responsibleUser(),
                         request.getName(),
                         request.getKind().name(),
                         request.getDays()))
@@ -124,7 +124,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         DeviceKey.newBuilder().setUserId(account.number()).setKey(signer.apply(account))));
     }
 
-    private static Result<DeviceKeys.Kind> kind(CreateDeviceKeyRequest request) {
+    private static Result<DeviceKeys.Kind> parseKind(CreateDeviceKeyRequest request) {
         return switch (request.getKind()) {
             case SCREEN -> Result.ok(DeviceKeys.Kind.SCREEN);
             case GATE ->
@@ -148,7 +148,7 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                         .setArea(code.screen().place().area())
                         .setDigits(code.digits())
                         .setScanCode(code.scanCode())
-                        .setChangeMillis((int) code.remaining().toMillis())
+                        .setChangeMillis((int) code.timeUntilChange().toMillis())
                         .setKeyExpireTime(Convert.timestamp(code.screen().expiresAt()))
                         .build());
     }
@@ -225,8 +225,8 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
         Replies.send(
                 to,
                 incoming -> reservations.reportEmpty(incoming.call(""), seat, request.getCode()),
-                release -> EmptySeatReport.newBuilder()
-                        .setReleaseTime(Convert.timestamp(release))
+                releaseTime -> EmptySeatReport.newBuilder()
+                        .setReleaseTime(Convert.timestamp(releaseTime))
                         .build());
     }
 
@@ -238,11 +238,11 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
                 incoming -> screens.status(incoming.read(), request.getBranch()),
                 areas -> PresenceStatus.newBuilder()
                         .setCallerAddress(address)
-                        .addAllAreas(areas.stream().map(PresenceApi::message).toList())
+                        .addAllAreas(areas.stream().map(PresenceApi::toProto).toList())
                         .build());
     }
 
-    private static AreaPresence message(Screens.AreaStatus area) {
+    private static AreaPresence toProto(Screens.AreaStatus area) {
         var message = AreaPresence.newBuilder()
                 .setArea(area.id())
                 .setPresence(area.rule().field())
@@ -256,24 +256,24 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
     public void getFreeSeats(GetFreeSeatsRequest request, StreamObserver<FreeSeats> to) {
         Replies.send(
                 to,
-                incoming -> freeSeats.current(),
+                incoming -> freeSeats.currentCounts(),
                 branches -> FreeSeats.newBuilder()
-                        .addAllBranches(messages(branches))
+                        .addAllBranches(toProtos(branches))
                         .build());
     }
 
-    private static List<FreePlace> messages(List<dlsms.feature.seats.FreeSeats.PlaceCounts> places) {
-        return places.stream().map(PresenceApi::freePlace).toList();
+    private static List<FreePlace> toProtos(List<dlsms.feature.seats.FreeSeats.PlaceCounts> places) {
+        return places.stream().map(PresenceApi::toFreePlace).toList();
     }
 
-    private static FreePlace freePlace(dlsms.feature.seats.FreeSeats.PlaceCounts place) {
+    private static FreePlace toFreePlace(dlsms.feature.seats.FreeSeats.PlaceCounts place) {
         var message = FreePlace.newBuilder()
                 .setId(place.id())
                 .setName(place.details().displayName())
                 .setSeats(place.seats())
                 .setFree(place.free())
                 .setOpen(place.open())
-                .addAllAreas(messages(place.areas()));
+                .addAllAreas(toProtos(place.areas()));
         message.putAllNames(place.details().translatedNames());
         NamedFieldCodec.write(PlaceNameField.namesWithField(place.details().translatedNames()), message);
         return message.build();

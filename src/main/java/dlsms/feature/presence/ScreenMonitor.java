@@ -35,7 +35,7 @@ public final class ScreenMonitor {
     private final Gateway gateway;
 
     // When this node first saw that each area needs a screen. The two-minute screen timeout never starts before then.
-    private final Map<Scope, Instant> neededSince = new HashMap<>();
+    private final Map<Scope, Instant> screenNeededSince = new HashMap<>();
     private CompletableFuture<Result<Areas>> pendingRead = new CompletableFuture<>();
     private Instant lastReadAt = Instant.EPOCH;
 
@@ -43,54 +43,54 @@ public final class ScreenMonitor {
         this.gateway = gateway;
     }
 
-    /** @param withCode the areas in which some users need a code to check in today */
-    private record Areas(Set<Scope> withCode, Set<Scope> suspended) {}
+    /** @param requiringCode the areas in which some users need a code to check in today */
+    private record Areas(Set<Scope> requiringCode, Set<Scope> withCodeWaived) {}
 
     /** Acts on the result of the previous read of the state, and starts the next read when due. Never blocks. */
     public void checkScreens() {
-        PresenceTracker presence = gateway.machine().presence();
+        PresenceTracker presence = gateway.machine().presenceTracker();
         Instant now = gateway.now();
-        if (!gateway.node().isLeader() || !presence.isNeeded() && presence.suspendedAreas() == 0) {
+        if (!gateway.node().isLeader() || !presence.isProofRuleSet() && presence.offlineAreaCount() == 0) {
             pendingRead = new CompletableFuture<>();
             return;
         }
         if (pendingRead.getNow(null) instanceof Result.Ok<Areas>(Areas areas, var ignored)) {
             pendingRead = new CompletableFuture<>();
-            updateSuspensions(areas, now);
+            updateWaivers(areas, now);
         }
         if (Duration.between(lastReadAt, now).abs().compareTo(CHECK_INTERVAL) >= 0) {
             lastReadAt = now;
-            pendingRead = gateway.read(Call.bySystem("", TIMEOUT), state -> areas(state, now));
+            pendingRead = gateway.read(Call.bySystem("", TIMEOUT), state -> readAreas(state, now));
         }
     }
 
-    private static Areas areas(LibraryState state, Instant now) {
-        var all = new TreeSet<Scope>();
-        state.seats().stream().filter(seat -> !seat.details().retired()).forEach(seat -> all.add(Scope.of(seat)));
+    private static Areas readAreas(LibraryState state, Instant now) {
+        var codeAreas = new TreeSet<Scope>();
+        state.seats().stream().filter(seat -> !seat.details().retired()).forEach(seat -> codeAreas.add(Scope.of(seat)));
         var groups = new TreeSet<>(List.of(""));
         state.rules().all().forEach(rules -> groups.add(rules.scope().group()));
-        all.removeIf(area -> groups.stream()
+        codeAreas.removeIf(area -> groups.stream()
                 .noneMatch(group ->
                         PresenceRequirement.of(state.rules().at(area.of(group), now)) == PresenceRequirement.CODE));
-        return new Areas(all, Set.copyOf(state.places().areasWithScreensOffline()));
+        return new Areas(codeAreas, Set.copyOf(state.places().areasWithScreensOffline()));
     }
 
-    private void updateSuspensions(Areas areas, Instant now) {
-        neededSince.keySet().retainAll(areas.withCode());
-        for (Scope area : areas.withCode()) {
-            Instant since = neededSince.computeIfAbsent(area, any -> now);
-            Instant seen = gateway.machine()
-                    .presence()
-                    .lastSeen(area)
+    private void updateWaivers(Areas areas, Instant now) {
+        screenNeededSince.keySet().retainAll(areas.requiringCode());
+        for (Scope area : areas.requiringCode()) {
+            Instant since = screenNeededSince.computeIfAbsent(area, any -> now);
+            Instant lastSeenAt = gateway.machine()
+                    .presenceTracker()
+                    .screenLastSeen(area)
                     .filter(since::isBefore)
                     .orElse(since);
-            if (!areas.suspended().contains(area) && now.isAfter(seen.plus(SCREEN_TIMEOUT))) {
+            if (!areas.withCodeWaived().contains(area) && now.isAfter(lastSeenAt.plus(SCREEN_TIMEOUT))) {
                 LOG.warn("event=presence-suspended branch=\"{}\" area=\"{}\"", area.branch(), area.area());
                 propose(new PresenceCommand.SuspendPresence(area));
             }
         }
-        areas.suspended().stream()
-                .filter(area -> !areas.withCode().contains(area))
+        areas.withCodeWaived().stream()
+                .filter(area -> !areas.requiringCode().contains(area))
                 .forEach(area -> propose(new PresenceCommand.SeeScreen(area)));
     }
 

@@ -52,9 +52,9 @@ public final class Screens {
     /**
      * The codes that a screen shows.
      *
-     * @param remaining the time until the codes change
+     * @param timeUntilChange the time until the codes change
      */
-    public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration remaining) {}
+    public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration timeUntilChange) {}
 
     /** Proof that a user has scanned the code on a screen. */
     public record Ticket(String text, Scope place, Instant expiresAt) {}
@@ -98,7 +98,7 @@ public final class Screens {
                         call,
                         state -> keys.read(key, DeviceKeys.Kind.SCREEN, state::user, gateway.now())
                                 .map(screen -> {
-                                    recordSeen(screen, state);
+                                    recordHeartbeat(screen, state);
                                     return screen;
                                 }))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
@@ -115,12 +115,12 @@ public final class Screens {
     }
 
     /** Records that the screen is on, without waiting for the write. If it fails, the screen's next call retries. */
-    private void recordSeen(DeviceKeys.Device screen, LibraryState state) {
+    private void recordHeartbeat(DeviceKeys.Device screen, LibraryState state) {
         Scope place = screen.place();
         boolean wasOff = state.places().areasWithScreensOffline().stream().anyMatch(place::encloses);
         boolean isRecentlySeen = gateway.machine()
-                .presence()
-                .lastSeen(place)
+                .presenceTracker()
+                .screenLastSeen(place)
                 .filter(seen -> new Slot(seen, seen.plus(HEARTBEAT_INTERVAL)).contains(gateway.now()))
                 .isPresent();
         if (wasOff) {
@@ -152,10 +152,10 @@ public final class Screens {
         CompletableFuture<Result<List<Reservation>>> attempt = PresenceProofs.requireValid(
                         codes.checkTicket(ticket, call.address(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read -> read.then(live -> gateway.runAsync(
-                                        () -> PresenceProofs.recentReservations(gateway, user, live, scan.time()))
-                                .thenCompose(recent -> arrive(call, scan, recent)))));
-        return gateway.orFirstOutcome(
+                        .thenCompose(read -> read.then(liveReservations -> gateway.runAsync(() ->
+                                        PresenceProofs.recentReservations(gateway, user, liveReservations, scan.time()))
+                                .thenCompose(recentReservations -> arrive(call, scan, recentReservations)))));
+        return gateway.orOriginalOutcome(
                         call,
                         attempt,
                         first -> CompletableFuture.completedFuture(
@@ -169,12 +169,12 @@ public final class Screens {
     }
 
     private CompletableFuture<Result<List<Reservation>>> arrive(
-            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> recent) {
+            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> recentReservations) {
         var command = new PresenceCommand.Arrive(
                 call.actor().user(),
                 scan.place(),
                 scan.time(),
-                recent.stream().map(Reservation::id).toList());
+                recentReservations.stream().map(Reservation::id).toList());
         return gateway.propose(call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
     }
 
@@ -189,17 +189,17 @@ public final class Screens {
                         .map(Scope::of)
                         .distinct()
                         .sorted()
-                        .map(area -> area(state, area, call.address()))
+                        .map(area -> areaStatus(state, area, call.address()))
                         .toList());
     }
 
-    private AreaStatus area(LibraryState state, Scope area, CallerAddress from) {
+    private AreaStatus areaStatus(LibraryState state, Scope area, CallerAddress callerAddress) {
         BookingRules rules = state.rules().at(area, gateway.now());
         return new AreaStatus(
                 area.area(),
                 PresenceRequirement.of(rules),
-                new PresenceProofs.Target(area, rules).isInNetwork(from),
-                gateway.machine().presence().lastSeen(area),
+                new PresenceProofs.AreaRules(area, rules).isInNetwork(callerAddress),
+                gateway.machine().presenceTracker().screenLastSeen(area),
                 state.places().details().get(area).flatMap(PlaceDetails::screensOfflineSince));
     }
 }

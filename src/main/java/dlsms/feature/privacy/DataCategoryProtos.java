@@ -24,30 +24,30 @@ final class DataCategoryProtos {
 
     private final Installation.Servers servers;
     private final PersonalDataInventory inventory;
-    private final List<DataCategory> all = new ArrayList<>();
+    private final List<DataCategory> categories = new ArrayList<>();
 
     DataCategoryProtos(Installation.Servers servers, PersonalDataInventory inventory) {
         this.servers = servers;
         this.inventory = inventory;
     }
 
-    List<DataCategory> all() {
+    List<DataCategory> buildAll() {
         addAccounts();
         addReservations();
         if (inventory.hasLoans()) {
             addLoans();
         }
-        addBehaviourRecords();
+        addActivityRecords();
         addMessages();
         addLogs();
-        return all;
+        return categories;
     }
 
-    private void add(String id, String what, String why, String source, String retentionText) {
-        all.add(DataCategory.newBuilder()
+    private void add(String id, String description, String purpose, String source, String retentionText) {
+        categories.add(DataCategory.newBuilder()
                 .setId(id)
-                .setWhat(what)
-                .setWhy(why)
+                .setWhat(description)
+                .setWhy(purpose)
                 .setSource(source)
                 .setHowLong(retentionText)
                 .build());
@@ -67,7 +67,7 @@ final class DataCategoryProtos {
                         + (recordsLastUse ? ", last use" : ""),
                 "to know who has a seat, and which rules apply",
                 servers.signIn().isEmpty() ? "the person, staff or an import" : "the sign-in, staff or an import",
-                accountRetention(inventory.retention()));
+                accountRetentionText(inventory.retention()));
         if (inventory.anyUserMatches(user ->
                 !user.passwordHash().isEmpty() || user.details().signInCode().isPresent())) {
             add(
@@ -118,7 +118,7 @@ final class DataCategoryProtos {
         };
     }
 
-    private static String accountRetention(RetentionPeriods periods) {
+    private static String accountRetentionText(RetentionPeriods periods) {
         return periods.unusedMonths() == 0
                 ? "until staff erase or end the account"
                 : "until the account has not been used for " + pluralize(periods.unusedMonths(), "month")
@@ -139,7 +139,7 @@ final class DataCategoryProtos {
                         + " the answer to a room question, which an erasure deletes",
                 "to give out seats and rooms, and for reports",
                 "the person, guests, staff, other users",
-                reservationRetention(inventory.retention()));
+                reservationRetentionText(inventory.retention()));
         add(
                 "waitlist",
                 "waitlist entries: the wanted place and time, and the offered seat",
@@ -160,14 +160,15 @@ final class DataCategoryProtos {
         }
     }
 
-    private static String reservationRetention(RetentionPeriods periods) {
-        int names = periods.namesDays();
-        int retention = periods.retentionDays();
-        if (names > 0 && (retention == 0 || names <= retention)) {
-            return pluralize(names, "day") + " after the end (keep_names_days); then only totals without names remain";
+    private static String reservationRetentionText(RetentionPeriods periods) {
+        int nameRetentionDays = periods.namesDays();
+        int retentionDays = periods.retentionDays();
+        if (nameRetentionDays > 0 && (retentionDays == 0 || nameRetentionDays <= retentionDays)) {
+            return pluralize(nameRetentionDays, "day")
+                    + " after the end (keep_names_days); then only totals without names remain";
         }
-        return retention > 0
-                ? pluralize(retention, "day") + " after the end (retention_days)"
+        return retentionDays > 0
+                ? pluralize(retentionDays, "day") + " after the end (retention_days)"
                 : "forever; after an erasure under a number without a name";
     }
 
@@ -177,22 +178,22 @@ final class DataCategoryProtos {
                 "long loans: place, period, extension, number and state of the key, reminders",
                 "to lend lockers, carrels and seats, and to get their keys back",
                 "the person, staff",
-                loanRetention("the loan's end and the key's return"));
+                loanRetentionText("the loan's end and the key's return"));
         add(
                 "applications",
                 "applications for places: random ticket, weight by group, wishes, rank, offered place, why it left",
                 "to give places by a draw that anybody can check. The order follows automatically from a public number",
                 "the person, the system, staff",
-                loanRetention("the end of the allocation's period"));
+                loanRetentionText("the end of the allocation's period"));
     }
 
-    private String loanRetention(String end) {
-        int names = inventory.retention().namesDays();
-        int kept = (int) LoanLimits.RETENTION.toDays();
-        return names > 0 && names < kept
-                ? pluralize(names, "day") + " after " + end + " (keep_names_days); without the name "
-                        + pluralize(kept, "day")
-                : pluralize(kept, "day") + " after " + end;
+    private String loanRetentionText(String end) {
+        int nameRetentionDays = inventory.retention().namesDays();
+        int loanRetentionDays = (int) LoanLimits.RETENTION.toDays();
+        return nameRetentionDays > 0 && nameRetentionDays < loanRetentionDays
+                ? pluralize(nameRetentionDays, "day") + " after " + end + " (keep_names_days); without the name "
+                        + pluralize(loanRetentionDays, "day")
+                : pluralize(loanRetentionDays, "day") + " after " + end;
     }
 
     /**
@@ -207,7 +208,7 @@ final class DataCategoryProtos {
                 : ", or after " + pluralize(days, "day") + (condition.isEmpty() ? "" : " if " + condition);
     }
 
-    private void addBehaviourRecords() {
+    private void addActivityRecords() {
         if (inventory.has(BookingRule.NO_SHOWS_MAX)
                 || inventory.anyUserMatches(user -> !user.details().noShows().isEmpty()
                         || !user.details().history().localPenalties().isEmpty()

@@ -22,43 +22,44 @@ final class DataLocationProtos {
         this.inventory = inventory;
     }
 
-    List<DataPlace> all() {
+    List<DataPlace> buildAll() {
         return Stream.concat(
                         Stream.of(
-                                nodes(),
-                                postgres(),
-                                redis(),
-                                mail(),
-                                push(),
-                                webhooks(),
-                                signIn(),
-                                backups(),
-                                logs(),
-                                pages()),
+                                describeNodes(),
+                                describePostgres(),
+                                describeRedis(),
+                                describeMailServer(),
+                                describePushServices(),
+                                describeWebhooks(),
+                                describeSignInServices(),
+                                describeBackups(),
+                                describeLogs(),
+                                describeBrowsers()),
                         Stream.concat(
-                                inventory.hasLoans() ? Stream.of(draws()) : Stream.empty(),
+                                inventory.hasLoans() ? Stream.of(describeDrawPages()) : Stream.empty(),
                                 inventory.countPrograms(account -> !account.isErased()) > 0
-                                        ? Stream.of(roomDevices())
+                                        ? Stream.of(describeRoomDevices())
                                         : Stream.empty()))
                 .toList();
     }
 
-    private static DataPlace place(String id, String title, List<String> addresses, String what, String retentionText) {
-        var place = DataPlace.newBuilder().setId(id).setTitle(title);
+    private static DataPlace dataLocation(
+            String id, String title, List<String> addresses, String description, String retentionText) {
+        var location = DataPlace.newBuilder().setId(id).setTitle(title);
         if (!addresses.isEmpty()) {
-            place.setOn(true).addAllAddresses(addresses).setWhat(what).setHowLong(retentionText);
+            location.setOn(true).addAllAddresses(addresses).setWhat(description).setHowLong(retentionText);
         }
-        return place.build();
+        return location.build();
     }
 
-    private DataPlace nodes() {
+    private DataPlace describeNodes() {
         String historyLimits = String.format(
                 Locale.ROOT,
                 "The history of changes has about the newest %,d entries of the log and the events of up to %,d",
                 installation.history().logEntriesMax(),
                 installation.history().eventEntriesMax());
         int days = inventory.retention().namesDays();
-        return place(
+        return dataLocation(
                 "nodes",
                 "Nodes",
                 List.of(installation.node() + ": " + installation.folder()),
@@ -69,9 +70,9 @@ final class DataLocationProtos {
                                 : ", and drops what is older than " + DataCategoryProtos.pluralize(days, "day") + "."));
     }
 
-    private DataPlace postgres() {
+    private DataPlace describePostgres() {
         int days = inventory.retention().namesDays();
-        return place(
+        return dataLocation(
                 "postgresql",
                 "PostgreSQL",
                 servers.postgres(),
@@ -85,8 +86,8 @@ final class DataLocationProtos {
                         + " An erasure takes the person's name and addresses out of it.");
     }
 
-    private DataPlace redis() {
-        return place(
+    private DataPlace describeRedis() {
+        return dataLocation(
                 "redis",
                 "Redis",
                 servers.redis(),
@@ -94,8 +95,8 @@ final class DataLocationProtos {
                 "It holds no personal data.");
     }
 
-    private DataPlace mail() {
-        return place(
+    private DataPlace describeMailServer() {
+        return dataLocation(
                 "mail",
                 "Mail server",
                 servers.mail(),
@@ -104,8 +105,8 @@ final class DataLocationProtos {
                 "The mail server and the person's mailbox decide.");
     }
 
-    private DataPlace push() {
-        return place(
+    private DataPlace describePushServices() {
+        return dataLocation(
                 "push",
                 "Push services of browsers",
                 servers.push(),
@@ -115,13 +116,13 @@ final class DataLocationProtos {
     }
 
     /** Describes the webhooks. Only their hosts are shown, because the rest of a URL may be secret. */
-    private DataPlace webhooks() {
+    private DataPlace describeWebhooks() {
         List<String> hosts = inventory.webhooks().stream()
                 .filter(Webhook::isEnabled)
                 .filter(webhook -> servers.webhookHosts().contains(host(webhook)))
                 .map(webhook -> webhook.name() + " at " + host(webhook))
                 .toList();
-        return place(
+        return dataLocation(
                 "webhooks",
                 "Webhooks",
                 hosts,
@@ -137,8 +138,8 @@ final class DataLocationProtos {
         return URI.create(webhook.url()).getHost().toLowerCase(Locale.ROOT);
     }
 
-    private DataPlace signIn() {
-        return place(
+    private DataPlace describeSignInServices() {
+        return dataLocation(
                 "sign_in",
                 "Sign-in services",
                 servers.signIn(),
@@ -147,8 +148,8 @@ final class DataLocationProtos {
                 "The service decides.");
     }
 
-    private DataPlace backups() {
-        return place(
+    private DataPlace describeBackups() {
+        return dataLocation(
                 "backups",
                 "Nightly backups",
                 installation.backups().stream()
@@ -158,8 +159,8 @@ final class DataLocationProtos {
                 "The program that writes them decides. The one in the package keeps 14 unless that was changed.");
     }
 
-    private DataPlace logs() {
-        return place(
+    private DataPlace describeLogs() {
+        return dataLocation(
                 "logs",
                 "Logs",
                 List.of("the output of each node and of the web server in front"),
@@ -168,8 +169,8 @@ final class DataLocationProtos {
                 "The system's journal decides.");
     }
 
-    private DataPlace draws() {
-        return place(
+    private DataPlace describeDrawPages() {
+        return dataLocation(
                 "draws",
                 "Public pages of draws",
                 List.of("/draw/N on the library's site"),
@@ -185,8 +186,8 @@ final class DataLocationProtos {
      * Describes door locks and room calendars. Their keys are not stored, so it is unknown whether any exist. They are
      * therefore listed whenever a program account exists.
      */
-    private static DataPlace roomDevices() {
-        return place(
+    private static DataPlace describeRoomDevices() {
+        return dataLocation(
                 "room_devices",
                 "Door locks and room calendars",
                 List.of("any device or calendar service for which an administrator has created a room's key"),
@@ -195,14 +196,14 @@ final class DataLocationProtos {
                 "A calendar drops a name when the reservation is over. Subscribers may keep copies.");
     }
 
-    private DataPlace pages() {
+    private DataPlace describeBrowsers() {
         int days = installation.security().staySignedInDays();
         String staySignedInText = days == 0
                 ? ""
                 : " If a student chooses to stay signed in, a second cookie records the choice, and the session lasts"
                         + " up to " + DataCategoryProtos.pluralize(days, "day") + ". These cookies expire after "
-                        + Tokens.IDLE_TIMEOUT.toDays() + " days without use.";
-        return place(
+                        + Tokens.PERSISTENT_IDLE_TIMEOUT.toDays() + " days without use.";
+        return dataLocation(
                 "browsers",
                 "Browsers",
                 List.of("the person's own device"),

@@ -47,10 +47,10 @@ public final class NameSweeper implements AutoCloseable {
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Threads.named("names").factory());
     private ExpiredDataSearch search;
-    private Instant sweptBefore = Instant.EPOCH;
-    private Instant nextSearch = Instant.EPOCH;
-    private Instant purgeScheduledFor = Instant.EPOCH;
-    private Instant nextPurge = Instant.MAX;
+    private Instant lastSweepCutoff = Instant.EPOCH;
+    private Instant nextSearchAt = Instant.EPOCH;
+    private Instant scheduledPurgeCutoff = Instant.EPOCH;
+    private Instant nextPurgeAt = Instant.MAX;
 
     public NameSweeper(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
@@ -69,15 +69,15 @@ public final class NameSweeper implements AutoCloseable {
     }
 
     private void sweepIfDue() {
-        Optional<Instant> before = gateway.machine().history().nameRetention().cutoff(gateway.now());
-        if (before.isEmpty()) {
+        Optional<Instant> cutoff = gateway.machine().history().nameRetention().cutoff(gateway.now());
+        if (cutoff.isEmpty()) {
             return;
         }
         try {
             notices.evictExpired();
-            purge();
-            if (gateway.node().isLeader() && isDue(before.get())) {
-                joinOrAbort(gateway.read(call(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now())))
+            purgeIfDue();
+            if (gateway.node().isLeader() && isSweepDue(cutoff.get())) {
+                joinOrAbort(gateway.read(systemCall(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now())))
                         .ifPresent(this::sweep);
             }
         } catch (SweepAborted e) {
@@ -91,15 +91,15 @@ public final class NameSweeper implements AutoCloseable {
         }
     }
 
-    private void purge() {
+    private void purgeIfDue() {
         HistoryReader history = gateway.machine().history();
-        Instant dropped = history.nameRetention().droppedBefore();
-        if (gateway.now().isAfter(nextPurge)) {
-            nextPurge = Instant.MAX;
+        Instant droppedBefore = history.nameRetention().droppedBefore();
+        if (gateway.now().isAfter(nextPurgeAt)) {
+            nextPurgeAt = Instant.MAX;
             history.purge();
-        } else if (nextPurge.equals(Instant.MAX) && !dropped.equals(purgeScheduledFor)) {
-            purgeScheduledFor = dropped;
-            nextPurge = gateway.now()
+        } else if (nextPurgeAt.equals(Instant.MAX) && !droppedBefore.equals(scheduledPurgeCutoff)) {
+            scheduledPurgeCutoff = droppedBefore;
+            nextPurgeAt = gateway.now()
                     .plus(PURGE_DELAY)
                     .plusSeconds(ThreadLocalRandom.current().nextLong(PURGE_DELAY.toSeconds()));
         }
@@ -107,26 +107,27 @@ public final class NameSweeper implements AutoCloseable {
 
     // Returns whether a sweep is due. After a long downtime, the sweep waits until a Tick has ended overdue
     // reservations.
-    private boolean isDue(Instant before) {
-        return (!before.equals(sweptBefore) || gateway.now().isAfter(nextSearch))
-                && gateway.machine().nextDue().filter(before::isAfter).isEmpty();
+    private boolean isSweepDue(Instant cutoff) {
+        return (!cutoff.equals(lastSweepCutoff) || gateway.now().isAfter(nextSearchAt))
+                && gateway.machine().nextTickAt().filter(cutoff::isAfter).isEmpty();
     }
 
-    private void sweep(ExpiredDataSearch.SearchInput snapshot) {
+    private void sweep(ExpiredDataSearch.SearchInput input) {
         List<NameRetentionCommand.Wait> waits =
-                notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, snapshot.cutoff()));
-        search.run(snapshot, waits, command -> joinOrAbort(gateway.propose(call(), command, CommandAnswer::outcome)));
+                notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, input.cutoff()));
+        search.run(
+                input, waits, command -> joinOrAbort(gateway.propose(systemCall(), command, CommandAnswer::outcome)));
         // The rules derive the cutoff from the log entry's timestamp, so it may be earlier than the cutoff used here.
         // In that case some expired names remain, and the search must be repeated.
-        if (gateway.machine().history().nameRetention().droppedBefore().isBefore(snapshot.cutoff())) {
+        if (gateway.machine().history().nameRetention().droppedBefore().isBefore(input.cutoff())) {
             search = new ExpiredDataSearch(gateway.machine());
         } else {
-            sweptBefore = snapshot.cutoff();
-            nextSearch = snapshot.now().plus(SEARCH_INTERVAL);
+            lastSweepCutoff = input.cutoff();
+            nextSearchAt = input.now().plus(SEARCH_INTERVAL);
         }
     }
 
-    private static Call call() {
+    private static Call systemCall() {
         return Call.bySystem("", COMMAND_TIMEOUT);
     }
 
@@ -143,8 +144,8 @@ public final class NameSweeper implements AutoCloseable {
 
         private static final long serialVersionUID = 1;
 
-        SweepAborted(String why) {
-            super(why);
+        SweepAborted(String message) {
+            super(message);
         }
     }
 }

@@ -35,7 +35,7 @@ import java.util.function.Consumer;
 public final class PersonalDataCollector {
 
     /** The maximum number of reservations, and of invitations, returned for one person. */
-    public static final int LISTED_MAX = 5_000;
+    public static final int RESERVATIONS_MAX = 5_000;
 
     /**
      * The scan limit for a user's own request. Finding past invitations requires a scan, because past reservations are
@@ -87,24 +87,25 @@ public final class PersonalDataCollector {
     /**
      * The data that is read from memory.
      *
-     * @param seats all seats with everybody's reservations
+     * @param timetable all seats with everybody's reservations
      */
-    private record InMemoryData(Reservations.LiveReservations own, Timetable seats) {}
+    private record InMemoryData(Reservations.LiveReservations ownReservations, Timetable timetable) {}
 
     /** The reservations from memory and disk, before their seats and people are looked up. */
-    private record ScanResult(List<Reservation> own, List<Reservation> invitations, boolean isComplete) {}
+    private record ScanResult(List<Reservation> ownReservations, List<Reservation> invitations, boolean isComplete) {}
 
     /** Returns the maximum number of records to scan for this caller. */
-    public static int scanMax(Call call) {
+    public static int scanLimitFor(Call call) {
         return call.actor().rights().has(Permission.ADMINISTER) ? STAFF_SCAN_MAX : USER_SCAN_MAX;
     }
 
     public CompletableFuture<Result<PersonalRecords>> collect(Call call, UserId user) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(call, state -> readInMemory(state, user)))
                 .thenCompose(read -> read.flatMap(live -> Result.of(live, Refusal.ACCOUNT_UNKNOWN))
-                        .then(live -> gateway.runAsync(() -> search(user, live, scanMax(call)))
-                                .thenCompose(scan -> complete(call.withLocalRead(read.index()), user, scan))));
+                        .then(live -> gateway.runAsync(() -> scanReservations(user, live, scanLimitFor(call)))
+                                .thenCompose(scan ->
+                                        collectRemainingRecords(call.withLocalRead(read.index()), user, scan))));
     }
 
     private static Optional<InMemoryData> readInMemory(LibraryState state, UserId user) {
@@ -112,40 +113,42 @@ public final class PersonalDataCollector {
                 .map(any -> new InMemoryData(Reservations.LiveReservations.of(state, user), state.timetable()));
     }
 
-    private ScanResult search(UserId user, InMemoryData live, int scanMax) {
-        List<Reservation> own = live.own().mergeWith(gateway.machine().pastOf(user, LISTED_MAX + 1));
+    private ScanResult scanReservations(UserId user, InMemoryData live, int scanMax) {
+        List<Reservation> ownReservations =
+                live.ownReservations().mergeWith(gateway.machine().readPastReservationsOf(user, RESERVATIONS_MAX + 1));
         var invitations = new TreeMap<Integer, Reservation>();
-        Consumer<Reservation> add =
-                each -> each.party().guest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
+        Consumer<Reservation> addIfInvited =
+                each -> each.party().findGuest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
         // Scan all seats, because the guest index omits completed reservations that are still in memory.
-        live.seats()
+        live.timetable()
                 .seats()
-                .forEach(seat ->
-                        seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(add));
-        var seen = new AtomicInteger();
-        PastReservations.scan(gateway.machine(), live.own().lastReservationId(), scanMax, past -> {
-            seen.addAndGet(past.size());
-            past.forEach(add);
+                .forEach(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE)
+                        .forEach(addIfInvited));
+        var scannedCount = new AtomicInteger();
+        PastReservations.scan(gateway.machine(), live.ownReservations().lastReservationId(), scanMax, past -> {
+            scannedCount.addAndGet(past.size());
+            past.forEach(addIfInvited);
             return false;
         });
-        return new ScanResult(own, List.copyOf(invitations.values()), seen.get() < scanMax);
+        return new ScanResult(ownReservations, List.copyOf(invitations.values()), scannedCount.get() < scanMax);
     }
 
-    private CompletableFuture<Result<PersonalRecords>> complete(Call call, UserId user, ScanResult scan) {
+    private CompletableFuture<Result<PersonalRecords>> collectRemainingRecords(
+            Call call, UserId user, ScanResult scan) {
         return notices.list(call, user, NoticeList.CACHED_NOTICES_MAX)
-                .thenCompose(result -> result.then(received -> gateway.read(
+                .thenCompose(result -> result.then(receivedNotices -> gateway.read(
                         call,
                         state -> state.user(user)
-                                .map(account ->
-                                        toRecords(state, account, scan, received, loanRecords(state, call, user))))))
+                                .map(account -> toRecords(
+                                        state, account, scan, receivedNotices, loanRecords(state, call, user))))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
     private static PersonalRecords toRecords(
-            LibraryState state, User user, ScanResult scan, List<PersonalNotice> received, LoanRecords lending) {
+            LibraryState state, User user, ScanResult scan, List<PersonalNotice> receivedNotices, LoanRecords lending) {
         return new PersonalRecords(
                 user,
-                toListing(state, scan.own(), true),
+                toListing(state, scan.ownReservations(), true),
                 toListing(state, scan.invitations(), scan.isComplete()),
                 state.waitlistOf(user.id()).stream()
                         .map(entry -> Waitlist.EntryView.of(state, entry))
@@ -153,7 +156,7 @@ public final class PersonalDataCollector {
                 state.draws().entriesOf(user.id()).stream()
                         .map(entry -> DailyDraws.EntryView.of(state, entry))
                         .toList(),
-                received,
+                receivedNotices,
                 state.messages().all().stream()
                         .filter(message -> message.notice().user().equals(user.id()))
                         .toList(),
@@ -183,9 +186,9 @@ public final class PersonalDataCollector {
         return new ReservationListing(
                 all.stream()
                         .sorted(NEWEST_FIRST)
-                        .limit(LISTED_MAX)
+                        .limit(RESERVATIONS_MAX)
                         .map(each -> Reservations.detail(state, each))
                         .toList(),
-                isScanComplete && all.size() <= LISTED_MAX);
+                isScanComplete && all.size() <= RESERVATIONS_MAX);
     }
 }

@@ -25,13 +25,13 @@ public final class PersonalDataExports {
 
     private static final long RETRY_MILLIS = 2_000;
 
-    private final PersonalDataCollector stored;
+    private final PersonalDataCollector collector;
     private final AuditLog auditLog;
     private final Semaphore userPermits = new Semaphore(CONCURRENT_EXPORTS_MAX);
     private final Semaphore staffPermits = new Semaphore(CONCURRENT_EXPORTS_MAX);
 
-    public PersonalDataExports(PersonalDataCollector stored, AuditLog auditLog) {
-        this.stored = stored;
+    public PersonalDataExports(PersonalDataCollector collector, AuditLog auditLog) {
+        this.collector = collector;
         this.auditLog = auditLog;
     }
 
@@ -39,7 +39,7 @@ public final class PersonalDataExports {
 
     public CompletableFuture<Result<Export>> export(Call call, UserId user) {
         Semaphore permits = call.actor().rights().has(Permission.ADMINISTER) ? staffPermits : userPermits;
-        return Inputs.check(Inputs.checkActsFor(call, user)).then(valid -> {
+        return Inputs.check(Inputs.checkMayQueryUser(call, user)).then(valid -> {
             if (!permits.tryAcquire()) {
                 return CompletableFuture.completedFuture(
                         Result.failed(new Failure.Busy("personalFilesMax", RETRY_MILLIS)));
@@ -51,13 +51,15 @@ public final class PersonalDataExports {
     }
 
     private CompletableFuture<Result<Export>> collect(Call call, UserId user) {
-        return stored.collect(call, user)
-                .thenCompose(result -> result.then(found -> audit(call, found.user())
+        return collector
+                .collect(call, user)
+                .thenCompose(result -> result.then(found -> readAuditRows(call, found.user())
                         .thenApply(audit -> new Result.Ok<>(new Export(found, audit), result.basis()))));
     }
 
     /** Returns the user's audit rows. The outbox is not searched for an erased user, because it still has the name. */
-    private CompletableFuture<AuditLog.PersonalRows> audit(Call call, User user) {
-        return auditLog.rowsAbout(user.id(), user.isErased() ? 0 : PersonalDataCollector.scanMax(call), AUDIT_ROWS_MAX);
+    private CompletableFuture<AuditLog.PersonalRows> readAuditRows(Call call, User user) {
+        return auditLog.findRowsAbout(
+                user.id(), user.isErased() ? 0 : PersonalDataCollector.scanLimitFor(call), AUDIT_ROWS_MAX);
     }
 }

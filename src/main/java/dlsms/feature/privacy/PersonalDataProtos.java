@@ -39,19 +39,19 @@ final class PersonalDataProtos {
 
     private PersonalDataProtos() {}
 
-    static PersonalData of(PersonalDataExports.Export file, Instant now) {
-        PersonalDataCollector.PersonalRecords found = file.records();
+    static PersonalData of(PersonalDataExports.Export export, Instant now) {
+        PersonalDataCollector.PersonalRecords records = export.records();
         var data = PersonalData.newBuilder()
                 .setCreateTime(Convert.timestamp(now))
-                .setAccount(AccountApi.user(found.user()))
-                .setHasPassword(!found.user().passwordHash().isEmpty())
-                .setKeeping(retentionPeriods(found.retention()));
-        addStanding(data, found.user().details());
-        addHistory(data, found.user().details().history());
-        addReservations(data, found);
-        addLoans(data, found.lending());
-        addMessages(data, found);
-        addAudit(data, file.audit());
+                .setAccount(AccountApi.user(records.user()))
+                .setHasPassword(!records.user().passwordHash().isEmpty())
+                .setKeeping(retentionPeriods(records.retention()));
+        addAccountDetails(data, records.user().details());
+        addHistory(data, records.user().details().history());
+        addReservations(data, records);
+        addLoans(data, records.lending());
+        addMessages(data, records);
+        addAudit(data, export.audit());
         return data.build();
     }
 
@@ -63,22 +63,22 @@ final class PersonalDataProtos {
                 .build();
     }
 
-    private static void addStanding(PersonalData.Builder data, AccountDetails standing) {
-        standing.signInCode().ifPresent(code -> data.setCodeExpireTime(Convert.timestamp(code.expiresAt())));
-        standing.signedOutTime().map(Convert::timestamp).ifPresent(data::setSignOutTime);
-        standing.access()
+    private static void addAccountDetails(PersonalData.Builder data, AccountDetails details) {
+        details.signInCode().ifPresent(code -> data.setCodeExpireTime(Convert.timestamp(code.expiresAt())));
+        details.signedOutTime().map(Convert::timestamp).ifPresent(data::setSignOutTime);
+        details.access()
                 .endedSessions()
                 .signIns()
                 .forEach(signIn -> data.addEndedSessionTimes(Convert.timestamp(signIn)));
-        standing.access()
+        details.access()
                 .security()
                 .revokedSessions()
                 .sessions()
                 .forEach(each -> data.addEndedSessionTimes(Convert.timestamp(each.signIn())));
-        standing.identities()
+        details.identities()
                 .forEach(identity -> data.addIdentities(
                         LinkedIdentity.newBuilder().setIssuer(identity.issuer()).setSubject(identity.subject())));
-        standing.subscriptions()
+        details.subscriptions()
                 .forEach(browser -> data.addPushSubscriptions(NotifiedBrowser.newBuilder()
                         .setPushService(URI.create(browser.endpoint()).getHost())
                         .setCreateTime(Convert.timestamp(browser.created()))));
@@ -111,11 +111,11 @@ final class PersonalDataProtos {
                         .setStartTime(Convert.timestamp(charge.slot().start()))
                         .setEndTime(Convert.timestamp(charge.slot().end()))
                         .setAsGuest(charge.asGuest())));
-        for (PeriodUsage use : history.uses()) {
-            if (!use.unattributed().equals(PeriodUsage.Amount.NONE)) {
-                data.addUses(use(use, Scope.ALL, use.unattributed()));
+        for (PeriodUsage usage : history.uses()) {
+            if (!usage.unattributed().equals(PeriodUsage.Amount.NONE)) {
+                data.addUses(toCountedUse(usage, Scope.ALL, usage.unattributed()));
             }
-            use.areas().forEach((area, amount) -> data.addUses(use(use, area, amount)));
+            usage.areas().forEach((area, amount) -> data.addUses(toCountedUse(usage, area, amount)));
         }
         history.passage()
                 .ifPresent(passage -> data.setPassage(GatePassage.newBuilder()
@@ -126,7 +126,7 @@ final class PersonalDataProtos {
     }
 
     private static void addDrawPriority(PersonalData.Builder data, DrawPriority priority) {
-        data.setDrawLosses(priority.total()).setAccessibleDrawLosses(priority.accessibleLosses());
+        data.setDrawLosses(priority.totalLosses()).setAccessibleDrawLosses(priority.accessibleLosses());
         priority.spent()
                 .forEach(spent -> data.addSpentDrawLossesBuilder()
                         .setFirstId(spent.stay().value())
@@ -135,10 +135,10 @@ final class PersonalDataProtos {
                         .setReturned(spent.isRefunded()));
     }
 
-    private static CountedUse use(PeriodUsage use, Scope area, PeriodUsage.Amount amount) {
+    private static CountedUse toCountedUse(PeriodUsage usage, Scope area, PeriodUsage.Amount amount) {
         return CountedUse.newBuilder()
-                .setPeriod(use.period().name().toLowerCase(Locale.ROOT))
-                .setFirstDay(use.firstDay().toString())
+                .setPeriod(usage.period().name().toLowerCase(Locale.ROOT))
+                .setFirstDay(usage.firstDay().toString())
                 .setBranch(area.branch())
                 .setArea(area.area())
                 .setMinutes(amount.minutes())
@@ -146,8 +146,8 @@ final class PersonalDataProtos {
                 .build();
     }
 
-    private static void addReservations(PersonalData.Builder data, PersonalDataCollector.PersonalRecords found) {
-        for (Reservations.Detail detail : found.reservations().details()) {
+    private static void addReservations(PersonalData.Builder data, PersonalDataCollector.PersonalRecords records) {
+        for (Reservations.Detail detail : records.reservations().details()) {
             data.addReservations(ReservationProtos.of(detail));
             detail.reservation()
                     .details()
@@ -157,41 +157,41 @@ final class PersonalDataProtos {
                             .setTime(Convert.timestamp(report.time()))
                             .setCameBack(!report.isOpen())));
         }
-        found.invitations()
+        records.invitations()
                 .details()
                 .forEach(detail -> data.addInvitations(
-                        ReservationProtos.forGuest(detail, found.user().id())));
-        Stream.concat(found.reservations().details().stream(), found.invitations().details().stream())
+                        ReservationProtos.forGuest(detail, records.user().id())));
+        Stream.concat(records.reservations().details().stream(), records.invitations().details().stream())
                 .map(Reservations.Detail::reservation)
-                .filter(room -> room.party().present().contains(found.user().id()))
+                .filter(room -> room.party().present().contains(records.user().id()))
                 .forEach(room -> data.addPresentReservationIds(room.number()));
-        found.reservations().details().stream()
+        records.reservations().details().stream()
                 .flatMap(detail -> detail.reservation().details().stay().lastArrival().stream())
                 .map(Convert::timestamp)
                 .forEach(data::addLastArrivalTimes);
-        found.waitlist().stream().map(WaitlistApi::entry).forEach(data::addWaitlistEntries);
-        found.drawEntries().stream().map(DailyDrawApi::entry).forEach(data::addDrawEntries);
-        if (!found.reservations().isComplete()) {
+        records.waitlist().stream().map(WaitlistApi::entry).forEach(data::addWaitlistEntries);
+        records.drawEntries().stream().map(DailyDrawApi::entry).forEach(data::addDrawEntries);
+        if (!records.reservations().isComplete()) {
             data.addIncomplete("reservations");
         }
-        if (!found.invitations().isComplete()) {
+        if (!records.invitations().isComplete()) {
             data.addIncomplete("invitations");
         }
     }
 
-    private static void addLoans(PersonalData.Builder data, PersonalDataCollector.LoanRecords lending) {
-        lending.loans().stream().map(LoanProtos::of).forEach(data::addLoans);
-        lending.applications().stream().map(AllocationProtos::of).forEach(data::addApplications);
-        if (!lending.isComplete()) {
+    private static void addLoans(PersonalData.Builder data, PersonalDataCollector.LoanRecords loanRecords) {
+        loanRecords.loans().stream().map(LoanProtos::of).forEach(data::addLoans);
+        loanRecords.applications().stream().map(AllocationProtos::of).forEach(data::addApplications);
+        if (!loanRecords.isComplete()) {
             data.addIncomplete("applications");
         }
     }
 
-    private static void addMessages(PersonalData.Builder data, PersonalDataCollector.PersonalRecords found) {
-        UserId user = found.user().id();
-        found.notices().stream().map(NoticeApi::notice).forEach(data::addNotices);
-        found.messages().stream().map(MessageQueueApi::message).forEach(data::addWaitingMessages);
-        found.announcements()
+    private static void addMessages(PersonalData.Builder data, PersonalDataCollector.PersonalRecords records) {
+        UserId user = records.user().id();
+        records.notices().stream().map(NoticeApi::notice).forEach(data::addNotices);
+        records.messages().stream().map(MessageQueueApi::message).forEach(data::addWaitingMessages);
+        records.announcements()
                 .forEach(announcement -> data.addAnnouncements(PersonalAnnouncement.newBuilder()
                         .setTime(Convert.timestamp(announcement.time()))
                         .setReason(announcement.reason())

@@ -41,9 +41,10 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                                 incoming.read(),
                                 request.getUser(),
                                 user -> exports.export(incoming.read(), user)
-                                        .thenCompose(file ->
-                                                Exports.audit(gateway, incoming.read(), Optional.of(user), file)))
-                        .thenCompose(result -> buildAsync(result, file -> PersonalDataProtos.of(file, gateway.now()))),
+                                        .thenCompose(export ->
+                                                Exports.audit(gateway, incoming.read(), Optional.of(user), export)))
+                        .thenCompose(
+                                result -> buildAsync(result, export -> PersonalDataProtos.of(export, gateway.now()))),
                 data -> data);
     }
 
@@ -59,7 +60,7 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
     }
 
     /** Builds a response on another thread, because that takes too long for the I/O thread. */
-    private <T, R> CompletableFuture<Result<R>> buildAsync(Result<T> result, Function<T, R> message) {
-        return gateway.runAsync(() -> result.map(message));
+    private <T, R> CompletableFuture<Result<R>> buildAsync(Result<T> result, Function<T, R> converter) {
+        return gateway.runAsync(() -> result.map(converter));
     }
 }

@@ -30,11 +30,11 @@ final class PrivacyRecordProtos {
                 .addAllNodes(inventory.nodes())
                 .setPeople(inventory.countPeople(user -> true))
                 .setKeeping(PersonalDataProtos.retentionPeriods(inventory.retention()))
-                .addAllData(new DataCategoryProtos(installation.servers(), inventory).all())
-                .addAllPlaces(new DataLocationProtos(installation, inventory).all())
-                .addAllReaders(readers())
-                .addAllSafeguards(safeguards())
-                .addAllWarnings(warnings())
+                .addAllData(new DataCategoryProtos(installation.servers(), inventory).buildAll())
+                .addAllPlaces(new DataLocationProtos(installation, inventory).buildAll())
+                .addAllReaders(describeReaders())
+                .addAllSafeguards(describeSafeguards())
+                .addAllWarnings(collectWarnings())
                 .build();
     }
 
@@ -42,7 +42,7 @@ final class PrivacyRecordProtos {
         return inventory.library().library().getOrDefault(LibraryDetail.PRIVACY_URL, "");
     }
 
-    private List<DataReader> readers() {
+    private List<DataReader> describeReaders() {
         List<DataReader> all = new ArrayList<>();
         all.add(reader("students", "Students and other users")
                 .setAccounts(inventory.countPeople(user -> !user.isPrivileged()))
@@ -71,11 +71,11 @@ final class PrivacyRecordProtos {
         all.add(reader("administrators", "Administrators of the servers")
                 .setSees("They can read everything on the servers that they run.")
                 .build());
-        all.add(everybodyElse());
+        all.add(describePublicAccess());
         return all;
     }
 
-    private DataReader everybodyElse() {
+    private DataReader describePublicAccess() {
         return reader("anybody", "Everybody else")
                 .setSees(
                         installation.security().allowsUnauthenticated()
@@ -90,7 +90,7 @@ final class PrivacyRecordProtos {
         return DataReader.newBuilder().setId(id).setTitle(title);
     }
 
-    private List<String> safeguards() {
+    private List<String> describeSafeguards() {
         Installation.SecurityOptions security = installation.security();
         List<String> all = new ArrayList<>();
         if (security.hasTls() && !security.allowsPlainText()) {
@@ -115,7 +115,7 @@ final class PrivacyRecordProtos {
         return all;
     }
 
-    private List<String> warnings() {
+    private List<String> collectWarnings() {
         Installation.SecurityOptions security = installation.security();
         List<String> all = new ArrayList<>();
         if (security.allowsUnauthenticated()) {

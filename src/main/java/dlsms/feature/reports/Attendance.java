@@ -19,7 +19,7 @@ public final class Attendance {
     static final int GROUPS_MAX = 50;
 
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
-    private final Map<UserId, Counts> users = new HashMap<>();
+    private final Map<UserId, Counts> countsByUser = new HashMap<>();
     private final Map<Integer, Long> freedSeconds = new HashMap<>();
     private final Map<Integer, Long> lateCheckIns = new HashMap<>();
 
@@ -40,7 +40,7 @@ public final class Attendance {
      * @param freed how long the seats of no-shows were held beyond that deadline
      * @param late the number of check-ins after that deadline
      */
-    public record DeadlineTrial(Duration limit, Duration freed, int late) {}
+    public record DeadlineEffect(Duration limit, Duration freed, int late) {}
 
     Attendance() {}
 
@@ -49,19 +49,19 @@ public final class Attendance {
         if (reservation.isContinued()) {
             return;
         }
-        switch (reservation.asUsed().status()) {
-            case CHECKED_IN, COMPLETED -> users.merge(reservation.user(), new Counts(1, 0), Counts::plus);
-            case NO_SHOW -> users.merge(reservation.user(), new Counts(0, 1), Counts::plus);
+        switch (reservation.asCountedInReports().status()) {
+            case CHECKED_IN, COMPLETED -> countsByUser.merge(reservation.user(), new Counts(1, 0), Counts::plus);
+            case NO_SHOW -> countsByUser.merge(reservation.user(), new Counts(0, 1), Counts::plus);
             case CONFIRMED, CANCELLED -> {}
         }
     }
 
-    void addLate(int limitMinutes, long checkIns) {
-        lateCheckIns.merge(limitMinutes, checkIns, Long::sum);
+    void addLateCheckIns(int deadlineMinutes, long checkIns) {
+        lateCheckIns.merge(deadlineMinutes, checkIns, Long::sum);
     }
 
-    void addFreed(int limitMinutes, long seconds) {
-        freedSeconds.merge(limitMinutes, seconds, Long::sum);
+    void addFreedSeconds(int deadlineMinutes, long seconds) {
+        freedSeconds.merge(deadlineMinutes, seconds, Long::sum);
     }
 
     public int people() {
@@ -82,15 +82,15 @@ public final class Attendance {
 
     /** Returns the counts of each user. Omits anonymized history, which belongs to an unknown number of people. */
     private Stream<Counts> namedUserCounts() {
-        return users.entrySet().stream()
+        return countsByUser.entrySet().stream()
                 .filter(each -> !each.getKey().equals(Reservation.ANONYMOUS_USER))
                 .map(Map.Entry::getValue);
     }
 
     /** Returns the counts by user group, ordered by descending number of no-shows. */
-    List<Group> groups(Function<UserId, String> groupOf) {
+    List<Group> countsByGroup(Function<UserId, String> groupOf) {
         Map<String, Counts> groups = new TreeMap<>();
-        users.forEach((user, counts) -> groups.merge(groupOf.apply(user), counts, Counts::plus));
+        countsByUser.forEach((user, counts) -> groups.merge(groupOf.apply(user), counts, Counts::plus));
         return groups.entrySet().stream()
                 .map(each -> new Group(each.getKey(), each.getValue()))
                 .sorted(Comparator.comparingInt(each -> -each.counts().noShows()))
@@ -99,9 +99,9 @@ public final class Attendance {
     }
 
     /** Returns the effect of each alternative check-in deadline, shortest deadline first. */
-    public List<DeadlineTrial> trials() {
+    public List<DeadlineEffect> trials() {
         return ReservationFigures.CHECK_IN_DEADLINE_MINUTES.stream()
-                .map(limit -> new DeadlineTrial(
+                .map(limit -> new DeadlineEffect(
                         Duration.ofMinutes(limit),
                         Duration.ofSeconds(freedSeconds.getOrDefault(limit, 0L)),
                         lateCheckIns.getOrDefault(limit, 0L).intValue()))

@@ -39,35 +39,35 @@ public final class BranchReport {
     private final Slot period;
 
     /** The elapsed part of the report's period. Its length is negative if the period is in the future. */
-    private final Slot elapsed;
+    private final Slot elapsedPeriod;
 
     private final Map<SeatId, Seat> seats = new HashMap<>();
     private final Map<String, Calendar> calendars = new TreeMap<>();
     private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
-    private final SortedMap<LocalDate, SeatMinutes> days = new TreeMap<>();
+    private final SortedMap<LocalDate, SeatMinutes> minutesByDay = new TreeMap<>();
     private final Attendance attendance = new Attendance();
-    private final ConcurrentSeatCounter inUse;
-    private final BitSet counted = new BitSet();
-    private final Set<SeatId> nowClosedSeats = new HashSet<>();
+    private final ConcurrentSeatCounter seatsInUse;
+    private final BitSet countedReservationIds = new BitSet();
+    private final Set<SeatId> countedClosedSeats = new HashSet<>();
     private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
     private final Instant now;
-    private int namelessCount;
+    private int anonymousCount;
 
     /** The figures of one area. Minutes are summed over all its seats. */
     public static final class Area {
 
         private final String name;
-        private final Map<Hour, SeatMinutes> hours = new TreeMap<>();
-        private int seats;
-        private int lentSeats;
+        private final Map<Hour, SeatMinutes> minutesByHour = new TreeMap<>();
+        private int seatCount;
+        private int lentSeatCount;
         private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
         private final Map<Integer, Long> provenCheckIns = new HashMap<>();
         private final SortedMap<Integer, Long> waitHistogram = new TreeMap<>();
         private final ConcurrentSeatCounter reservedSeats;
 
-        private Area(String name, Slot elapsed) {
+        private Area(String name, Slot elapsedPeriod) {
             this.name = name;
-            this.reservedSeats = new ConcurrentSeatCounter(elapsed);
+            this.reservedSeats = new ConcurrentSeatCounter(elapsedPeriod);
         }
 
         public String name() {
@@ -79,12 +79,12 @@ public final class BranchReport {
          * period.
          */
         public int seats() {
-            return seats;
+            return seatCount;
         }
 
         /** Returns the number of seats that are lent during some part of the period. */
         public int lentSeats() {
-            return lentSeats;
+            return lentSeatCount;
         }
 
         /** Returns the number of reservations that start in the period, regardless of their outcome. */
@@ -140,13 +140,13 @@ public final class BranchReport {
 
         /** Returns the seat minutes, ordered by weekday and then by hour. */
         public Map<Hour, SeatMinutes> hours() {
-            return hours;
+            return minutesByHour;
         }
 
         /** Returns the seat minutes of the whole period. */
         public SeatMinutes total() {
             var total = new SeatMinutes();
-            hours.values().forEach(total::add);
+            minutesByHour.values().forEach(total::add);
             return total;
         }
 
@@ -155,7 +155,8 @@ public final class BranchReport {
         }
 
         private SeatMinutes hourMinutes(LocalDateTime local) {
-            return hours.computeIfAbsent(new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
+            return minutesByHour.computeIfAbsent(
+                    new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
         }
     }
 
@@ -172,19 +173,19 @@ public final class BranchReport {
     BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, Function<Seat, Calendar> calendar) {
         this.period = period;
         this.now = now;
-        this.elapsed = period.intersection(new Slot(period.start(), now));
-        this.inUse = new ConcurrentSeatCounter(elapsed);
+        this.elapsedPeriod = period.intersection(new Slot(period.start(), now));
+        this.seatsInUse = new ConcurrentSeatCounter(elapsedPeriod);
         Map<SeatPeriod, Integer> seatsByPeriod = new HashMap<>(); // Group the seats: hundreds have the same times.
-        Slot referencePeriod = elapsed.length().isPositive() ? elapsed : period;
+        Slot referencePeriod = elapsedPeriod.length().isPositive() ? elapsedPeriod : period;
         for (Seat seat : branchSeats) {
             seats.put(seat.id(), seat);
             calendars.computeIfAbsent(seat.area(), any -> calendar.apply(seat));
-            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, elapsed));
+            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, elapsedPeriod));
             boolean isAlwaysLent = seat.lentPeriodIn(referencePeriod)
                     .map(referencePeriod::intersection)
                     .equals(Optional.of(referencePeriod));
-            area.seats += seat.maintenance() || isAlwaysLent ? 0 : 1;
-            area.lentSeats += seat.lentPeriodIn(period).isPresent() ? 1 : 0;
+            area.seatCount += seat.maintenance() || isAlwaysLent ? 0 : 1;
+            area.lentSeatCount += seat.lentPeriodIn(period).isPresent() ? 1 : 0;
             seatPeriods(seat)
                     .filter(each -> each.isLent() || !seat.maintenance())
                     .forEach(each -> seatsByPeriod.merge(each, 1, Integer::sum));
@@ -197,17 +198,17 @@ public final class BranchReport {
 
     /** Splits the report's period into the times when the seat is lent and the times in between. */
     private Stream<SeatPeriod> seatPeriods(Seat seat) {
-        List<Slot> lent = seat.details().lent().stream()
+        List<Slot> lentPeriods = seat.details().lent().stream()
                 .filter(period::overlaps)
                 .map(period::intersection)
                 .toList();
-        Stream<Slot> between = Stream.of(period);
-        for (Slot slot : lent) {
-            between = between.flatMap(rest -> rest.without(slot));
+        Stream<Slot> reservablePeriods = Stream.of(period);
+        for (Slot slot : lentPeriods) {
+            reservablePeriods = reservablePeriods.flatMap(rest -> rest.without(slot));
         }
         return Stream.concat(
-                lent.stream().map(slot -> new SeatPeriod(seat.area(), slot, true)),
-                between.map(slot -> new SeatPeriod(seat.area(), slot, false)));
+                lentPeriods.stream().map(slot -> new SeatPeriod(seat.area(), slot, true)),
+                reservablePeriods.map(slot -> new SeatPeriod(seat.area(), slot, false)));
     }
 
     private void addOpenTime(SeatPeriod time, int count) {
@@ -216,15 +217,15 @@ public final class BranchReport {
         Instant from = time.slot().start();
         Instant end = time.slot().end();
         while (from.isBefore(end)) {
-            Instant closes = calendar.openUntil(from, end);
-            var open = new Slot(from, closes);
+            Instant closesAt = calendar.openUntil(from, end);
+            var open = new Slot(from, closesAt);
             forEachHour(
                     area, open, (local, minutes) -> area.hourMinutes(local).addOpen(minutes * count, time.isLent()));
-            forEachHour(area, open.intersection(elapsed), (local, minutes) -> {
-                area.hourMinutes(local).addPast(minutes * count, time.isLent());
-                dayMinutes(local).addPast(minutes * count, time.isLent());
+            forEachHour(area, open.intersection(elapsedPeriod), (local, minutes) -> {
+                area.hourMinutes(local).addElapsed(minutes * count, time.isLent());
+                dayMinutes(local).addElapsed(minutes * count, time.isLent());
             });
-            from = closes.isBefore(end) ? calendar.nextOpening(closes).orElse(end) : end;
+            from = closesAt.isBefore(end) ? calendar.nextOpening(closesAt).orElse(end) : end;
         }
     }
 
@@ -233,14 +234,14 @@ public final class BranchReport {
      */
     void add(Reservation reservation) {
         Seat seat = seats.get(reservation.seat());
-        if (seat == null || !reservation.slot().overlaps(period) || counted.get(reservation.number())) {
+        if (seat == null || !reservation.slot().overlaps(period) || countedReservationIds.get(reservation.number())) {
             return;
         }
-        counted.set(reservation.number());
+        countedReservationIds.set(reservation.number());
         if (period.contains(reservation.slot().start())) {
             attendance.add(reservation);
         }
-        new ReservationFigures(calendars.get(seat.area()), now, tally(areas.get(seat.area()))).add(reservation);
+        new ReservationFigures(calendars.get(seat.area()), now, tallyFor(areas.get(seat.area()))).add(reservation);
     }
 
     /**
@@ -251,10 +252,10 @@ public final class BranchReport {
     void add(DayTotals totals, Calendar calendar) {
         String name = totals.area().area();
         calendars.putIfAbsent(name, calendar);
-        Area area = areas.computeIfAbsent(name, any -> new Area(name, elapsed));
+        Area area = areas.computeIfAbsent(name, any -> new Area(name, elapsedPeriod));
         int before = area.reservations();
-        totals.addTo(tally(area));
-        namelessCount += area.reservations() - before;
+        totals.addTo(tallyFor(area));
+        anonymousCount += area.reservations() - before;
     }
 
     void add(NameRetentionCommand.Wait wait) {
@@ -265,7 +266,7 @@ public final class BranchReport {
     }
 
     /** Returns a tally that ignores days outside the report's period. */
-    private DayTotals.Tally tally(Area area) {
+    private DayTotals.Tally tallyFor(Area area) {
         Calendar calendar = calendars.get(area.name);
         return (day, figure, key, amount) -> {
             if (period.contains(calendar.startOfDay(day))) {
@@ -284,18 +285,20 @@ public final class BranchReport {
             }
             case PROVEN -> area.provenCheckIns.merge(key, amount, Long::sum);
             case WAITS -> area.waitHistogram.merge(key, amount, Long::sum);
-            case LATE_CHECK_INS -> attendance.addLate(key, amount);
-            case FREED_SECONDS -> attendance.addFreed(key, amount);
+            case LATE_CHECK_INS -> attendance.addLateCheckIns(key, amount);
+            case FREED_SECONDS -> attendance.addFreedSeconds(key, amount);
             case RESERVED_MINUTES -> area.hourMinutes(day.atTime(key, 0)).addReserved(amount);
             case USED_MINUTES -> {
                 area.hourMinutes(day.atTime(key, 0)).addUsed(amount);
                 dayMinutes(day.atStartOfDay()).addUsed(amount);
             }
-            case RESERVED_CHANGES -> area.reservedSeats.change(minute(area, day, key), (int) amount);
-            case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
+            case RESERVED_CHANGES -> area.reservedSeats.addDelta(instantAt(area, day, key), (int) amount);
+            case USED_CHANGES -> seatsInUse.addDelta(instantAt(area, day, key), (int) amount);
             case SEATS -> {
                 Seat seat = seats.get(new SeatId(key));
-                if (seat != null && seat.maintenance() && nowClosedSeats.add(seat.id())) { // closed now, but was open
+                if (seat != null
+                        && seat.maintenance()
+                        && countedClosedSeats.add(seat.id())) { // closed now, but was open
                     seatPeriods(seat)
                             .filter(each -> !each.isLent())
                             .forEach(each -> addOpenTime(new SeatPeriod(area.name, each.slot(), false), 1));
@@ -304,12 +307,12 @@ public final class BranchReport {
         }
     }
 
-    private Instant minute(Area area, LocalDate day, int minute) {
+    private Instant instantAt(Area area, LocalDate day, int minute) {
         return calendars.get(area.name).startOfDay(day).plus(Duration.ofMinutes(minute));
     }
 
     private SeatMinutes dayMinutes(LocalDateTime local) {
-        return days.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
+        return minutesByDay.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
     }
 
     /** Clips the slot to the report's period and splits it at each full local hour. */
@@ -318,8 +321,8 @@ public final class BranchReport {
     }
 
     /** Returns the number of reservations that are known only from anonymous totals. */
-    public int namelessCount() {
-        return namelessCount;
+    public int anonymousCount() {
+        return anonymousCount;
     }
 
     /** Sums a reservation count over all areas, from the first to the last day inclusive. */
@@ -331,12 +334,12 @@ public final class BranchReport {
 
     /** Returns the used minutes and the elapsed open minutes of all areas, by local day. */
     public SortedMap<LocalDate, SeatMinutes> days() {
-        return days;
+        return minutesByDay;
     }
 
     /** Returns how many seats were in use simultaneously, across all areas. */
     public ConcurrentSeatCounter inUse() {
-        return inUse;
+        return seatsInUse;
     }
 
     public Attendance attendance() {

@@ -14,23 +14,23 @@ public final class ConcurrentSeatCounter {
     private static final int DAY_MINUTES = 1_440;
 
     private final Instant start;
-    private final int minutes;
+    private final int lengthMinutes;
     /** The per-minute deltas of the count. Each inner array covers 24 hours and is allocated on demand. */
     private final int[][] deltas;
 
     /** The highest number of seats taken, and the first time at which it was reached. */
-    public record Peak(int seats, Instant time) {}
+    public record Peak(int seatCount, Instant time) {}
 
     ConcurrentSeatCounter(Slot period) {
         this.start = period.start();
-        this.minutes = (int) Math.max(0, period.length().toMinutes());
-        this.deltas = new int[minutes / DAY_MINUTES + 1][];
+        this.lengthMinutes = (int) Math.max(0, period.length().toMinutes());
+        this.deltas = new int[lengthMinutes / DAY_MINUTES + 1][];
     }
 
     /** Changes the count by {@code delta}, starting with the minute that contains {@code moment}. */
-    void change(Instant moment, int delta) {
+    void addDelta(Instant moment, int delta) {
         long minute = Math.max(0, Duration.between(start, moment).toMinutes());
-        if (minute <= minutes) {
+        if (minute <= lengthMinutes) {
             int chunk = (int) (minute / DAY_MINUTES);
             if (deltas[chunk] == null) {
                 deltas[chunk] = new int[DAY_MINUTES];
@@ -46,28 +46,28 @@ public final class ConcurrentSeatCounter {
 
     /** Returns the peak of a part of the period. */
     Optional<Peak> peak(Slot part) {
-        int seats = 0;
+        int seatCount = 0;
         var peak = new Peak(0, start);
-        for (int minute = 0; minute <= minutes; minute++) {
-            seats += deltaAt(minute);
-            if (seats > peak.seats() && part.contains(start.plus(Duration.ofMinutes(minute)))) {
-                peak = new Peak(seats, start.plus(Duration.ofMinutes(minute)));
+        for (int minute = 0; minute <= lengthMinutes; minute++) {
+            seatCount += deltaAt(minute);
+            if (seatCount > peak.seatCount() && part.contains(start.plus(Duration.ofMinutes(minute)))) {
+                peak = new Peak(seatCount, start.plus(Duration.ofMinutes(minute)));
             }
         }
-        return Optional.of(peak).filter(found -> found.seats() > 0);
+        return Optional.of(peak).filter(found -> found.seatCount() > 0);
     }
 
     /** Returns a histogram of how long each number of seats was taken, from one seat up to the peak. */
     public List<Duration> histogram() {
         long[] counts = new long[0];
-        int seats = 0;
-        for (int minute = 0; minute < minutes; minute++) {
-            seats += deltaAt(minute);
-            if (seats > counts.length) {
-                counts = Arrays.copyOf(counts, seats);
+        int seatCount = 0;
+        for (int minute = 0; minute < lengthMinutes; minute++) {
+            seatCount += deltaAt(minute);
+            if (seatCount > counts.length) {
+                counts = Arrays.copyOf(counts, seatCount);
             }
-            if (seats > 0) {
-                counts[seats - 1] += 1;
+            if (seatCount > 0) {
+                counts[seatCount - 1] += 1;
             }
         }
         return LongStream.of(counts).mapToObj(Duration::ofMinutes).toList();

@@ -38,14 +38,14 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
     public void getBranchReport(GetBranchReportRequest request, StreamObserver<BranchReport> to) {
         Replies.send(
                 to,
-                incoming -> days(request.getFirstDay(), request.getLastDay())
+                incoming -> parseDays(request.getFirstDay(), request.getLastDay())
                         .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
-                ReportApi::message);
+                ReportApi::toProto);
     }
 
     @Override
     public void exportBranchReport(ExportBranchReportRequest request, StreamObserver<HttpBody> to) {
-        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        boolean isExcel = request.getFormat() != ExportRequest.Format.CSV;
         ReportTable table = switch (request.getTable()) {
             case AREAS -> ReportTable.AREAS;
             case MONTHS -> ReportTable.MONTHS;
@@ -54,27 +54,27 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         };
         Replies.send(
                 to,
-                incoming -> days(request.getFirstDay(), request.getLastDay())
+                incoming -> parseDays(request.getFirstDay(), request.getLastDay())
                         .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
-                report -> ImportApi.file(table.file(report, excel), excel));
+                report -> ImportApi.file(table.toSpreadsheet(report, isExcel), isExcel));
     }
 
-    private static Result<Reports.Days> days(String first, String last) {
-        return OpeningHoursProtos.optionalDate("first_day", first)
-                .flatMap(from ->
-                        OpeningHoursProtos.optionalDate("last_day", last).map(until -> new Reports.Days(from, until)));
+    private static Result<Reports.Days> parseDays(String first, String last) {
+        return OpeningHoursProtos.parseOptionalDate("first_day", first)
+                .flatMap(from -> OpeningHoursProtos.parseOptionalDate("last_day", last)
+                        .map(until -> new Reports.Days(from, until)));
     }
 
-    private static BranchReport message(Reports.Report report) {
+    private static BranchReport toProto(Reports.Report report) {
         var message = BranchReport.newBuilder()
                 .setBranch(report.branch())
                 .setFirstDay(report.first().toString())
                 .setLastDay(report.last().toString())
-                .addAllAreas(report.areas().stream().map(ReportApi::message).toList())
-                .addAllMonths(report.months().stream().map(ReportApi::message).toList())
-                .addAllLoans(report.loans().stream().map(ReportApi::message).toList())
-                .setSummary(message(report.summary()))
-                .setNamelessReservations(report.figures().namelessCount())
+                .addAllAreas(report.areas().stream().map(ReportApi::toProto).toList())
+                .addAllMonths(report.months().stream().map(ReportApi::toProto).toList())
+                .addAllLoans(report.loans().stream().map(ReportApi::toProto).toList())
+                .setSummary(toProto(report.summary()))
+                .setNamelessReservations(report.figures().anonymousCount())
                 .setIncomplete(report.isIncomplete());
         report.figures()
                 .days()
@@ -85,7 +85,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         report.figures()
                 .inUse()
                 .peak()
-                .ifPresent(peak -> message.setPeakSeats(peak.seats()).setPeakTime(Convert.timestamp(peak.time())));
+                .ifPresent(peak -> message.setPeakSeats(peak.seatCount()).setPeakTime(Convert.timestamp(peak.time())));
         report.groups()
                 .forEach(group -> message.addGroups(GroupReport.newBuilder()
                         .setGroup(group.name())
@@ -106,7 +106,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setFrequentNoShowPeople(attendance.frequentNoShowPeople());
     }
 
-    private static AreaReport message(dlsms.feature.reports.BranchReport.Area area) {
+    private static AreaReport toProto(dlsms.feature.reports.BranchReport.Area area) {
         var message = AreaReport.newBuilder()
                 .setArea(area.name())
                 .setSeats(area.seats())
@@ -127,7 +127,7 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         message.setWaitersTold(area.notifiedCount());
         Stream.of(Proof.values())
                 .filter(proof -> area.provenCheckIns(proof) > 0)
-                .forEach(proof -> message.putProven(proof.field(), area.provenCheckIns(proof)));
+                .forEach(proof -> message.putProven(proof.apiName(), area.provenCheckIns(proof)));
         area.medianWait().map(Duration::toMinutes).ifPresent(message::setMedianWaitMinutes);
         area.hours()
                 .forEach((hour, minutes) -> message.addHours(HourReport.newBuilder()
@@ -141,17 +141,17 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         return message.build();
     }
 
-    private static LoanReport message(LoanCounts figures) {
+    private static LoanReport toProto(LoanCounts figures) {
         return LoanReport.newBuilder()
                 .setKind(LoanPlace.Kind.valueOf(figures.kind().name()))
-                .setPlaces(figures.places())
-                .setLent(figures.lent())
-                .setOutOfOrder(figures.outOfOrder())
-                .setOverdueKeys(figures.overdueKeys())
+                .setPlaces(figures.placeCount())
+                .setLent(figures.lentCount())
+                .setOutOfOrder(figures.outOfOrderCount())
+                .setOverdueKeys(figures.overdueKeyCount())
                 .build();
     }
 
-    private static UseSummary message(dlsms.feature.reports.UseSummary summary) {
+    private static UseSummary toProto(dlsms.feature.reports.UseSummary summary) {
         var message = UseSummary.newBuilder()
                 .setFirstDay(summary.first().toString())
                 .setLastDay(summary.last().toString())

@@ -55,12 +55,12 @@ public enum ReportTable {
         }
 
         private Stream<List<String>> rows(BranchReport.Area area) {
-            String waited = area.medianWait()
+            String medianWaitMinutes = area.medianWait()
                     .map(Duration::toMinutes)
                     .map(Object::toString)
                     .orElse("");
             return Stream.of(row(
-                    Stream.of(area.name(), waited),
+                    Stream.of(area.name(), medianWaitMinutes),
                     area.seats(),
                     area.reservations(),
                     area.used(),
@@ -122,10 +122,10 @@ public enum ReportTable {
             return report.loans().stream()
                     .map(each -> row(
                             Stream.of(each.kind().name()),
-                            each.places(),
-                            each.lent(),
-                            each.outOfOrder(),
-                            each.overdueKeys()));
+                            each.placeCount(),
+                            each.lentCount(),
+                            each.outOfOrderCount(),
+                            each.overdueKeyCount()));
         }
     };
 
@@ -145,9 +145,9 @@ public enum ReportTable {
                 .toList();
     }
 
-    /** @param excel true for an Excel workbook, false for CSV */
-    public byte[] file(Report report, boolean excel) {
+    /** @param isExcel true for an Excel workbook, false for CSV */
+    public byte[] toSpreadsheet(Report report, boolean isExcel) {
         var rows = Stream.concat(Stream.of(header), rows(report));
-        return SheetWriter.write(rows.toList(), excel, column -> !TEXT_COLUMNS.contains(header.get(column)));
+        return SheetWriter.write(rows.toList(), isExcel, column -> !TEXT_COLUMNS.contains(header.get(column)));
     }
 }

@@ -111,16 +111,16 @@ public final class Reports {
         return build(call, branch, days, RETRIES_MAX);
     }
 
-    private CompletableFuture<Result<Report>> build(Call call, String branch, Days days, int retries) {
+    private CompletableFuture<Result<Report>> build(Call call, String branch, Days days, int retriesLeft) {
         Instant now = gateway.now();
         HistoryReader history = gateway.machine().history();
         return gateway.readBranch(call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now))
-                .thenCompose(result -> result.flatMap(input -> input.period(days, now))
-                        .then(period -> gateway.runAsync(() -> report(period, now))
-                                .thenCompose(report -> retries > 0
+                .thenCompose(result -> result.flatMap(input -> input.resolvePeriod(days, now))
+                        .then(period -> gateway.runAsync(() -> computeReport(period, now))
+                                .thenCompose(report -> retriesLeft > 0
                                                 && history.version()
                                                         != period.input().version()
-                                        ? build(call, branch, days, retries - 1)
+                                        ? build(call, branch, days, retriesLeft - 1)
                                         : CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis())))));
     }
 
@@ -153,7 +153,7 @@ public final class Reports {
                     version);
         }
 
-        Result<Period> period(Days days, Instant now) {
+        Result<Period> resolvePeriod(Days days, Instant now) {
 
             Calendar calendar = calendars.at(new Scope(branch, ""));
             LocalDate last = days.last().orElseGet(() -> calendar.day(now));
@@ -175,19 +175,19 @@ public final class Reports {
         }
     }
 
-    private Report report(Period period, Instant now) {
+    private Report computeReport(Period period, Instant now) {
         Slot timeRange = period.slot();
         List<SeatSchedule> schedules = period.input().seats().seats().stream()
                 .filter(each -> each.seat().branch().equals(period.branch()))
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
         var report = new BranchReport(timeRange, now, seats, period.input().calendars()::at);
-        schedules.forEach(
-                each -> each.endingAfter(timeRange.start(), Integer.MAX_VALUE).forEach(report::add));
-        var read = new LongSummaryStatistics();
+        schedules.forEach(each -> each.reservationsEndingAfter(timeRange.start(), Integer.MAX_VALUE)
+                .forEach(report::add));
+        var creationTimeStats = new LongSummaryStatistics();
         PastReservations.forEachSince(
                 gateway.machine(), timeRange.start(), period.input().lastReservationId(), HISTORY_SEARCH_MAX, past -> {
-                    read.accept(past.created().getEpochSecond());
+                    creationTimeStats.accept(past.created().getEpochSecond());
                     report.add(past);
                 });
         notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
@@ -199,8 +199,8 @@ public final class Reports {
                 period.first().minusDays(1),
                 period.last().plusDays(1),
                 totals -> report.add(totals, calendars.at(totals.area())));
-        boolean isTruncated = read.getCount() >= HISTORY_SEARCH_MAX
-                && read.getMin() > timeRange.start().getEpochSecond();
+        boolean isTruncated = creationTimeStats.getCount() >= HISTORY_SEARCH_MAX
+                && creationTimeStats.getMin() > timeRange.start().getEpochSecond();
         boolean isIncomplete = isTruncated
                 || mayHaveUncountedDeletions(period, now)
                 || history.version() != period.input().version();
@@ -223,17 +223,20 @@ public final class Reports {
         if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {
             return false;
         }
-        List<DayTotals> earlier = new ArrayList<>();
+        List<DayTotals> earlierTotals = new ArrayList<>();
         gateway.machine()
                 .history()
                 .forEachTotal(
-                        period.branch(), period.first().minusDays(TOTALS_LOOKBACK_DAYS), period.first(), earlier::add);
-        return earlier.isEmpty();
+                        period.branch(),
+                        period.first().minusDays(TOTALS_LOOKBACK_DAYS),
+                        period.first(),
+                        earlierTotals::add);
+        return earlierTotals.isEmpty();
     }
 
     private static List<Attendance.Group> groups(Period period, BranchReport report) {
         Map<UserId, String> groups = period.input().users().stream()
                 .collect(Collectors.toMap(User::id, user -> user.details().group()));
-        return report.attendance().groups(user -> groups.getOrDefault(user, ""));
+        return report.attendance().countsByGroup(user -> groups.getOrDefault(user, ""));
     }
 }

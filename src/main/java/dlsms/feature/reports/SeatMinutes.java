@@ -3,64 +3,64 @@ package dlsms.feature.reports;
 /** Accumulates seat minutes for a report. Not thread-safe. */
 public final class SeatMinutes {
 
-    private long open;
-    private long pastOpen;
-    private long lent;
-    private long pastLent;
-    private long reserved;
-    private long used;
+    private long openMinutes;
+    private long elapsedOpenMinutes;
+    private long lentMinutes;
+    private long elapsedLentMinutes;
+    private long reservedMinutes;
+    private long usedMinutes;
 
     void addOpen(long minutes, boolean isLent) {
-        open += isLent ? 0 : minutes;
-        lent += isLent ? minutes : 0;
+        openMinutes += isLent ? 0 : minutes;
+        lentMinutes += isLent ? minutes : 0;
     }
 
-    void addPast(long minutes, boolean isLent) {
-        pastOpen += isLent ? 0 : minutes;
-        pastLent += isLent ? minutes : 0;
+    void addElapsed(long minutes, boolean isLent) {
+        elapsedOpenMinutes += isLent ? 0 : minutes;
+        elapsedLentMinutes += isLent ? minutes : 0;
     }
 
     void addReserved(long minutes) {
-        reserved += minutes;
+        reservedMinutes += minutes;
     }
 
     void addUsed(long minutes) {
-        used += minutes;
+        usedMinutes += minutes;
     }
 
     void add(SeatMinutes other) {
-        open += other.open;
-        pastOpen += other.pastOpen;
-        lent += other.lent;
-        pastLent += other.pastLent;
-        reserved += other.reserved;
-        used += other.used;
+        openMinutes += other.openMinutes;
+        elapsedOpenMinutes += other.elapsedOpenMinutes;
+        lentMinutes += other.lentMinutes;
+        elapsedLentMinutes += other.elapsedLentMinutes;
+        reservedMinutes += other.reservedMinutes;
+        usedMinutes += other.usedMinutes;
     }
 
     /** Returns the minutes in which seats were open for reservations. */
     public long open() {
-        return open;
+        return openMinutes;
     }
 
     public long pastOpen() {
-        return pastOpen;
+        return elapsedOpenMinutes;
     }
 
     /** Returns the minutes within opening hours in which seats were lent. These do not count as open. */
     public long lent() {
-        return lent;
+        return lentMinutes;
     }
 
     public long pastLent() {
-        return pastLent;
+        return elapsedLentMinutes;
     }
 
     public long reserved() {
-        return reserved;
+        return reservedMinutes;
     }
 
     /** Returns the minutes in which seats were occupied. */
     public long used() {
-        return used;
+        return usedMinutes;
     }
 }

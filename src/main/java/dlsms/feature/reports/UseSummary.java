@@ -42,7 +42,7 @@ public record UseSummary(
                 days.stream().mapToLong(SeatMinutes::used).sum(),
                 report.inUse()
                         .peak(period)
-                        .map(ConcurrentSeatCounter.Peak::seats)
+                        .map(ConcurrentSeatCounter.Peak::seatCount)
                         .orElse(0),
                 report.count(Figure.RESERVATIONS, first, last),
                 report.count(Figure.USED, first, last),

@@ -40,19 +40,19 @@ public final class BatchReservations {
     public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
             Call call, UserId user, List<SeatTime> requested, int weeks, PartyRequest party) {
         return Inputs.check(
-                        Inputs.checkActsFor(call, user),
+                        Inputs.checkMayQueryUser(call, user),
                         validate(requested, weeks),
                         checkInvitationCount(requested.size() * (long) weeks, party))
                 .then(valid -> gateway.read(call, state -> repeatWeekly(state, requested, weeks)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
                         call, new LibraryCommand.ReserveSeveral(user, all, party), CommandAnswer::outcome)))
-                .thenCompose(written -> withDetails(call, written));
+                .thenCompose(writeResult -> withDetails(call, writeResult));
     }
 
-    CompletableFuture<Result<List<Reservations.Detail>>> withDetails(Call call, Result<Outcome> written) {
+    CompletableFuture<Result<List<Reservations.Detail>>> withDetails(Call call, Result<Outcome> writeResult) {
         return gateway.readAfterWrite(
                 call,
-                written,
+                writeResult,
                 (state, outcome) -> toAnySeatResult(state, outcome).reservations());
     }
 
@@ -61,16 +61,16 @@ public final class BatchReservations {
 
     public CompletableFuture<Result<AnySeatResult>> reserveAny(Call call, LibraryCommand.ReserveAny command) {
         return Inputs.check(
-                        Inputs.checkActsFor(call, command.criteria().user()),
+                        Inputs.checkMayQueryUser(call, command.criteria().user()),
                         Inputs.between("together", command.together(), 1, LibraryCommand.ReserveAny.ADJACENT_SEATS_MAX),
                         checkInvitationCount(
                                 command.together(), command.criteria().party()))
                 .then(valid -> gateway.propose(call, command, CommandAnswer::outcome))
-                .thenCompose(written -> toAnySeatResult(call, written));
+                .thenCompose(writeResult -> toAnySeatResult(call, writeResult));
     }
 
-    CompletableFuture<Result<AnySeatResult>> toAnySeatResult(Call call, Result<Outcome> written) {
-        return gateway.readAfterWrite(call, written, (state, outcome) -> toAnySeatResult(state, outcome));
+    CompletableFuture<Result<AnySeatResult>> toAnySeatResult(Call call, Result<Outcome> writeResult) {
+        return gateway.readAfterWrite(call, writeResult, (state, outcome) -> toAnySeatResult(state, outcome));
     }
 
     private static AnySeatResult toAnySeatResult(LibraryState state, Outcome outcome) {

@@ -57,16 +57,16 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
     private CompletableFuture<Result<DailyDraws.EntryView>> enter(
             CallContext incoming, SeatCriteria criteria, EnterDailyDrawRequest request) {
         Call call = incoming.callWithInputHash(request);
-        return Result.mapAll(request.getWeekdaysList(), DailyDrawApi::weekday)
+        return Result.mapAll(request.getWeekdaysList(), DailyDrawApi::parseWeekday)
                 .then(weekdays -> rooms.invite(
                         call,
                         criteria.user(),
                         new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                         party -> draws.enter(call, new DrawCommand.EnterDraw(criteria.with(party), weekdays)),
-                        first -> draws.toEntryView(call, first)));
+                        firstOutcome -> draws.toEntryView(call, firstOutcome)));
     }
 
-    private static Result<DayOfWeek> weekday(int number) {
+    private static Result<DayOfWeek> parseWeekday(int number) {
         return Inputs.check(Inputs.between("weekdays", number, 1, DayOfWeek.values().length))
                 .map(valid -> DayOfWeek.of(number));
     }
@@ -96,7 +96,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
         Replies.send(
                 to,
                 incoming -> Inputs.date("date", request.getDate()).then(day -> draws.find(incoming.read(), place, day)),
-                DailyDrawApi::draw);
+                DailyDrawApi::toDrawProto);
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 to,
                 incoming -> draws.listForBranch(incoming.read(), request.getBranch()),
                 all -> ListDailyDrawsResponse.newBuilder()
-                        .addAllDraws(all.stream().map(DailyDrawApi::draw).toList())
+                        .addAllDraws(all.stream().map(DailyDrawApi::toDrawProto).toList())
                         .build());
     }
 
@@ -122,7 +122,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
                 .addAllGuests(view.guests())
                 .setRoomAnswer(entry.criteria().party().roomAnswer())
                 .setStopped(!entry.isActive());
-        view.requested()
+        view.requestedSlot()
                 .ifPresent(slot -> message.setRequestedStartTime(Convert.timestamp(slot.start()))
                         .setRequestedEndTime(Convert.timestamp(slot.end())));
         entry.criteria().preferences().forEach(each -> message.addPreferences(SeatPreferenceProtos.of(each)));
@@ -130,11 +130,11 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
         return message.build();
     }
 
-    private static DailyDraw draw(DailyDraws.Draw draw) {
+    private static DailyDraw toDrawProto(DailyDraws.Draw draw) {
         var message = DailyDraw.newBuilder()
                 .setDate(draw.result().day().toString())
                 .setState(DailyDraw.State.valueOf(draw.state().name()))
-                .setEntries(draw.waiting() + draw.result().entries())
+                .setEntries(draw.waiting() + draw.result().entryCount())
                 .setSeats(draw.seats())
                 .addAllWinners(draw.result().winners())
                 .setWithoutSeat(draw.result().withoutSeat());

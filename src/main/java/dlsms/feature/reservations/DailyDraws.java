@@ -41,21 +41,21 @@ public final class DailyDraws {
     /**
      * An entry with the time of its draw, and its guests as the user entered them.
      *
-     * @param requested the period that the user asked for, if it differs from the entry's current period
+     * @param requestedSlot the period that the user asked for, if it differs from the entry's current period
      */
-    public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requested) {
+    public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requestedSlot) {
 
         public static EntryView of(LibraryState state, DrawEntry entry) {
             return new EntryView(
                     entry,
-                    state.draws().servedAt(entry.area(), entry.day()),
+                    state.draws().dueTime(entry.area(), entry.day()),
                     entry.criteria().party().guests().stream()
-                            .flatMap(
-                                    guest -> guest.identifier(state.accounts().getOrPlaceholder(guest.user())).stream())
+                            .flatMap(guest ->
+                                    guest.enteredIdentifier(state.accounts().getOrPlaceholder(guest.user())).stream())
                             .toList(),
                     entry.requested()
-                            .map(times ->
-                                    times.in(state.calendars().at(entry.area()).zone()))
+                            .map(drawTimes -> drawTimes.toSlot(
+                                    state.calendars().at(entry.area()).zone()))
                             .filter(slot -> !slot.equals(entry.criteria().slot())));
         }
     }
@@ -79,7 +79,7 @@ public final class DailyDraws {
     record Draw(State state, Optional<Instant> time, int seats, int waiting, DrawResult result) {}
 
     CompletableFuture<Result<EntryView>> enter(Call call, DrawCommand.EnterDraw command) {
-        return Inputs.check(Inputs.checkActsFor(call, command.criteria().user()))
+        return Inputs.check(Inputs.checkMayQueryUser(call, command.criteria().user()))
                 .then(valid -> change(call, command));
     }
 
@@ -98,7 +98,7 @@ public final class DailyDraws {
     }
 
     CompletableFuture<Result<UserEntries>> listForUser(Call call, UserId user) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(call, state -> userEntries(state, call.actor(), user)));
     }
 
@@ -113,7 +113,7 @@ public final class DailyDraws {
     }
 
     CompletableFuture<Result<Draw>> find(Call call, Scope input, LocalDate day) {
-        return gateway.read(call, state -> state.places().find(input).map(place -> draw(state, place, day)))
+        return gateway.read(call, state -> state.places().find(input).map(place -> describeDraw(state, place, day)))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
@@ -122,8 +122,8 @@ public final class DailyDraws {
         return gateway.readBranch(
                 call,
                 input,
-                (state, branch) -> state.draws().days(branch).reversed().stream()
-                        .map(day -> draw(state, new Scope(branch, ""), day))
+                (state, branch) -> state.draws().drawDays(branch).reversed().stream()
+                        .map(day -> describeDraw(state, new Scope(branch, ""), day))
                         .toList());
     }
 
@@ -131,33 +131,33 @@ public final class DailyDraws {
      * Returns a place's draw for a day. If its areas are drawn at different times, the draw is open until the last of
      * them.
      */
-    private Draw draw(LibraryState state, Scope place, LocalDate day) {
+    private Draw describeDraw(LibraryState state, Scope place, LocalDate day) {
         DrawBook book = state.draws();
         SeatIndex index = state.seatIndex();
-        BitSet seats = index.in(new Scope(place.branch(), ""), ANY_SEAT);
-        var times = new TreeSet<Instant>();
+        BitSet seats = index.seatsIn(new Scope(place.branch(), ""), ANY_SEAT);
+        var drawTimes = new TreeSet<Instant>();
         for (Seat first : index.firstOfEachArea(seats).toList()) {
             Optional<Instant> time = book.drawTime(Scope.of(first), day);
             if (time.isEmpty()) {
-                seats.andNot(index.areaOf(first));
+                seats.andNot(index.seatsInAreaOf(first));
             } else if (place.contains(first)) {
-                times.add(time.get());
+                drawTimes.add(time.get());
             }
         }
         Instant now = gateway.now();
-        Optional<Instant> next = Optional.ofNullable(times.higher(now));
+        Optional<Instant> nextDrawTime = Optional.ofNullable(drawTimes.higher(now));
         DrawResult result = book.result(place.branch(), day);
-        State current;
+        State drawState;
         if (book.isInProgress(place.branch(), day, now)) {
-            current = State.UNDER_WAY;
-        } else if (next.isPresent()) {
-            current = State.OPEN;
+            drawState = State.UNDER_WAY;
+        } else if (nextDrawTime.isPresent()) {
+            drawState = State.OPEN;
         } else {
-            current = times.isEmpty() && result.entries() == 0 ? State.NONE : State.DONE;
+            drawState = drawTimes.isEmpty() && result.entryCount() == 0 ? State.NONE : State.DONE;
         }
         return new Draw(
-                current,
-                next.or(() -> Optional.ofNullable(times.floor(now))),
+                drawState,
+                nextDrawTime.or(() -> Optional.ofNullable(drawTimes.floor(now))),
                 seats.cardinality(),
                 book.countWaiting(place.branch(), day),
                 result);

@@ -22,17 +22,17 @@ final class InvitationLimit {
     private static final String LIMIT_NAME = "invitationsMax";
     private static final int BURST_INVITATIONS_MAX = 10;
     private static final Duration REFILL_INTERVAL = Duration.ofHours(1);
-    private static final int PAIRS_MAX = 100_000;
+    private static final int TRACKED_PAIRS_MAX = 100_000;
 
     /**
      * The key of the limit. A guest's student ID and email address are counted separately, because a refusal would
      * otherwise reveal that they belong to the same person.
      */
-    private record Pair(UserId host, Guest guest) {}
+    private record HostAndGuest(UserId host, Guest guest) {}
 
     private final Gateway gateway;
-    private final RateLimiter<Pair> limiter =
-            new RateLimiter<>(System::nanoTime, BURST_INVITATIONS_MAX, REFILL_INTERVAL, PAIRS_MAX);
+    private final RateLimiter<HostAndGuest> limiter =
+            new RateLimiter<>(System::nanoTime, BURST_INVITATIONS_MAX, REFILL_INTERVAL, TRACKED_PAIRS_MAX);
 
     InvitationLimit(Gateway gateway) {
         this.gateway = gateway;
@@ -46,10 +46,11 @@ final class InvitationLimit {
         }
         return gateway.read(call.withLocalRead(0), state -> limitedPairs(state, host, guests))
                 .thenCompose(read -> read.then(pairs -> {
-                    long millis =
+                    long waitMillis =
                             pairs.stream().mapToLong(limiter::waitMillis).max().orElse(0);
-                    if (millis > 0) {
-                        return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(LIMIT_NAME, millis)));
+                    if (waitMillis > 0) {
+                        return CompletableFuture.completedFuture(
+                                Result.failed(new Failure.Busy(LIMIT_NAME, waitMillis)));
                     }
                     return write.get().thenApply(result -> {
                         if (result instanceof Result.Ok<T> && !result.basis().replayed()) {
@@ -60,13 +61,13 @@ final class InvitationLimit {
                 }));
     }
 
-    private static List<Pair> limitedPairs(LibraryState state, UserId host, List<Guest> guests) {
+    private static List<HostAndGuest> limitedPairs(LibraryState state, UserId host, List<Guest> guests) {
         return guests.stream()
                 .filter(guest -> state.parties()
                         .confirmedBy(guest.user())
                         .noneMatch(room -> room.user().equals(host)
                                 && room.party().guests().contains(guest.withAnswer(true))))
-                .map(guest -> new Pair(host, guest))
+                .map(guest -> new HostAndGuest(host, guest))
                 .toList();
     }
 }

@@ -39,15 +39,15 @@ public final class PersonalCalendars {
     private final Gateway gateway;
     private final Places places;
     private final Reservations reservations;
-    private final String site;
+    private final String siteUrl;
 
     public PersonalCalendars(Gateway gateway, Reservations reservations, Places places) {
         this(gateway, reservations, places, Optional.empty());
     }
 
-    /** @param site the base URL of the web pages; without it, events have no link */
-    public PersonalCalendars(Gateway gateway, Reservations reservations, Places places, Optional<URI> site) {
-        this.site = site.map(URI::toString).orElse("");
+    /** @param siteUrl the base URL of the web pages; without it, events have no link */
+    public PersonalCalendars(Gateway gateway, Reservations reservations, Places places, Optional<URI> siteUrl) {
+        this.siteUrl = siteUrl.map(URI::toString).orElse("");
         this.gateway = gateway;
         this.places = places;
         this.reservations = reservations;
@@ -57,25 +57,25 @@ public final class PersonalCalendars {
      * Returns the URL of a stay's page, which remains valid after a move. Returns an empty string if no base URL is
      * configured.
      */
-    public static String link(String site, Reservation reservation) {
-        return site.isEmpty()
+    public static String link(String siteUrl, Reservation reservation) {
+        return siteUrl.isEmpty()
                 ? ""
-                : site.replaceFirst("/+$", "") + "/#mine/"
+                : siteUrl.replaceFirst("/+$", "") + "/#mine/"
                         + reservation.stayId().value();
     }
 
     /** Returns the address of a user's calendar feed. */
     public CompletableFuture<Result<String>> address(Call call, UserId id) {
-        return Inputs.check(Inputs.checkActsFor(call, id))
+        return Inputs.check(Inputs.checkMayQueryUser(call, id))
                 .then(valid -> gateway.read(call, state -> state.user(id)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::requireUser)
-                        .map(user -> addresses().fileName(user)));
+                        .map(user -> fileNames().fileName(user)));
     }
 
     /** Invalidates the address of a user's calendar feed, and returns the new one. */
     public CompletableFuture<Result<String>> renew(Call call, UserId id) {
         return gateway.change(call, new PrivacyCommand.RenewCalendar(id), User.class)
-                .thenApply(result -> result.map(user -> addresses().fileName(user)));
+                .thenApply(result -> result.map(user -> fileNames().fileName(user)));
     }
 
     /**
@@ -91,16 +91,16 @@ public final class PersonalCalendars {
                                 .flatMap(state::user)
                                 .filter(user -> isAddressOf(user, address)))
                 .thenApply(result -> result.flatMap(PersonalCalendars::requireUser))
-                .thenCompose(result -> result.then(user -> upcoming(call.withActor(user), user.id())))
-                .thenCompose(result -> result.then(upcoming ->
-                        places.all(call).thenApply(known -> known.map(details -> file(upcoming, details, texts)))));
+                .thenCompose(result -> result.then(user -> readAgenda(call.withActor(user), user.id())))
+                .thenCompose(result -> result.then(agenda -> places.all(call)
+                        .thenApply(known -> known.map(details -> writeCalendar(agenda, details, texts)))));
     }
 
     private record Agenda(CalendarIds ids, List<Entry> stays) {}
 
-    private record Entry(Reservations.Detail detail, Instant modified) {}
+    private record Entry(Reservations.Detail detail, Instant modifiedAt) {}
 
-    private CompletableFuture<Result<Agenda>> upcoming(Call call, UserId user) {
+    private CompletableFuture<Result<Agenda>> readAgenda(Call call, UserId user) {
         Instant now = gateway.now();
         return reservations
                 .agenda(call, user, UPCOMING, now)
@@ -111,20 +111,20 @@ public final class PersonalCalendars {
                                 CalendarIds.from(state),
                                 Stream.concat(
                                                 own.stream().map(Reservations.Detail::reservation),
-                                                meetings(state, user, now))
-                                        .map(stay -> entry(state, stay))
+                                                upcomingMeetings(state, user, now))
+                                        .map(stay -> readEntry(state, stay))
                                         .toList())));
     }
 
     /** Reads the reservation again, so that its data and its modification time belong to the same version. */
-    private Entry entry(LibraryState state, Reservation earlier) {
+    private Entry readEntry(LibraryState state, Reservation earlier) {
         Reservation current = state.reservation(earlier.id()).orElse(earlier);
         return new Entry(
                 Reservations.detail(state, current),
                 gateway.machine().calendarChanges().changedAt(current));
     }
 
-    private static Stream<Reservation> meetings(LibraryState state, UserId guest, Instant now) {
+    private static Stream<Reservation> upcomingMeetings(LibraryState state, UserId guest, Instant now) {
         return state.parties()
                 .confirmedBy(guest)
                 .filter(room -> room.slot().end().isAfter(now));
@@ -135,7 +135,7 @@ public final class PersonalCalendars {
                 .anyMatch(secret -> new CalendarFileNames(secret).matches(user, address));
     }
 
-    private CalendarFileNames addresses() {
+    private CalendarFileNames fileNames() {
         return new CalendarFileNames(gateway.clusterSecret());
     }
 
@@ -143,36 +143,36 @@ public final class PersonalCalendars {
         return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
     }
 
-    private byte[] file(Agenda upcoming, Map<Scope, PlaceDetails> places, Language texts) {
+    private byte[] writeCalendar(Agenda agenda, Map<Scope, PlaceDetails> places, Language texts) {
         return CalendarFile.write(
                 format(texts, "calendar", Map.of()),
                 gateway.now(),
-                upcoming.stays().stream()
-                        .map(each -> event(each, upcoming.ids(), places, texts))
+                agenda.stays().stream()
+                        .map(each -> toEvent(each, agenda.ids(), places, texts))
                         .toList());
     }
 
-    private CalendarFile.Event event(Entry entry, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts) {
+    private CalendarFile.Event toEvent(Entry entry, CalendarIds ids, Map<Scope, PlaceDetails> places, Language texts) {
         Reservation reservation = entry.detail().reservation();
         Seat seat = entry.detail().seat();
 
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 ids.of(reservation),
-                CalendarFile.revision(origin.created(), entry.modified()),
+                CalendarFile.revision(origin.created(), entry.modifiedAt()),
                 reservation.slot().start(),
                 reservation.slot().end(),
                 title(
                         texts,
                         seat.displayName(),
                         seat.isRoom(),
-                        name(places, Scope.of(seat), texts),
+                        placeName(places, Scope.of(seat), texts),
                         reservation.isPending()),
-                name(places, new Scope(seat.branch(), ""), texts),
+                placeName(places, new Scope(seat.branch(), ""), texts),
                 reservation.isPending(),
-                link(site, reservation),
+                link(siteUrl, reservation),
                 titleLanguage(texts),
-                Optional.of(entry.modified()));
+                Optional.of(entry.modifiedAt()));
     }
 
     /** Returns the title of a stay in a calendar. */
@@ -190,7 +190,7 @@ public final class PersonalCalendars {
         return texts.isRightToLeft() ? texts.tag() : "";
     }
 
-    private static String name(Map<Scope, PlaceDetails> places, Scope place, Language texts) {
+    private static String placeName(Map<Scope, PlaceDetails> places, Scope place, Language texts) {
         return places.getOrDefault(place, PlaceDetails.empty(0, place)).displayName(texts.tag());
     }
 

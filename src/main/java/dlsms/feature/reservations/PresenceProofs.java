@@ -39,15 +39,15 @@ public final class PresenceProofs {
     static final String WRONG_CODES_LIMIT_NAME = "wrongScreenCodesMax";
 
     private static final int BURST_WRONG_CODES_MAX = 5;
-    private static final int ACCOUNTS_MAX = 100_000;
+    private static final int TRACKED_ACCOUNTS_MAX = 100_000;
     private static final int HISTORY_SEARCH_MAX = 200;
 
     private final Gateway gateway;
     private final PresenceCodes codes;
 
     // Limits wrong codes per account rather than per address, because a whole campus may share one address.
-    private final RateLimiter<UserId> wrongCodes =
-            new RateLimiter<>(System::nanoTime, BURST_WRONG_CODES_MAX, PresenceCodes.STEP, ACCOUNTS_MAX);
+    private final RateLimiter<UserId> wrongCodeLimiter =
+            new RateLimiter<>(System::nanoTime, BURST_WRONG_CODES_MAX, PresenceCodes.STEP, TRACKED_ACCOUNTS_MAX);
 
     PresenceProofs(Gateway gateway) {
         this.gateway = gateway;
@@ -55,20 +55,20 @@ public final class PresenceProofs {
     }
 
     /** The presence rules that apply to a user at a seat. */
-    public record Target(Scope area, BookingRules rules) {
+    public record AreaRules(Scope area, BookingRules rules) {
 
         /**
          * Returns the rules for a user at a seat, or empty if the seat is unknown.
          *
          * @param start the start of the reservation
          */
-        static Optional<Target> of(LibraryState state, SeatId seat, UserId user, Instant start) {
+        static Optional<AreaRules> of(LibraryState state, SeatId seat, UserId user, Instant start) {
             return state.seat(seat)
                     .map(Scope::of)
-                    .map(area -> new Target(area, state.rules().at(area.of(User.groupOf(state.user(user))), start)));
+                    .map(area -> new AreaRules(area, state.rules().at(area.of(User.groupOf(state.user(user))), start)));
         }
 
-        public static Optional<Target> of(LibraryState state, Reservation reservation) {
+        public static Optional<AreaRules> of(LibraryState state, Reservation reservation) {
             return of(
                     state,
                     reservation.seat(),
@@ -77,35 +77,35 @@ public final class PresenceProofs {
         }
 
         /** Returns the proof that the caller's network address provides without a code, if any. */
-        public Optional<Proof> proofByAddress(CallerAddress from) {
-            return PresenceRequirement.of(rules) == PresenceRequirement.NETWORK && isInNetwork(from)
+        public Optional<Proof> proofByAddress(CallerAddress callerAddress) {
+            return PresenceRequirement.of(rules) == PresenceRequirement.NETWORK && isInNetwork(callerAddress)
                     ? Optional.of(Proof.NETWORK)
                     : Optional.empty();
         }
 
-        public boolean isInNetwork(CallerAddress from) {
-            return !from.equals(CallerAddress.UNKNOWN)
-                    && rules.list(BookingRule.NETWORKS).stream()
-                            .anyMatch(each -> Network.parse(each).contains(from.address()));
+        public boolean isInNetwork(CallerAddress callerAddress) {
+            return !callerAddress.equals(CallerAddress.UNKNOWN)
+                    && rules.listValue(BookingRule.NETWORKS).stream()
+                            .anyMatch(each -> Network.parse(each).contains(callerAddress.address()));
         }
     }
 
     /**
      * Checks the code or, without a code, the caller's address. Skips reading the state if no proof is needed.
      *
-     * @param target finds the presence rules, on the main loop; returns empty if the command will be refused anyway
+     * @param areaRules finds the presence rules, on the main loop; returns empty if the command will be refused anyway
      */
-    CompletableFuture<Result<Optional<Proof>>> determine(
-            Call call, String code, Function<LibraryState, Optional<Target>> target) {
-        if (code.isBlank() && !gateway.machine().presence().isNeeded()) {
+    CompletableFuture<Result<Optional<Proof>>> determineProof(
+            Call call, String code, Function<LibraryState, Optional<AreaRules>> areaRules) {
+        if (code.isBlank() && !gateway.machine().presenceTracker().isProofRuleSet()) {
             return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
         }
-        return gateway.read(call, target)
+        return gateway.read(call, areaRules)
                 .thenApply(result -> result.flatMap(found -> found.filter(
                                 each -> PresenceRequirement.of(each.rules()) != PresenceRequirement.NONE)
                         .map(each -> code.isBlank()
                                 ? Result.ok(each.proofByAddress(call.address()))
-                                : check(call, code, each))
+                                : verifyCode(call, code, each))
                         .orElseGet(() -> Result.ok(Optional.empty()))))
                 .thenCompose(result -> !result.isRefusal()
                                 || code.isBlank()
@@ -118,24 +118,24 @@ public final class PresenceProofs {
      * Returns the refusal unless the call is a retry. A retry gets the first attempt's response and so needs no proof;
      * its code may have expired in the meantime.
      */
-    private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refused) {
+    private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refusal) {
         return gateway.read(
-                        call.withLocalRead(refused.index()),
+                        call.withLocalRead(refusal.index()),
                         state -> gateway.machine().outcomeOf(call.actor().user(), call.requestId()))
-                .thenApply(read -> read.flatMap(first -> first.isPresent() ? Result.ok(Optional.empty()) : refused));
+                .thenApply(read -> read.flatMap(first -> first.isPresent() ? Result.ok(Optional.empty()) : refusal));
     }
 
-    private Result<Optional<Proof>> check(Call call, String code, Target target) {
+    private Result<Optional<Proof>> verifyCode(Call call, String code, AreaRules areaRules) {
         UserId user = call.actor().user();
-        long waitMillis = wrongCodes.waitMillis(user);
+        long waitMillis = wrongCodeLimiter.waitMillis(user);
         boolean isTyped = code.indexOf('.') < 0;
         if (waitMillis > 0 && isTyped) {
             return Result.failed(new Failure.Busy(WRONG_CODES_LIMIT_NAME, waitMillis));
         }
-        PresenceCodes.CheckResult check = codes.check(code.strip(), target.area(), call.address(), gateway.now());
+        PresenceCodes.CheckResult check = codes.check(code.strip(), areaRules.area(), call.address(), gateway.now());
         if (isTyped && !(check instanceof PresenceCodes.CheckResult.Valid)) {
-            wrongCodes.consume(user);
-            if (wrongCodes.waitMillis(user) > 0) {
+            wrongCodeLimiter.consume(user);
+            if (wrongCodeLimiter.waitMillis(user) > 0) {
                 LOG.info("event=screen-codes-wrong user={}", user);
             }
         }
@@ -157,9 +157,11 @@ public final class PresenceProofs {
      * Reads from disk.
      */
     public static List<Reservation> recentReservations(
-            Gateway gateway, UserId user, List<Reservation> live, Instant time) {
+            Gateway gateway, UserId user, List<Reservation> liveReservations, Instant time) {
         var relevantPeriod = new Slot(time, time.plus(Passage.PRESENCE_DURATION_MAX));
-        return Stream.concat(live.stream(), gateway.machine().pastOf(user, HISTORY_SEARCH_MAX).stream())
+        return Stream.concat(
+                        liveReservations.stream(),
+                        gateway.machine().readPastReservationsOf(user, HISTORY_SEARCH_MAX).stream())
                 .filter(each -> each.slot().overlaps(relevantPeriod))
                 .toList();
     }

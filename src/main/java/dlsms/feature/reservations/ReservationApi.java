@@ -71,7 +71,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     private final Gateway gateway;
     private final Reservations reservations;
     private final BatchReservations batches;
-    private final ReservationList list;
+    private final ReservationList reservationList;
     private final PersonalCalendars calendars;
     private final dlsms.feature.reservations.SeatActions actions;
     private final Accounts accounts;
@@ -80,14 +80,14 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     public ReservationApi(
             Gateway gateway,
             Reservations reservations,
-            ReservationList list,
+            ReservationList reservationList,
             Rooms rooms,
             PersonalCalendars calendars,
             Accounts accounts) {
         this.gateway = gateway;
         this.reservations = reservations;
         this.batches = new BatchReservations(gateway);
-        this.list = list;
+        this.reservationList = reservationList;
         this.calendars = calendars;
         this.actions = new dlsms.feature.reservations.SeatActions(gateway);
         this.accounts = accounts;
@@ -108,29 +108,29 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             CallContext incoming, UserId user, Slot slot, CreateReservationRequest request) {
         Function<PartyRequest, LibraryCommand.Reserve> command =
                 party -> new LibraryCommand.Reserve(user, new SeatId(request.getSeatId()), slot, false, party);
-        var form = new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
+        var partyInput = new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
         if (request.getValidateOnly()) {
-            return rooms.dryRunParty(incoming.read(), user, form)
-                    .thenCompose(result -> result.then(trial -> reservations
-                            .dryRunReserve(incoming.read(), command.apply(trial.party()))
-                            .thenCompose(tried -> reservations.withDetails(incoming.read(), tried))
-                            .thenApply(
-                                    tried -> tried.map(detail -> ReservationProtos.ofDryRun(detail, trial.entered())))))
+            return rooms.dryRunParty(incoming.read(), user, partyInput)
+                    .thenCompose(result -> result.then(dryRun -> reservations
+                            .dryRunReserve(incoming.read(), command.apply(dryRun.party()))
+                            .thenCompose(dryRunResult -> reservations.withDetails(incoming.read(), dryRunResult))
+                            .thenApply(dryRunResult ->
+                                    dryRunResult.map(detail -> ReservationProtos.ofDryRun(detail, dryRun.entered())))))
                     .thenApply(result -> Accounts.maySeeName(incoming.read(), request.getUser(), user)
                             ? result
-                            : result.map(tried -> tried.toBuilder()
+                            : result.map(dryRunResult -> dryRunResult.toBuilder()
                                     .clearUserName()
                                     .clearStudentId()
                                     .build()));
         }
-        Call call = form.guests().isEmpty() ? incoming.call("") : incoming.callWithInputHash(request);
+        Call call = partyInput.guests().isEmpty() ? incoming.call("") : incoming.callWithInputHash(request);
         return rooms.invite(
                         call,
                         user,
-                        form,
+                        partyInput,
                         party -> reservations.reserve(call.withReason(request.getReason()), command.apply(party)),
-                        first -> CompletableFuture.completedFuture(
-                                first.map(outcome -> ((Outcome.Reserved) outcome).reservation())))
+                        firstOutcome -> CompletableFuture.completedFuture(
+                                firstOutcome.map(outcome -> ((Outcome.Reserved) outcome).reservation())))
                 .thenCompose(written -> reservations.withDetails(incoming.read(), written))
                 .thenApply(written -> written.map(ReservationProtos::of));
     }
@@ -153,7 +153,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     private CompletableFuture<Result<BatchReservations.AnySeatResult>> reserveAny(
             CallContext incoming, SeatCriteria criteria, ReserveAnySeatRequest request) {
-        int together = request.getTogether() == 0 ? 1 : request.getTogether();
+        int adjacentSeatCount = request.getTogether() == 0 ? 1 : request.getTogether();
         Call call = request.getGuestsCount() == 0 ? incoming.call("") : incoming.callWithInputHash(request);
         return rooms.invite(
                 call,
@@ -161,8 +161,9 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                 party -> batches.reserveAny(
                         call.withReason(request.getReason()),
-                        new LibraryCommand.ReserveAny(criteria.with(party), together, request.getJoinWaitlist())),
-                first -> batches.toAnySeatResult(call, first));
+                        new LibraryCommand.ReserveAny(
+                                criteria.with(party), adjacentSeatCount, request.getJoinWaitlist())),
+                firstOutcome -> batches.toAnySeatResult(call, firstOutcome));
     }
 
     @Override
@@ -171,7 +172,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
         Replies.send(
                 to,
-                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::seatTime)
+                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::parseSeatTime)
                         .then(requested -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
@@ -194,10 +195,10 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 user,
                 new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
                 party -> batches.reserve(call, user, requested, weeks, party),
-                first -> batches.withDetails(call, first));
+                firstOutcome -> batches.withDetails(call, firstOutcome));
     }
 
-    private static Result<LibraryCommand.SeatTime> seatTime(SeatTime requested) {
+    private static Result<LibraryCommand.SeatTime> parseSeatTime(SeatTime requested) {
         return Convert.slot(requested.getStartTime(), requested.getEndTime())
                 .map(slot -> new LibraryCommand.SeatTime(new SeatId(requested.getSeatId()), slot));
     }
@@ -205,7 +206,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void moveReservation(MoveReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(
+        writeAndReply(
                 to,
                 incoming -> Convert.window(request.getStartTime(), request.getEndTime())
                         .then(time -> reservations.move(
@@ -226,7 +227,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     @Override
     public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
-        var requested = new Reservations.Filter(statuses(request.getStatusesList()), request.getUpcomingOnly());
+        var requested = new Reservations.Filter(parseStatuses(request.getStatusesList()), request.getUpcomingOnly());
         Instant now = gateway.now();
         Replies.send(
                 to,
@@ -235,11 +236,12 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                                         incoming.read(),
                                         request.getUser(),
                                         user -> reservations.agenda(incoming.read(), user, requested, now))
-                                .thenApply(result -> result.flatMap(all -> list(page, all, now)))),
+                                .thenApply(result -> result.flatMap(all -> toAgendaPage(page, all, now)))),
                 response -> response);
     }
 
-    private static Result<ListReservationsResponse> list(Page page, List<Reservations.Detail> all, Instant now) {
+    private static Result<ListReservationsResponse> toAgendaPage(
+            Page page, List<Reservations.Detail> all, Instant now) {
         Optional<AgendaSortKey> after = AgendaSortKey.parse(page.after());
         if (after.isEmpty() && !page.after().isEmpty()) {
             return Page.badToken();
@@ -259,7 +261,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         return AgendaSortKey.of(detail.reservation(), now);
     }
 
-    private static Set<dlsms.core.model.Reservation.Status> statuses(List<Reservation.Status> requested) {
+    private static Set<dlsms.core.model.Reservation.Status> parseStatuses(List<Reservation.Status> requested) {
         return requested.stream()
                 .filter(status -> status.getNumber() > 0)
                 .map(status -> dlsms.core.model.Reservation.Status.valueOf(status.name()))
@@ -269,14 +271,14 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void updateReservation(UpdateReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(
+        writeAndReply(
                 to,
-                incoming -> newEnd(request)
+                incoming -> parseNewEnd(request)
                         .then(end ->
                                 reservations.changeEnd(incoming.call("").withReason(request.getReason()), id, end)));
     }
 
-    private static Result<Instant> newEnd(UpdateReservationRequest request) {
+    private static Result<Instant> parseNewEnd(UpdateReservationRequest request) {
         return UpdateMasks.requireOnly(END_TIME, request.getUpdateMask(), request.getReservation())
                 .flatMap(reservation -> Convert.instant(END_TIME, reservation.getEndTime()));
     }
@@ -297,13 +299,13 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void cancelReservation(CancelReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.cancel(incoming.call("").withReason(request.getReason()), id));
+        writeAndReply(to, incoming -> reservations.cancel(incoming.call("").withReason(request.getReason()), id));
     }
 
     @Override
     public void sitDown(SitDownRequest request, StreamObserver<Reservation> to) {
         var seat = new SeatId(request.getSeatId());
-        write(
+        writeAndReply(
                 to,
                 incoming -> Convert.instant(END_TIME, request.getEndTime())
                         .then(end -> accounts.withUser(
@@ -315,19 +317,19 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     @Override
     public void stepAway(StepAwayRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.stepAway(incoming.call(""), id));
+        writeAndReply(to, incoming -> reservations.stepAway(incoming.call(""), id));
     }
 
     @Override
     public void endReservation(EndReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.end(incoming.call("").withReason(request.getReason()), id));
+        writeAndReply(to, incoming -> reservations.end(incoming.call("").withReason(request.getReason()), id));
     }
 
     @Override
     public void undoReservation(UndoReservationRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.undo(incoming.call(""), id, request.getCode()));
+        writeAndReply(to, incoming -> reservations.undo(incoming.call(""), id, request.getCode()));
     }
 
     @Override
@@ -340,7 +342,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 Result.failed(
                         Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "kind", "kind must be OCCUPIED or BROKEN"));
         };
-        write(
+        writeAndReply(
                 to,
                 incoming -> problem.then(kind -> reservations.reportProblem(
                         incoming.callWithInputHash(
@@ -357,17 +359,18 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> actions.listAt(incoming.read(), user, new SeatId(request.getSeatId()))),
+                        user -> actions.listForSeat(incoming.read(), user, new SeatId(request.getSeatId()))),
                 found -> SeatActions.newBuilder()
                         .setReservationId(found.reservation()
                                 .map(dlsms.core.model.Reservation::number)
                                 .orElse(0))
-                        .addAllActions(
-                                found.all().stream().map(ReservationApi::action).toList())
+                        .addAllActions(found.all().stream()
+                                .map(ReservationApi::toProto)
+                                .toList())
                         .build());
     }
 
-    private static SeatAction action(dlsms.feature.reservations.SeatActions.ActionStatus possible) {
+    private static SeatAction toProto(dlsms.feature.reservations.SeatActions.ActionStatus possible) {
         var action = SeatAction.newBuilder()
                 .setKind(SeatAction.Kind.valueOf(possible.action().name()))
                 .setAllowed(possible.refusal().isEmpty());
@@ -409,14 +412,15 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Replies.send(
                 to,
                 incoming -> page.flatMap(size -> size.afterNumber()
-                                .flatMap(after -> Convert.orderedSlot(request.getStartTime(), request.getEndTime())
+                                .flatMap(after -> Convert.toOrderedSlot(request.getStartTime(), request.getEndTime())
                                         .map(period -> new ReservationList.BranchQuery(
                                                 request.getBranch(),
                                                 period,
                                                 request.getOver(),
                                                 after,
                                                 size.size() + 1))))
-                        .then(requested -> list.listForBranch(incoming.read(), requested)
+                        .then(requested -> reservationList
+                                .listForBranch(incoming.read(), requested)
                                 .thenApply(
                                         result -> result.flatMap(found -> page.map(size -> branchPage(size, found))))),
                 answer -> answer);
@@ -464,7 +468,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                         .build());
     }
 
-    private void write(
+    private void writeAndReply(
             StreamObserver<Reservation> to,
             Function<CallContext, CompletableFuture<Result<dlsms.core.model.Reservation>>> useCase) {
         Replies.send(

@@ -48,8 +48,8 @@ public final class ReservationList {
                 .then(statuses -> gateway.read(call, ListInput::of)
                         .thenCompose(result ->
                                 result.then(input -> gateway.runAsync(() -> newest(input, statuses, offset + limit))
-                                        .thenCompose(found ->
-                                                withDetails(call.withLocalRead(result.index()), found, offset)))));
+                                        .thenCompose(matches ->
+                                                withDetails(call.withLocalRead(result.index()), matches, offset)))));
     }
 
     /**
@@ -65,21 +65,22 @@ public final class ReservationList {
         return gateway.readBranch(call, query.branch(), (state, branch) -> new BranchInput(branch, ListInput.of(state)))
                 .thenCompose(result ->
                         result.then(there -> gateway.runAsync(() -> listForBranch(there.input(), there.branch(), query))
-                                .thenCompose(found -> withDetails(call.withLocalRead(result.index()), found, 0))));
+                                .thenCompose(matches -> withDetails(call.withLocalRead(result.index()), matches, 0))));
     }
 
     private record BranchInput(String branch, ListInput input) {}
 
     private List<Reservation> listForBranch(ListInput input, String branch, BranchQuery query) {
-        var found = new TreeMap<ReservationId, Reservation>();
+        var matches = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
             if (each.number() > query.after() && each.slot().overlaps(query.period())) {
-                found.putIfAbsent(each.id(), each);
+                matches.putIfAbsent(each.id(), each);
             }
         };
         for (SeatSchedule schedule : input.seats().seats()) {
             if (schedule.seat().branch().equals(branch)) {
-                schedule.endingAfter(query.period().start(), Integer.MAX_VALUE).forEach(add);
+                schedule.reservationsEndingAfter(query.period().start(), Integer.MAX_VALUE)
+                        .forEach(add);
             }
         }
         if (query.includesPast()) {
@@ -93,7 +94,7 @@ public final class ReservationList {
                             .filter(schedule -> schedule.seat().branch().equals(branch))
                             .ifPresent(there -> add.accept(past)));
         }
-        return found.values().stream().limit(query.max()).toList();
+        return matches.values().stream().limit(query.max()).toList();
     }
 
     private static Optional<Failure> validateRange(int limit, int offset) {
@@ -119,11 +120,11 @@ public final class ReservationList {
     private List<Reservation> newest(ListInput input, Set<Reservation.Status> statuses, int max) {
         var newest = new NewestCollector(statuses, max);
         for (SeatSchedule seat : input.seats().seats()) {
-            seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(newest::add);
+            seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(newest::add);
         }
         PastReservations.scan(gateway.machine(), input.lastReservationId(), HISTORY_SEARCH_MAX, past -> {
             past.forEach(newest::add);
-            return !past.isEmpty() && newest.isFullAbove(past.getLast().number() - 1);
+            return !past.isEmpty() && newest.isFullWithIdsAbove(past.getLast().number() - 1);
         });
         return newest.list();
     }
@@ -133,7 +134,7 @@ public final class ReservationList {
 
         private final Set<Reservation.Status> statuses;
         private final int max;
-        private final TreeMap<ReservationId, Reservation> found = new TreeMap<>();
+        private final TreeMap<ReservationId, Reservation> matches = new TreeMap<>();
 
         NewestCollector(Set<Reservation.Status> statuses, int max) {
             this.statuses = statuses;
@@ -144,20 +145,20 @@ public final class ReservationList {
         // first is kept.
         void add(Reservation reservation) {
             if (statuses.isEmpty() || statuses.contains(reservation.status())) {
-                found.putIfAbsent(reservation.id(), reservation);
-                if (found.size() > max) {
-                    found.pollFirstEntry();
+                matches.putIfAbsent(reservation.id(), reservation);
+                if (matches.size() > max) {
+                    matches.pollFirstEntry();
                 }
             }
         }
 
         /** Returns whether the list is full and every reservation in it has a higher number, so the search can stop. */
-        boolean isFullAbove(int number) {
-            return found.size() == max && found.firstKey().value() > number;
+        boolean isFullWithIdsAbove(int number) {
+            return matches.size() == max && matches.firstKey().value() > number;
         }
 
         List<Reservation> list() {
-            return List.copyOf(found.descendingMap().values());
+            return List.copyOf(matches.descendingMap().values());
         }
     }
 

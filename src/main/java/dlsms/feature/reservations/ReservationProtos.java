@@ -44,10 +44,10 @@ public final class ReservationProtos {
                 .ifPresent(first -> message.setFirstId(first.id().value()));
         reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
-        reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
+        reservation.details().proof().map(Proof::apiName).ifPresent(message::setProof);
         reservation.details().countedFrom().map(Convert::timestamp).ifPresent(message::setCountedFromTime);
         if (!reservation.party().equals(dlsms.core.model.Party.NONE)) {
-            message.setParty(party(detail));
+            message.setParty(toPartyProto(detail));
         }
         reservation
                 .details()
@@ -79,9 +79,9 @@ public final class ReservationProtos {
         Reservation.Builder message = of(detail).toBuilder();
         if (message.hasParty()) {
             message.getPartyBuilder().clearGuests();
-            guests.forEach(typed -> message.getPartyBuilder()
+            guests.forEach(identifier -> message.getPartyBuilder()
                     .addGuestsBuilder()
-                    .setInvitedAs(typed)
+                    .setInvitedAs(identifier)
                     .setAnswer(Guest.Answer.INVITED));
         }
         return message.build();
@@ -94,32 +94,33 @@ public final class ReservationProtos {
         message.getPartyBuilder().clearGuests();
         detail.reservation()
                 .party()
-                .guest(guest)
-                .ifPresent(own -> message.getPartyBuilder().addGuests(guest(detail, own)));
+                .findGuest(guest)
+                .ifPresent(own -> message.getPartyBuilder().addGuests(toGuestProto(detail, own)));
         return message.build();
     }
 
-    private static Party party(Reservations.Detail detail) {
+    private static Party toPartyProto(Reservations.Detail detail) {
         dlsms.core.model.Party party = detail.reservation().party();
         var message = Party.newBuilder()
                 .setPeople(party.people())
                 .setConfirmationsNeeded(party.confirmationsNeeded())
                 .setApproved(party.approved());
-        party.guests().forEach(guest -> message.addGuests(guest(detail, guest)));
+        party.guests().forEach(guest -> message.addGuests(toGuestProto(detail, guest)));
         if (detail.reservation().isPending()) {
             // Cap the confirmation and approval deadlines at the time when the seat is released anyway.
-            Instant latest = detail.reservation().heldForApprovalUntil().isPresent()
+            Instant latestDeadline = detail.reservation().heldForApprovalUntil().isPresent()
                     ? detail.reservation().slot().end()
                     : detail.releasedAt().orElseThrow();
-            Function<Instant, Timestamp> capped = by -> Convert.timestamp(by.isBefore(latest) ? by : latest);
-            party.confirmBy().map(capped).ifPresent(message::setConfirmDeadline);
-            party.approveBy().map(capped).ifPresent(message::setApprovalDeadline);
+            Function<Instant, Timestamp> capDeadline =
+                    by -> Convert.timestamp(by.isBefore(latestDeadline) ? by : latestDeadline);
+            party.confirmBy().map(capDeadline).ifPresent(message::setConfirmDeadline);
+            party.approveBy().map(capDeadline).ifPresent(message::setApprovalDeadline);
         }
         return message.build();
     }
 
     /** Converts a guest. Until the guest confirms, the host sees only the ID or address that the host entered. */
-    private static Guest guest(Reservations.Detail detail, dlsms.core.model.Guest guest) {
+    private static Guest toGuestProto(Reservations.Detail detail, dlsms.core.model.Guest guest) {
         var message = Guest.newBuilder()
                 .setAnswer(guest.accepted()
                         .map(accepted -> accepted ? Guest.Answer.CONFIRMED : Guest.Answer.DECLINED)
@@ -128,7 +129,7 @@ public final class ReservationProtos {
                 .filter(account -> account.id().equals(guest.user()))
                 .findFirst()
                 .ifPresent(account -> message.setName(guest.hasConfirmed() ? account.name() : "")
-                        .setInvitedAs(guest.identifier(account)
+                        .setInvitedAs(guest.enteredIdentifier(account)
                                 .orElseGet(() ->
                                         Rooms.placeholder(detail.reservation().party(), guest))));
         return message.build();

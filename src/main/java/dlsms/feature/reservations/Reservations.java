@@ -42,13 +42,13 @@ import java.util.function.Function;
 public final class Reservations {
 
     /** The maximum number of past reservations listed for one user. The newest are kept. */
-    public static final int PAST_LISTED_MAX = 10_000;
+    public static final int PAST_RESERVATIONS_MAX = 10_000;
 
     private static final Comparator<Reservation> BY_START = Comparator.comparing(
                     (Reservation reservation) -> reservation.slot().start())
             .thenComparing(Reservation::id);
 
-    private static final ReservationId NO_NUMBER = new ReservationId(0);
+    private static final ReservationId DRY_RUN_ID = new ReservationId(0);
 
     private final Gateway gateway;
     private final PresenceProofs proofs;
@@ -71,14 +71,14 @@ public final class Reservations {
 
         /** Returns when the seat is released unless the user checks in, or empty if there is no such deadline. */
         public Optional<Instant> releasedAt() {
-            return Policy.DEFAULT.releasedAt(reservation);
+            return Policy.DEFAULT.seatReleaseTime(reservation);
         }
     }
 
     /** Reserves a seat as the original system does, even if the check-in deadline has already passed. */
     public CompletableFuture<Result<Reservation>> reserve(
             Call call, UserId user, SeatId seat, String start, String end) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .flatMap(valid -> Inputs.slot(start, end))
                 .then(slot -> {
                     // Below cluster level 2, the {@code late} flag does not exist and late reservations are always
@@ -94,7 +94,7 @@ public final class Reservations {
     }
 
     public CompletableFuture<Result<Reservation>> reserve(Call call, LibraryCommand.Reserve command) {
-        return Inputs.check(Inputs.checkActsFor(call, command.user()))
+        return Inputs.check(Inputs.checkMayQueryUser(call, command.user()))
                 .then(valid -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
     }
 
@@ -106,7 +106,7 @@ public final class Reservations {
                         state -> rules.decide(state, call.actor(), gateway.now(), command)
                                 .outcome())
                 .thenApply(result -> result.flatMap(outcome -> switch (outcome) {
-                    case Outcome.Reserved(Reservation reservation) -> Result.ok(reservation.withId(NO_NUMBER));
+                    case Outcome.Reserved(Reservation reservation) -> Result.ok(reservation.withId(DRY_RUN_ID));
                     case Outcome.Rejected rejected -> Result.failed(new Failure.Rejected(rejected));
                     default -> throw new IllegalStateException("to reserve came to " + outcome);
                 }));
@@ -118,10 +118,10 @@ public final class Reservations {
 
     /** @param code the code shown on a screen; may be empty */
     public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id, String code) {
-        return proofs.determine(
+        return proofs.determineProof(
                         call,
                         code,
-                        state -> state.reservation(id).flatMap(found -> PresenceProofs.Target.of(state, found)))
+                        state -> state.reservation(id).flatMap(found -> PresenceProofs.AreaRules.of(state, found)))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
                         new LibraryCommand.CheckIn(id, proof),
@@ -136,9 +136,9 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> sitDown(
             Call call, UserId user, SeatId seat, Instant end, String code) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
-                .then(valid -> proofs.determine(
-                        call, code, state -> PresenceProofs.Target.of(state, seat, user, gateway.now())))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
+                .then(valid -> proofs.determineProof(
+                        call, code, state -> PresenceProofs.AreaRules.of(state, seat, user, gateway.now())))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
                         new LibraryCommand.SitDown(user, seat, end, proof),
@@ -152,14 +152,14 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Instant>> reportEmpty(Call call, SeatId seat, String code) {
-        return proofs.determine(
+        return proofs.determineProof(
                         call,
                         code,
-                        state -> PresenceProofs.Target.of(
+                        state -> PresenceProofs.AreaRules.of(
                                 state, seat, call.actor().user(), gateway.now()))
                 .thenCompose(result -> result.then(proof -> change(call, new PresenceCommand.ReportEmpty(seat, proof))))
                 .thenApply(result -> result.map(
-                        reported -> Policy.DEFAULT.releasedAt(reported).orElseThrow()));
+                        reported -> Policy.DEFAULT.seatReleaseTime(reported).orElseThrow()));
     }
 
     /** Starts a break. The user ends it with {@link #checkIn}. */
@@ -178,7 +178,7 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Reservation>> undo(Call call, ReservationId id, String code) {
-        return withProof(call, id, code, proof -> new LibraryCommand.Undo(id, proof));
+        return changeWithProof(call, id, code, proof -> new LibraryCommand.Undo(id, proof));
     }
 
     /**
@@ -188,14 +188,14 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> reportProblem(
             Call call, ReservationId id, SeatProblem.Kind kind, String code) {
-        return withProof(call, id, code, proof -> new LibraryCommand.ReportProblem(id, kind, proof));
+        return changeWithProof(call, id, code, proof -> new LibraryCommand.ReportProblem(id, kind, proof));
     }
 
-    private CompletableFuture<Result<Reservation>> withProof(
+    private CompletableFuture<Result<Reservation>> changeWithProof(
             Call call, ReservationId id, String code, Function<Optional<Proof>, LibraryCommand> command) {
         return get(call, id)
-                .thenCompose(found -> found.then(old ->
-                        proofs.determine(call, code, state -> PresenceProofs.Target.of(state, old.reservation()))))
+                .thenCompose(found -> found.then(old -> proofs.determineProof(
+                        call, code, state -> PresenceProofs.AreaRules.of(state, old.reservation()))))
                 .thenCompose(result -> result.then(proof -> change(call, command.apply(proof))));
     }
 
@@ -226,18 +226,18 @@ public final class Reservations {
      */
     public CompletableFuture<Result<Reservation>> move(
             Call call, ReservationId id, SeatId seat, String code, Optional<Slot> time) {
-        return proofs.determine(
+        return proofs.determineProof(
                         call,
                         code,
                         state -> state.reservation(id)
-                                .flatMap(from -> PresenceProofs.Target.of(state, seat, from.user(), gateway.now())))
+                                .flatMap(from -> PresenceProofs.AreaRules.of(state, seat, from.user(), gateway.now())))
                 .thenCompose(
                         result -> result.then(proof -> change(call, new LibraryCommand.Move(id, seat, proof, time))));
     }
 
     /** Adds the seat and the user to the reservation that a write returned. */
-    public CompletableFuture<Result<Detail>> withDetails(Call call, Result<Reservation> written) {
-        return gateway.readAfterWrite(call, written, Reservations::detail);
+    public CompletableFuture<Result<Detail>> withDetails(Call call, Result<Reservation> writeResult) {
+        return gateway.readAfterWrite(call, writeResult, Reservations::detail);
     }
 
     /** Finds a reservation. Past reservations are read from the disk. */
@@ -260,7 +260,7 @@ public final class Reservations {
         return gateway.readSeat(
                 call,
                 seat,
-                (state, schedule) -> schedule.endingAfter(from, Integer.MAX_VALUE).stream()
+                (state, schedule) -> schedule.reservationsEndingAfter(from, Integer.MAX_VALUE).stream()
                         .filter(each -> each.status().isOpen())
                         .limit(max)
                         .map(each -> detail(state, each))
@@ -275,14 +275,14 @@ public final class Reservations {
      */
     public CompletableFuture<Result<List<Detail>>> listForUser(
             Call call, UserId user, String status, boolean upcomingOnly) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .flatMap(valid -> parseStatuses(status))
                 .then(filter -> listForUser(call, user, new Filter(filter, upcomingOnly), BY_START.reversed()));
     }
 
     /** Returns a user's reservations in the order of {@link AgendaSortKey} at {@code now}. */
     public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Filter filter, Instant now) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid ->
                         listForUser(call, user, filter, Comparator.comparing(each -> AgendaSortKey.of(each, now))));
     }
@@ -298,9 +298,10 @@ public final class Reservations {
     private CompletableFuture<Result<List<Detail>>> listForUser(
             Call call, UserId user, Filter filter, Comparator<Reservation> order) {
         return gateway.read(call, state -> UserSnapshot.of(state, user))
-                .thenCompose(result -> result.then(found -> withPast(user, found.inMemory())
+                .thenCompose(result -> result.then(found -> addPastReservations(user, found.inMemory())
                         .thenApply(all -> filterAndSort(all, filter, order))
-                        .thenApply(shown -> new Result.Ok<>(found.details(call.actor(), shown), result.index()))));
+                        .thenApply(reservations ->
+                                new Result.Ok<>(found.details(call.actor(), reservations), result.index()))));
     }
 
     /**
@@ -318,8 +319,8 @@ public final class Reservations {
             return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
         }
 
-        List<Detail> details(Actor reader, List<Reservation> shown) {
-            return shown.stream()
+        List<Detail> details(Actor reader, List<Reservation> reservations) {
+            return reservations.stream()
                     .map(each -> new Detail(
                             each,
                             seats.seat(each.seat()).orElseThrow().seat(),
@@ -331,12 +332,13 @@ public final class Reservations {
     }
 
     private CompletableFuture<Result<Optional<Detail>>> findPast(Call call, ReservationId id) {
-        return gateway.runAsync(() -> gateway.machine().past(id))
+        return gateway.runAsync(() -> gateway.machine().readPastReservation(id))
                 .thenCompose(found -> gateway.read(call, state -> found.map(past -> detail(state, past))));
     }
 
-    private CompletableFuture<List<Reservation>> withPast(UserId user, LiveReservations inMemory) {
-        return gateway.runAsync(() -> inMemory.mergeWith(gateway.machine().pastOf(user, PAST_LISTED_MAX)));
+    private CompletableFuture<List<Reservation>> addPastReservations(UserId user, LiveReservations inMemory) {
+        return gateway.runAsync(
+                () -> inMemory.mergeWith(gateway.machine().readPastReservationsOf(user, PAST_RESERVATIONS_MAX)));
     }
 
     /**

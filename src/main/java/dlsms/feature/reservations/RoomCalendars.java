@@ -50,29 +50,29 @@ public final class RoomCalendars {
     }
 
     /** @param host the host's name, if the calendar may show it */
-    private record Entry(Reservation reservation, Optional<String> host, Instant modified) {}
+    private record Entry(Reservation reservation, Optional<String> host, Instant modifiedAt) {}
 
     /** @param language the language of the texts, such as {@code de}; the default language if it is not available */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
         String key = address.endsWith(SUFFIX) ? address.substring(0, address.length() - SUFFIX.length()) : "";
         Language texts = gateway.translations().choose(language);
-        return gateway.read(call, state -> find(state, key, texts))
+        return gateway.read(call, state -> findFeed(state, key, texts))
                 .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
-                        .then(feed -> gateway.runAsync(() -> Result.ok(feed.file()))));
+                        .then(feed -> gateway.runAsync(() -> Result.ok(feed.toCalendarFile()))));
     }
 
-    private Optional<Feed> find(LibraryState state, String key, Language texts) {
+    private Optional<Feed> findFeed(LibraryState state, String key, Language texts) {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.CALENDAR, state::user, now)
                 .or(() -> keys.readRoom(key, DeviceKeys.Kind.CALENDAR_WITH_NAMES, state::user, now))
                 .flatMap(device ->
-                        state.schedule(device.room()).map(room -> feed(state, room, device.kind(), texts, now)));
+                        state.schedule(device.room()).map(room -> buildFeed(state, room, device.kind(), texts, now)));
     }
 
-    private Feed feed(LibraryState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
+    private Feed buildFeed(LibraryState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
         boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
         CalendarChanges changes = gateway.machine().calendarChanges();
-        List<Entry> entries = room.endingAfter(now.minus(PAST_WINDOW), RESERVATIONS_MAX).stream()
+        List<Entry> entries = room.reservationsEndingAfter(now.minus(PAST_WINDOW), RESERVATIONS_MAX).stream()
                 .map(each -> hasNames
                         ? new Entry(each, host(state, each), changes.changedAtWithHost(each))
                         : new Entry(each, Optional.empty(), changes.changedAt(each)))
@@ -119,7 +119,7 @@ public final class RoomCalendars {
             Language texts,
             Instant now) {
 
-        byte[] file() {
+        byte[] toCalendarFile() {
             List<CalendarFile.Event> events = new ArrayList<>();
             entries.forEach(entry -> events.add(reservationEvent(entry)));
             room.details().lent().forEach(slot -> events.add(blockedEvent("room-reserved", slot)));
@@ -138,20 +138,20 @@ public final class RoomCalendars {
             String title = entry.host().orElseGet(() -> format(texts, "room-reserved", Map.of()));
             return event(
                     reservation.number() + "/" + reservation.created(),
-                    CalendarFile.revision(reservation.created(), entry.modified()),
-                    entry.modified(),
+                    CalendarFile.revision(reservation.created(), entry.modifiedAt()),
+                    entry.modifiedAt(),
                     reservation.slot(),
                     reservation.isPending() ? format(texts, "tentative", Map.of("title", title)) : title,
                     reservation.isPending());
         }
 
-        private CalendarFile.Event blockedEvent(String text, Slot slot) {
+        private CalendarFile.Event blockedEvent(String textKey, Slot slot) {
             return event(
-                    text + "/" + slot.start() + "/" + slot.end(),
+                    textKey + "/" + slot.start() + "/" + slot.end(),
                     0,
                     renamedAt,
                     slot,
-                    format(texts, text, Map.of()),
+                    format(texts, textKey, Map.of()),
                     false);
         }
 
@@ -160,10 +160,10 @@ public final class RoomCalendars {
          * merge them.
          */
         private CalendarFile.Event event(
-                String id, int revision, Instant modified, Slot slot, String title, boolean isTentative) {
-            String unique = installation + "/room/" + room.number() + "/" + id;
+                String id, int revision, Instant modifiedAt, Slot slot, String title, boolean isTentative) {
+            String uidSource = installation + "/room/" + room.number() + "/" + id;
             return new CalendarFile.Event(
-                    UUID.nameUUIDFromBytes(unique.getBytes(StandardCharsets.UTF_8))
+                    UUID.nameUUIDFromBytes(uidSource.getBytes(StandardCharsets.UTF_8))
                             .toString(),
                     revision,
                     slot.start(),
@@ -173,7 +173,7 @@ public final class RoomCalendars {
                     isTentative,
                     "",
                     PersonalCalendars.titleLanguage(texts),
-                    Optional.of(modified));
+                    Optional.of(modifiedAt));
         }
     }
 }

@@ -43,22 +43,22 @@ public final class Rooms {
 
     private static final int BURST_UNKNOWN_GUESTS_MAX = 20;
     private static final Duration UNKNOWN_GUEST_REFILL_INTERVAL = Duration.ofSeconds(30);
-    private static final int ACCOUNTS_MAX = 100_000;
-    private static final int PEOPLE_MAX = 1_000;
+    private static final int TRACKED_ACCOUNTS_MAX = 100_000;
+    private static final int PARTY_SIZE_MAX = 1_000;
     private static final int INVITATIONS_SHOWN_MAX = 100;
     private static final int APPROVALS_SHOWN_MAX = 1_000;
 
     private final Gateway gateway;
 
     // Limits attempts with unknown guests, so that users cannot probe who has an account.
-    private final RateLimiter<UserId> unknownGuests =
-            new RateLimiter<>(System::nanoTime, BURST_UNKNOWN_GUESTS_MAX, UNKNOWN_GUEST_REFILL_INTERVAL, ACCOUNTS_MAX);
+    private final RateLimiter<UserId> unknownGuestLimiter = new RateLimiter<>(
+            System::nanoTime, BURST_UNKNOWN_GUESTS_MAX, UNKNOWN_GUEST_REFILL_INTERVAL, TRACKED_ACCOUNTS_MAX);
 
-    private final InvitationLimit invitations;
+    private final InvitationLimit invitationLimit;
 
     public Rooms(Gateway gateway) {
         this.gateway = gateway;
-        this.invitations = new InvitationLimit(gateway);
+        this.invitationLimit = new InvitationLimit(gateway);
     }
 
     /** A guest, and the student ID or address that the host entered. */
@@ -87,38 +87,39 @@ public final class Rooms {
     /**
      * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
      *
-     * @param toResult turns the outcome of an earlier attempt into the result; see {@link Gateway#orFirstOutcome}
+     * @param toResult turns the outcome of an earlier attempt into the result; see {@link Gateway#orOriginalOutcome}
      */
     <T> CompletableFuture<Result<T>> invite(
             Call call,
             UserId host,
-            PartyInput form,
+            PartyInput partyInput,
             Function<PartyRequest, CompletableFuture<Result<T>>> write,
             Function<Result<Outcome>, CompletableFuture<Result<T>>> toResult) {
-        CompletableFuture<Result<T>> attempt = resolveGuests(call, host, form)
-                .thenCompose(result -> result.map(found -> entries(found, Party.NONE))
-                        .then(guests ->
-                                invitations.runLimited(call, host, guests, () -> write.apply(form.with(guests)))))
+        CompletableFuture<Result<T>> attempt = resolveGuests(call, host, partyInput)
+                .thenCompose(result -> result.map(found -> toGuestList(found, Party.NONE))
+                        .then(guests -> invitationLimit.runLimited(
+                                call, host, guests, () -> write.apply(partyInput.with(guests)))))
                 .whenComplete((result, error) -> {
-                    if (!form.roomAnswer().isEmpty() && result instanceof Result.Ok<T>) {
+                    if (!partyInput.roomAnswer().isEmpty() && result instanceof Result.Ok<T>) {
                         LOG.info("event=room-question-answered");
                     }
                 });
-        return gateway.orFirstOutcome(call, attempt, toResult);
+        return gateway.orOriginalOutcome(call, attempt, toResult);
     }
 
     /**
      * Builds the party for a dry run, with an arbitrary account in place of each guest. Using the real accounts could
      * reveal that a student ID and an email address belong to the same person.
      */
-    CompletableFuture<Result<DryRunParty>> dryRunParty(Call call, UserId host, PartyInput form) {
-        return resolveGuests(call, host, form)
+    CompletableFuture<Result<DryRunParty>> dryRunParty(Call call, UserId host, PartyInput partyInput) {
+        return resolveGuests(call, host, partyInput)
                 .thenCompose(result -> result.then(all -> all.isEmpty()
-                        ? CompletableFuture.completedFuture(Result.ok(new DryRunParty(form.with(List.of()), List.of())))
+                        ? CompletableFuture.completedFuture(
+                                Result.ok(new DryRunParty(partyInput.with(List.of()), List.of())))
                         : gateway.read(
                                 call.withLocalRead(result.index()),
                                 state -> new DryRunParty(
-                                        form.with(placeholderGuests(state, host, all.size())),
+                                        partyInput.with(placeholderGuests(state, host, all.size())),
                                         all.stream()
                                                 .map(ResolvedGuest::identifier)
                                                 .toList()))));
@@ -136,12 +137,15 @@ public final class Rooms {
      * Returns the entries of the new guest list. Below level 3 each user has only one entry, and an existing entry
      * keeps its identifier.
      */
-    private List<Guest> entries(List<ResolvedGuest> found, Party before) {
+    private List<Guest> toGuestList(List<ResolvedGuest> found, Party previousParty) {
         List<Guest> guests = found.stream().map(ResolvedGuest::guest).toList();
         return gateway.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? guests
                 : distinct(guests, Guest::user).stream()
-                        .map(guest -> before.guest(guest.user()).orElse(guest).withoutAnswer())
+                        .map(guest -> previousParty
+                                .findGuest(guest.user())
+                                .orElse(guest)
+                                .withoutAnswer())
                         .toList();
     }
 
@@ -160,9 +164,9 @@ public final class Rooms {
     }
 
     private static Optional<Failure> validate(int people, List<String> input) {
-        if (people < 0 || people > PEOPLE_MAX) {
+        if (people < 0 || people > PARTY_SIZE_MAX) {
             return Optional.of(
-                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "people", "people is 1 to " + PEOPLE_MAX));
+                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "people", "people is 1 to " + PARTY_SIZE_MAX));
         }
         if (input.size() > PartyRequest.GUESTS_MAX) {
             return Optional.of(new Failure.Rejected(Refusal.limitReached("guestsMax", PartyRequest.GUESTS_MAX)));
@@ -172,16 +176,19 @@ public final class Rooms {
                 .findFirst();
     }
 
-    private CompletableFuture<Result<List<ResolvedGuest>>> resolveGuests(Call call, UserId host, PartyInput form) {
+    private CompletableFuture<Result<List<ResolvedGuest>>> resolveGuests(
+            Call call, UserId host, PartyInput partyInput) {
         return Inputs.check(
-                        Inputs.text(TextRule.ROOM_ANSWER, form.roomAnswer()),
-                        form.roomAnswer().isEmpty() ? Optional.empty() : gateway.checkLevel(Behaviour.ROOM_QUESTIONS))
-                .then(valid -> resolveGuests(call, host, form.people(), form.guests(), Party.NONE));
+                        Inputs.text(TextRule.ROOM_ANSWER, partyInput.roomAnswer()),
+                        partyInput.roomAnswer().isEmpty()
+                                ? Optional.empty()
+                                : gateway.checkLevel(Behaviour.ROOM_QUESTIONS))
+                .then(valid -> resolveGuests(call, host, partyInput.people(), partyInput.guests(), Party.NONE));
     }
 
     private CompletableFuture<Result<List<ResolvedGuest>>> resolveGuests(
-            Call call, UserId host, int people, List<String> named, Party before) {
-        List<String> input = named.stream()
+            Call call, UserId host, int people, List<String> requestedGuests, Party previousParty) {
+        List<String> input = requestedGuests.stream()
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
                 .distinct()
@@ -189,39 +196,43 @@ public final class Rooms {
         return Inputs.check(validate(people, input))
                 .then(valid -> input.isEmpty()
                         ? CompletableFuture.completedFuture(Result.ok(List.of()))
-                        : find(call, host, input, before));
+                        : lookUpGuests(call, host, input, previousParty));
     }
 
-    private CompletableFuture<Result<List<ResolvedGuest>>> find(
-            Call call, UserId host, List<String> input, Party before) {
-        long waitMillis = unknownGuests.waitMillis(call.actor().user());
+    private CompletableFuture<Result<List<ResolvedGuest>>> lookUpGuests(
+            Call call, UserId host, List<String> input, Party previousParty) {
+        long waitMillis = unknownGuestLimiter.waitMillis(call.actor().user());
         if (waitMillis > 0) {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Busy(UNKNOWN_GUESTS_LIMIT_NAME, waitMillis)));
         }
-        return gateway.read(call, state -> Result.mapAll(input, each -> resolveGuest(call, state, host, each, before)))
+        return gateway.read(
+                        call,
+                        state -> Result.mapAll(input, each -> resolveGuest(call, state, host, each, previousParty)))
                 .thenApply(result -> result.flatMap(found -> found).map(all -> distinct(all, ResolvedGuest::guest)));
     }
 
-    private Result<ResolvedGuest> resolveGuest(Call call, LibraryState state, UserId host, String input, Party before) {
-        Optional<Guest> guest = byPlaceholder(state, before, input).or(() -> byIdentifier(state, host, input));
+    private Result<ResolvedGuest> resolveGuest(
+            Call call, LibraryState state, UserId host, String input, Party previousParty) {
+        Optional<Guest> guest =
+                findByPlaceholder(state, previousParty, input).or(() -> findByIdentifier(state, host, input));
         if (guest.isEmpty()) {
-            unknownGuests.consume(call.actor().user());
+            unknownGuestLimiter.consume(call.actor().user());
         }
         return guest.map(found -> Result.ok(new ResolvedGuest(input, found)))
                 .orElseGet(() -> Result.failed(new Failure.Rejected(Refusal.GUEST_UNKNOWN.rejected("guest", input))));
     }
 
-    private static Optional<Guest> byPlaceholder(LibraryState state, Party party, String input) {
+    private static Optional<Guest> findByPlaceholder(LibraryState state, Party party, String input) {
         return party.guests().stream()
                 .filter(guest -> placeholder(party, guest).equals(input))
-                .filter(guest -> guest.identifier(state.accounts().getOrPlaceholder(guest.user()))
+                .filter(guest -> guest.enteredIdentifier(state.accounts().getOrPlaceholder(guest.user()))
                         .isEmpty())
                 .map(Guest::withoutAnswer)
                 .findFirst();
     }
 
-    private static Optional<Guest> byIdentifier(LibraryState state, UserId host, String input) {
+    private static Optional<Guest> findByIdentifier(LibraryState state, UserId host, String input) {
         Optional<User> byId = state.userByStudentId(input);
         return byId.or(() -> state.userByField(ProfileField.EMAIL, input))
                 .filter(user -> !user.id().equals(host) && !user.isErased())
@@ -231,32 +242,36 @@ public final class Rooms {
     }
 
     public CompletableFuture<Result<Reservation>> changeParty(
-            Call call, ReservationId id, int people, List<String> named) {
-        return gateway.orFirstOutcome(
+            Call call, ReservationId id, int people, List<String> requestedGuests) {
+        return gateway.orOriginalOutcome(
                 call,
-                resolveAndChange(call, id, people, named),
+                resolveAndChange(call, id, people, requestedGuests),
                 first -> CompletableFuture.completedFuture(
                         first.map(outcome -> (Reservation) ((Outcome.Changed) outcome).record())));
     }
 
     private CompletableFuture<Result<Reservation>> resolveAndChange(
-            Call call, ReservationId id, int people, List<String> named) {
+            Call call, ReservationId id, int people, List<String> requestedGuests) {
         return gateway.read(call, state -> state.reservation(id))
                 .thenCompose(read -> read.then(room -> {
                     UserId host =
                             room.map(Reservation::user).orElse(call.actor().user());
-                    Party before = room.map(Reservation::party).orElse(Party.NONE);
-                    return Inputs.check(Inputs.checkActsFor(call, host))
-                            .then(valid -> resolveGuests(call, host, people, named, before))
+                    Party previousParty = room.map(Reservation::party).orElse(Party.NONE);
+                    return Inputs.check(Inputs.checkMayQueryUser(call, host))
+                            .then(valid -> resolveGuests(call, host, people, requestedGuests, previousParty))
                             .thenCompose(result -> result.then(found -> {
-                                List<Guest> guests = entries(found, before);
-                                List<Guest> added = guests.stream()
-                                        .filter(guest -> before.entry(guest).isEmpty())
+                                List<Guest> guests = toGuestList(found, previousParty);
+                                List<Guest> addedGuests = guests.stream()
+                                        .filter(guest ->
+                                                previousParty.findEntry(guest).isEmpty())
                                         .toList();
-                                var command =
-                                        new PartyCommand.ChangeParty(id, keepDeclinedGuests(people, guests, before));
-                                return invitations.runLimited(
-                                        call, host, added, () -> gateway.change(call, command, Reservation.class));
+                                var command = new PartyCommand.ChangeParty(
+                                        id, keepDeclinedGuests(people, guests, previousParty));
+                                return invitationLimit.runLimited(
+                                        call,
+                                        host,
+                                        addedGuests,
+                                        () -> gateway.change(call, command, Reservation.class));
                             }));
                 }));
     }
@@ -265,10 +280,10 @@ public final class Rooms {
      * Keeps the guests who have declined, so that they don't count towards the number of people and can't be invited
      * again. They are kept even if the host omits them, unless the list is full.
      */
-    private static PartyRequest keepDeclinedGuests(int people, List<Guest> named, Party before) {
+    private static PartyRequest keepDeclinedGuests(int people, List<Guest> requestedGuests, Party previousParty) {
         var all = new LinkedHashMap<Guest, Guest>();
-        named.forEach(guest -> all.put(guest.withoutAnswer(), guest));
-        before.guests().stream()
+        requestedGuests.forEach(guest -> all.put(guest.withoutAnswer(), guest));
+        previousParty.guests().stream()
                 .filter(guest -> guest.hasDeclined()
                         && (all.containsKey(guest.withoutAnswer()) || all.size() < PartyRequest.GUESTS_MAX))
                 .forEach(guest -> all.put(guest.withoutAnswer(), guest));
@@ -277,7 +292,7 @@ public final class Rooms {
 
     /** Returns the open reservations to which a user is invited, ordered by start. */
     public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
-        return Inputs.check(Inputs.checkActsFor(call, guest))
+        return Inputs.check(Inputs.checkMayQueryUser(call, guest))
                 .then(valid -> gateway.read(call, state -> invitations(state, call.actor(), guest)));
     }
 

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 public final class SeatActions {
 
-    public static final Duration DEFAULT_STAY = Duration.ofHours(1);
+    public static final Duration DEFAULT_STAY_LENGTH = Duration.ofHours(1);
     public static final Duration DEFAULT_EXTENSION = Duration.ofMinutes(30);
 
     /** The step by which a stay is shortened until it fits. Also the shortest stay that is tried. */
@@ -70,9 +70,9 @@ public final class SeatActions {
     /** @param reservation the user's current or next reservation of the seat, if any */
     public record Actions(Optional<Reservation> reservation, List<ActionStatus> all) {}
 
-    public CompletableFuture<Result<Actions>> listAt(Call call, UserId user, SeatId seat) {
+    public CompletableFuture<Result<Actions>> listForSeat(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
@@ -85,26 +85,27 @@ public final class SeatActions {
         }
         String branch = state.seat(seat).orElseThrow().branch();
         return Inputs.check(Inputs.allowedIf(call.actor().maySee(id, branch)))
-                .map(allowed -> actions(state, call, user.get(), seat, now));
+                .map(allowed -> evaluateActions(state, call, user.get(), seat, now));
     }
 
-    private Actions actions(LibraryState state, Call call, User user, SeatId seat, Instant now) {
+    private Actions evaluateActions(LibraryState state, Call call, User user, SeatId seat, Instant now) {
         UserId id = user.id();
-        Optional<Reservation> own = state.schedule(seat).stream()
-                .flatMap(schedule -> schedule.endingAfter(now, Integer.MAX_VALUE).stream())
+        Optional<Reservation> ownReservation = state.schedule(seat).stream()
+                .flatMap(schedule -> schedule.reservationsEndingAfter(now, Integer.MAX_VALUE).stream())
                 .filter(each -> each.user().equals(id) && each.status().isOpen())
                 .findFirst();
         // Evaluate with the user's rights, because staff who ask on a user's behalf want to know what that user can do.
         Actor actor = Actor.of(user);
-        PresenceProofs.Target target =
-                PresenceProofs.Target.of(state, seat, id, now).orElseThrow();
+        PresenceProofs.AreaRules target =
+                PresenceProofs.AreaRules.of(state, seat, id, now).orElseThrow();
         Optional<Proof> proof = target.proofByAddress(call.address());
-        Map<Action, List<? extends LibraryCommand>> commandsByAction =
-                own.map(each -> candidateCommands(state, each, proof)).orElseGet(LinkedHashMap::new);
-        if (own.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
+        Map<Action, List<? extends LibraryCommand>> commandsByAction = ownReservation
+                .map(each -> candidateCommands(state, each, proof))
+                .orElseGet(LinkedHashMap::new);
+        if (ownReservation.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
             commandsByAction.put(
                     Action.SIT_DOWN,
-                    candidateEnds(state, seat, id, now, DEFAULT_STAY)
+                    candidateEnds(state, seat, id, now, DEFAULT_STAY_LENGTH)
                             .map(end -> new LibraryCommand.SitDown(id, seat, end, proof))
                             .toList());
             if (PresenceRequirement.of(target.rules()) != PresenceRequirement.NONE) {
@@ -117,23 +118,23 @@ public final class SeatActions {
             all.add(new ActionStatus(
                     action,
                     attempt.refusal().map(Problem::of),
-                    attempt.isAcceptedWithPresence() ? end(attempt.command()) : Optional.empty()));
+                    attempt.isAcceptedWithPresence() ? newEndOf(attempt.command()) : Optional.empty()));
         });
-        return new Actions(own, all);
+        return new Actions(ownReservation, all);
     }
 
-    private static Optional<Instant> end(LibraryCommand command) {
+    private static Optional<Instant> newEndOf(LibraryCommand command) {
         if (command instanceof LibraryCommand.SitDown sit) {
             return Optional.of(sit.end());
         }
         return command instanceof LibraryCommand.ChangeEnd change ? Optional.of(change.end()) : Optional.empty();
     }
 
-    /** Returns the end times to try for a stay of up to {@code longest}, in order of preference. */
+    /** Returns the end times to try for a stay of up to {@code maxLength}, in order of preference. */
     public static Stream<Instant> candidateEnds(
-            LibraryState state, SeatId seat, UserId user, Instant after, Duration longest) {
+            LibraryState state, SeatId seat, UserId user, Instant after, Duration maxLength) {
         List<Instant> candidates = Stream.iterate(
-                        longest, Duration::isPositive, length -> length.minus(SHORTENING_STEP))
+                        maxLength, Duration::isPositive, length -> length.minus(SHORTENING_STEP))
                 .map(after::plus)
                 .toList();
         return state

@@ -23,32 +23,33 @@ final class SeatPreferenceProtos {
     private static final String FIELD = "preferences";
     private static final List<String> FEATURES = Stream.concat(
                     Stream.of(Seat.POWER, Seat.MONITOR),
-                    Stream.of(SeatFeature.values()).map(SeatFeature::field))
+                    Stream.of(SeatFeature.values()).map(SeatFeature::fieldName))
             .toList();
 
     private SeatPreferenceProtos() {}
 
     /** Returns the seat criteria of a user without guests. */
     static Result<SeatCriteria> toCriteria(
-            UserId user, Timestamp start, Timestamp end, List<dlsms.wire.v1.SeatPreference> given) {
+            UserId user, Timestamp start, Timestamp end, List<dlsms.wire.v1.SeatPreference> input) {
         return Convert.slot(start, end)
-                .flatMap(slot -> preferences(given).map(all -> new SeatCriteria(user, slot, all, PartyRequest.ALONE)));
+                .flatMap(slot ->
+                        parsePreferences(input).map(all -> new SeatCriteria(user, slot, all, PartyRequest.ALONE)));
     }
 
-    private static Result<List<SeatPreference>> preferences(List<dlsms.wire.v1.SeatPreference> given) {
-        return given.isEmpty() || given.size() > SeatCriteria.PREFERENCES_MAX
+    private static Result<List<SeatPreference>> parsePreferences(List<dlsms.wire.v1.SeatPreference> input) {
+        return input.isEmpty() || input.size() > SeatCriteria.PREFERENCES_MAX
                 ? Convert.badValue(FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
-                : Result.mapAll(given, SeatPreferenceProtos::preference);
+                : Result.mapAll(input, SeatPreferenceProtos::parsePreference);
     }
 
-    private static Result<SeatPreference> preference(dlsms.wire.v1.SeatPreference given) {
-        if (given.getSeatId() != 0) {
-            return Result.ok(SeatPreference.of(new SeatId(given.getSeatId())));
+    private static Result<SeatPreference> parsePreference(dlsms.wire.v1.SeatPreference input) {
+        if (input.getSeatId() != 0) {
+            return Result.ok(SeatPreference.of(new SeatId(input.getSeatId())));
         }
-        if (!FEATURES.containsAll(given.getFeaturesList())) {
+        if (!FEATURES.containsAll(input.getFeaturesList())) {
             return Convert.badValue(FIELD, "features must be among " + String.join(", ", FEATURES));
         }
-        var place = new Scope(given.getBranch(), given.getArea());
+        var place = new Scope(input.getBranch(), input.getArea());
         return Inputs.check(
                         Inputs.require(!place.branch().isBlank(), FIELD, "each preference needs a seat_id or a branch"),
                         Inputs.place(place))
@@ -56,9 +57,9 @@ final class SeatPreferenceProtos {
                         Optional.empty(),
                         place,
                         FEATURES.stream()
-                                .filter(given.getFeaturesList()::contains)
+                                .filter(input.getFeaturesList()::contains)
                                 .toList(),
-                        Optional.of(given.getNearSeatId()).filter(id -> id > 0).map(SeatId::new)));
+                        Optional.of(input.getNearSeatId()).filter(id -> id > 0).map(SeatId::new)));
     }
 
     static dlsms.wire.v1.SeatPreference of(SeatPreference preference) {

@@ -61,7 +61,7 @@ public final class Waitlist {
 
     public CompletableFuture<Result<WaitlistEntry>> join(Call call, UserId user, JoinRequest request) {
         return Inputs.check(
-                        Inputs.checkActsFor(call, user),
+                        Inputs.checkMayQueryUser(call, user),
                         Inputs.text(TextRule.BRANCH, request.branch()),
                         Inputs.text(TextRule.AREA, request.area()),
                         requireSeatOrBranch(request))
@@ -75,8 +75,9 @@ public final class Waitlist {
         return gateway.read(
                         call,
                         state -> request.branch().isEmpty() || state.places().hasBranch(request.branch()))
-                .thenApply(result -> result.flatMap(known -> known
-                        ? time("desired_time", request.desiredTime()).flatMap(moment -> requireNotOver(request, moment))
+                .thenApply(result -> result.flatMap(branchExists -> branchExists
+                        ? parseOptionalTime("desired_time", request.desiredTime())
+                                .flatMap(moment -> requireNotOver(request, moment))
                         : Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()))));
     }
 
@@ -103,21 +104,21 @@ public final class Waitlist {
 
         /** Returns the current state of a new entry, which may have been notified or removed since. */
         static EntryView ofJoined(LibraryState state, WaitlistEntry entry) {
-            return of(state, state.waitlistEntry(entry.id()).orElse(entry.notifiedAt(entry.created())));
+            return of(state, state.waitlistEntry(entry.id()).orElse(entry.withNotifiedAt(entry.created())));
         }
     }
 
     /**
      * Returns a branch's entries that are waiting or have an offer, oldest first, for staff.
      *
-     * @param after only later entries are returned
+     * @param afterId only later entries are returned
      */
     public CompletableFuture<Result<List<EntryView>>> listForBranch(
-            Call call, String typed, WaitlistId after, int max) {
+            Call call, String branchInput, WaitlistId afterId, int max) {
         return gateway.readBranch(
                 call,
-                typed,
-                (state, branch) -> state.waitlistIn(branch, after, max).stream()
+                branchInput,
+                (state, branch) -> state.waitlistIn(branch, afterId, max).stream()
                         .map(entry -> EntryView.of(state, entry))
                         .toList());
     }
@@ -137,7 +138,7 @@ public final class Waitlist {
 
     /** Returns a user's entries with their queue positions, newest first, including those already notified. */
     public CompletableFuture<Result<List<EntryView>>> viewsForUser(Call call, UserId user) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(
                         call,
                         state -> visibleEntries(state, call.actor(), user)
@@ -147,7 +148,7 @@ public final class Waitlist {
 
     /** Returns a user's entries, newest first, including those already notified. */
     public CompletableFuture<Result<List<WaitlistEntry>>> listForUser(Call call, UserId user) {
-        return Inputs.check(Inputs.checkActsFor(call, user))
+        return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .then(valid -> gateway.read(
                         call, state -> visibleEntries(state, call.actor(), user).toList()));
     }
@@ -200,13 +201,13 @@ public final class Waitlist {
         }
         // Until the upgrade to level 2 is complete, ignore the area and wait for the whole branch.
         String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? request.area() : "";
-        return time("desired_time", request.desiredTime())
-                .flatMap(from -> time("desired_end_time", request.endTime())
+        return parseOptionalTime("desired_time", request.desiredTime())
+                .flatMap(from -> parseOptionalTime("desired_end_time", request.endTime())
                         .map(to -> new LibraryCommand.JoinWaitlist(
                                 user, request.seat(), request.branch(), from, to, area)));
     }
 
-    private static Result<Optional<Instant>> time(String field, String text) {
+    private static Result<Optional<Instant>> parseOptionalTime(String field, String text) {
         return text.isEmpty()
                 ? Result.ok(Optional.empty())
                 : Inputs.time(field, text).map(Optional::of);

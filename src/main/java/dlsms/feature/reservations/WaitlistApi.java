@@ -42,7 +42,7 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
         Replies.send(
                 to,
-                incoming -> joinRequest(request, seat)
+                incoming -> toJoinRequest(request, seat)
                         .then(joinRequest -> waitlist.validate(incoming.read(), joinRequest)
                                 .thenCompose(known ->
                                         known.then(any -> accounts.resolve(incoming.read(), request.getUser())))
@@ -52,14 +52,16 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                 WaitlistApi::entry);
     }
 
-    private static Result<Waitlist.JoinRequest> joinRequest(CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
-        return text("desired_time", request.hasDesiredTime(), request.getDesiredTime())
-                .flatMap(from -> text("desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
+    private static Result<Waitlist.JoinRequest> toJoinRequest(
+            CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
+        return formatOptionalTime("desired_time", request.hasDesiredTime(), request.getDesiredTime())
+                .flatMap(from -> formatOptionalTime(
+                                "desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
                         .map(to -> new Waitlist.JoinRequest(seat, request.getBranch(), from, to, request.getArea())));
     }
 
-    private static Result<String> text(String field, boolean given, Timestamp time) {
-        return given ? Convert.instant(field, time).map(Times::format) : Result.ok("");
+    private static Result<String> formatOptionalTime(String field, boolean isSet, Timestamp time) {
+        return isSet ? Convert.instant(field, time).map(Times::format) : Result.ok("");
     }
 
     @Override
@@ -82,11 +84,11 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                         .then(page -> page.afterNumber()
                                 .then(after -> waitlist.listForBranch(
                                         incoming.read(), request.getBranch(), new WaitlistId(after), page.size() + 1))
-                                .thenApply(result -> result.map(found -> list(page, found)))),
+                                .thenApply(result -> result.map(found -> toPage(page, found)))),
                 answer -> answer);
     }
 
-    private static ListBranchWaitlistResponse list(Page page, List<Waitlist.EntryView> found) {
+    private static ListBranchWaitlistResponse toPage(Page page, List<Waitlist.EntryView> found) {
         return ListBranchWaitlistResponse.newBuilder()
                 .addAllEntries(page.of(found).stream().map(WaitlistApi::entry).toList())
                 .setNextPageToken(page.nextToken(found, each -> each.entry().id()))

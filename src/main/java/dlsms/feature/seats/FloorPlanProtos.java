@@ -9,7 +9,7 @@ final class FloorPlanProtos {
 
     private FloorPlanProtos() {}
 
-    static AreaPlan message(List<dlsms.core.model.PlanShape> plan) {
+    static AreaPlan toProto(List<dlsms.core.model.PlanShape> plan) {
         var message = AreaPlan.newBuilder();
         plan.forEach(shape -> message.addShapes(PlanShape.newBuilder()
                 .setKind(PlanShape.Kind.valueOf(shape.kind().name()))
@@ -22,7 +22,7 @@ final class FloorPlanProtos {
     }
 
     /** Converts a floor plan from its message. A shape without a kind becomes a wall. */
-    static List<dlsms.core.model.PlanShape> plan(AreaPlan message) {
+    static List<dlsms.core.model.PlanShape> fromProto(AreaPlan message) {
         return message.getShapesList().stream()
                 .map(shape -> new dlsms.core.model.PlanShape(
                         shape.getKind().getNumber() > 0

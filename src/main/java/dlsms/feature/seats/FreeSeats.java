@@ -25,7 +25,7 @@ public final class FreeSeats {
     private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private Optional<CachedCounts> cached = Optional.empty();
+    private Optional<CachedCounts> cachedCounts = Optional.empty();
 
     public FreeSeats(Gateway gateway) {
         this.gateway = gateway;
@@ -44,23 +44,23 @@ public final class FreeSeats {
     private record Snapshot(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
 
     /** Returns the counts of all branches, ordered by id. Reads the local state, so it works without a majority. */
-    public synchronized CompletableFuture<Result<List<PlaceCounts>>> current() {
+    public synchronized CompletableFuture<Result<List<PlaceCounts>>> currentCounts() {
         Instant now = gateway.now();
-        if (cached.filter(count -> count.valid().contains(now)).isEmpty()) {
-            CompletableFuture<Result<List<PlaceCounts>>> counted = gateway.read(
+        if (cachedCounts.filter(count -> count.valid().contains(now)).isEmpty()) {
+            CompletableFuture<Result<List<PlaceCounts>>> counts = gateway.read(
                             Call.bySystem("", CACHE_TTL).withLocalRead(0),
                             state -> new Snapshot(
                                     state.timetable(),
                                     state.calendars(),
                                     state.places().details()))
                     .thenCompose(result -> gateway.runAsync(() -> result.map(snapshot -> count(snapshot, now))));
-            cached = Optional.of(new CachedCounts(new Slot(now, now.plus(CACHE_TTL)), counted));
+            cachedCounts = Optional.of(new CachedCounts(new Slot(now, now.plus(CACHE_TTL)), counts));
         }
-        return cached.orElseThrow().branches();
+        return cachedCounts.orElseThrow().branches();
     }
 
     private static List<PlaceCounts> count(Snapshot snapshot, Instant now) {
-        var at = new Slot(now, now.plus(1, ChronoUnit.MICROS));
+        var currentSlot = new Slot(now, now.plus(1, ChronoUnit.MICROS));
         var byArea = new TreeMap<Scope, List<SeatSchedule>>();
         snapshot.seats().seats().stream()
                 .filter(each -> !each.seat().details().retired())
@@ -68,20 +68,22 @@ public final class FreeSeats {
                         .add(each));
         var byBranch = new TreeMap<String, List<PlaceCounts>>();
         byArea.forEach((area, seats) -> {
-            seats.removeIf(each -> each.seat().isClosed(at));
-            boolean open = snapshot.calendars().at(area).isOpen(at.start(), at.end());
+            seats.removeIf(each -> each.seat().isClosed(currentSlot));
+            boolean open = snapshot.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
             int free = open
-                    ? (int) seats.stream().filter(each -> !each.isTaken(at)).count()
+                    ? (int) seats.stream()
+                            .filter(each -> !each.isTaken(currentSlot))
+                            .count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())
                     .add(new PlaceCounts(area.area(), details(snapshot, area), seats.size(), free, open, List.of()));
         });
         return byBranch.entrySet().stream()
-                .map(branch -> branch(snapshot, branch.getKey(), branch.getValue()))
+                .map(branch -> sumBranch(snapshot, branch.getKey(), branch.getValue()))
                 .toList();
     }
 
-    private static PlaceCounts branch(Snapshot snapshot, String id, List<PlaceCounts> areas) {
+    private static PlaceCounts sumBranch(Snapshot snapshot, String id, List<PlaceCounts> areas) {
         return new PlaceCounts(
                 id,
                 details(snapshot, new Scope(id, "")),

@@ -38,15 +38,15 @@ final class OpeningHoursCheck {
 
     private boolean isOpen(Calendar calendar) {
         if (window.isPresent()) {
-            Slot wanted = window.get();
-            return calendar.isOpen(wanted.start(), wanted.end());
+            Slot period = window.get();
+            return calendar.isOpen(period.start(), period.end());
         }
-        Instant later = now.plus(LOOK_AHEAD);
-        Instant closes = calendar.openUntil(now, later);
-        boolean open = closes.isAfter(now);
-        Instant changes = open ? closes : calendar.nextOpening(now).orElse(later);
-        nextChange = changes.isBefore(nextChange) ? changes : nextChange;
-        return open;
+        Instant searchEnd = now.plus(LOOK_AHEAD);
+        Instant closesAt = calendar.openUntil(now, searchEnd);
+        boolean isOpen = closesAt.isAfter(now);
+        Instant changesAt = isOpen ? closesAt : calendar.nextOpening(now).orElse(searchEnd);
+        nextChange = changesAt.isBefore(nextChange) ? changesAt : nextChange;
+        return isOpen;
     }
 
     /** Returns the earliest time at which any of the queried places opens or closes. */

@@ -41,7 +41,7 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
                         new Scope(request.getBranch(), request.getArea()),
                         content(request.hasContent(), request.getContent()),
                         request.getDescriptionsMap()),
-                PictureApi::message);
+                PictureApi::toProto);
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
                         new SeatId(request.getSeatId()),
                         content(request.hasContent(), request.getContent()),
                         request.getDescriptionsMap()),
-                PictureApi::message);
+                PictureApi::toProto);
     }
 
     private static Optional<byte[]> content(boolean isSet, ByteString content) {
@@ -62,24 +62,25 @@ public final class PictureApi extends PictureServiceGrpc.PictureServiceImplBase 
 
     @Override
     public void getPictureFile(GetPictureFileRequest request, StreamObserver<HttpBody> to) {
-        Optional<Limit> reached = DirectCalls.isCurrent() ? Optional.empty() : takePermit();
+        Optional<Limit> reachedLimit = DirectCalls.isInDirectCall() ? Optional.empty() : acquirePermit();
         Replies.send(
                 to,
-                incoming -> reached.isEmpty()
-                        ? pictures.content(incoming.read(), request.getHash())
-                        : CompletableFuture.completedFuture(Result.<HttpBody>failed(Failure.Busy.of(reached.get()))),
+                incoming -> reachedLimit.isEmpty()
+                        ? pictures.readFile(incoming.read(), request.getHash())
+                        : CompletableFuture.completedFuture(
+                                Result.<HttpBody>failed(Failure.Busy.of(reachedLimit.get()))),
                 file -> file);
     }
 
     /** Acquires a download permit for the current call. Returns the exceeded limit, or empty on success. */
-    private Optional<Limit> takePermit() {
+    private Optional<Limit> acquirePermit() {
         Permit permit = permits.acquirePictureDownload();
         // The context ends when the response has been written, or when the caller has gone.
         Context.current().addListener(ended -> permit.release(), Runnable::run);
         return permit.refusingLimit();
     }
 
-    static Picture message(dlsms.core.model.Picture picture) {
+    static Picture toProto(dlsms.core.model.Picture picture) {
         return Picture.newBuilder()
                 .setHash(picture.file().hash())
                 .setWidth(picture.file().width())

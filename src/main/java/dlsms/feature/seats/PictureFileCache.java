@@ -13,30 +13,30 @@ import java.util.function.LongSupplier;
 /** Lets concurrent downloads of a picture share one disk read and one copy in memory. Thread-safe. */
 final class PictureFileCache {
 
-    private final Function<String, Optional<Picture.Content>> disk;
+    private final Function<String, Optional<Picture.Content>> diskReader;
     private final LongSupplier version;
-    private final Map<String, Copy> copies = new HashMap<>();
+    private final Map<String, Copy> entriesByHash = new HashMap<>();
 
     /** @param version the version at which the file was known to be on disk */
     private record Copy(WeakReference<HttpBody> file, long version) {}
 
     /** @param version changes whenever a file may have been deleted */
-    PictureFileCache(Function<String, Optional<Picture.Content>> disk, LongSupplier version) {
-        this.disk = disk;
+    PictureFileCache(Function<String, Optional<Picture.Content>> diskReader, LongSupplier version) {
+        this.diskReader = diskReader;
         this.version = version;
     }
 
     /** Returns the file with this hash. Blocks while any caller reads the disk. */
     synchronized Optional<HttpBody> get(String hash) {
-        long current = version.getAsLong();
-        Optional<HttpBody> shared =
-                Optional.ofNullable(copies.get(hash)).map(copy -> copy.file().get());
-        if (shared.isPresent() && copies.get(hash).version() == current) {
-            return shared;
+        long currentVersion = version.getAsLong();
+        Optional<HttpBody> cachedFile = Optional.ofNullable(entriesByHash.get(hash))
+                .map(copy -> copy.file().get());
+        if (cachedFile.isPresent() && entriesByHash.get(hash).version() == currentVersion) {
+            return cachedFile;
         }
-        copies.values().removeIf(copy -> copy.file().refersTo(null));
-        Optional<HttpBody> file = disk.apply(hash).map(content -> shared.orElseGet(() -> body(content)));
-        file.ifPresent(found -> copies.put(hash, new Copy(new WeakReference<>(found), current)));
+        entriesByHash.values().removeIf(copy -> copy.file().refersTo(null));
+        Optional<HttpBody> file = diskReader.apply(hash).map(content -> cachedFile.orElseGet(() -> body(content)));
+        file.ifPresent(found -> entriesByHash.put(hash, new Copy(new WeakReference<>(found), currentVersion)));
         return file;
     }
 

@@ -11,7 +11,7 @@ record PictureFormat(String mediaType, int width, int height) {
 
     private static final long PIXELS_MAX = 32_000_000;
 
-    private static final String DAMAGED = "the picture is damaged or incomplete";
+    private static final String DAMAGED_MESSAGE = "the picture is damaged or incomplete";
 
     private static final int JPEG_START_OF_SCAN = 0xDA;
     private static final int JPEG_EXIF = 0xE1;
@@ -27,14 +27,14 @@ record PictureFormat(String mediaType, int width, int height) {
                 require(text.startsWith("IHDR", 12) && text.contains("IEND"));
                 format = new PictureFormat("image/png", bytes.getInt(16), bytes.getInt(20));
             } else if (text.startsWith("\u00FF\u00D8\u00FF")) {
-                format = jpeg(bytes, text);
+                format = parseJpeg(bytes, text);
             } else if (text.startsWith("RIFF") && text.startsWith("WEBP", 8)) {
-                format = webp(bytes.order(ByteOrder.LITTLE_ENDIAN), text);
+                format = parseWebp(bytes.order(ByteOrder.LITTLE_ENDIAN), text);
             } else {
                 return SvgFormat.of(file);
             }
         } catch (IndexOutOfBoundsException e) {
-            throw new ParseException(DAMAGED, 0);
+            throw new ParseException(DAMAGED_MESSAGE, 0);
         }
         require(format.width > 0 && format.height > 0);
         if ((long) format.width * format.height > PIXELS_MAX) {
@@ -46,12 +46,12 @@ record PictureFormat(String mediaType, int width, int height) {
 
     private static void require(boolean isWellFormed) throws ParseException {
         if (!isWellFormed) {
-            throw new ParseException(DAMAGED, 0);
+            throw new ParseException(DAMAGED_MESSAGE, 0);
         }
     }
 
     /** Walks through the segments before the image data (ITU-T T.81, annex B). */
-    private static PictureFormat jpeg(ByteBuffer bytes, String text) throws ParseException {
+    private static PictureFormat parseJpeg(ByteBuffer bytes, String text) throws ParseException {
         int width = 0;
         int height = 0;
         boolean isRotated = false;
@@ -85,7 +85,7 @@ record PictureFormat(String mediaType, int width, int height) {
     }
 
     /** Reads the first chunk (RFC 9649). */
-    private static PictureFormat webp(ByteBuffer bytes, String text) throws ParseException {
+    private static PictureFormat parseWebp(ByteBuffer bytes, String text) throws ParseException {
         require(Integer.toUnsignedLong(bytes.getInt(4)) + 8 <= bytes.limit());
         String type = "image/webp";
         return switch (text.substring(12, 16)) {
@@ -93,7 +93,7 @@ record PictureFormat(String mediaType, int width, int height) {
             case "VP8L" ->
                 new PictureFormat(type, (bytes.getInt(21) & 0x3FFF) + 1, (bytes.getInt(21) >> 14 & 0x3FFF) + 1);
             case "VP8X" -> new PictureFormat(type, (bytes.getInt(23) >>> 8) + 1, (bytes.getInt(26) >>> 8) + 1);
-            default -> throw new ParseException(DAMAGED, 0);
+            default -> throw new ParseException(DAMAGED_MESSAGE, 0);
         };
     }
 }

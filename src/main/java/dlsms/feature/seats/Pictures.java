@@ -49,7 +49,7 @@ public final class Pictures {
     CompletableFuture<Result<Picture>> set(
             Call call, Scope area, Optional<byte[]> content, Map<String, String> descriptions) {
         return Inputs.check(Inputs.place(area))
-                .then(valid -> change(
+                .then(valid -> validateAndPropose(
                         content,
                         descriptions,
                         change -> gateway.change(
@@ -61,7 +61,7 @@ public final class Pictures {
 
     CompletableFuture<Result<Picture>> set(
             Call call, SeatId seat, Optional<byte[]> content, Map<String, String> descriptions) {
-        return change(
+        return validateAndPropose(
                 content,
                 descriptions,
                 change -> gateway.change(
@@ -70,7 +70,7 @@ public final class Pictures {
                                 result.map(changed -> changed.details().picture())));
     }
 
-    private CompletableFuture<Result<Picture>> change(
+    private CompletableFuture<Result<Picture>> validateAndPropose(
             Optional<byte[]> content,
             Map<String, String> descriptions,
             Function<Picture.Change, CompletableFuture<Result<Picture>>> propose) {
@@ -85,7 +85,7 @@ public final class Pictures {
     private static Result<Picture.Change> validate(Optional<byte[]> content, Map<String, String> descriptions) {
         var texts = new TreeMap<String, String>();
         for (Map.Entry<String, String> each : descriptions.entrySet()) {
-            Optional<Failure> problem = Inputs.languageKey("descriptions", each.getKey())
+            Optional<Failure> problem = Inputs.checkLanguageKey("descriptions", each.getKey())
                     .or(() -> Inputs.text(TextRule.DESCRIPTION, each.getValue()));
             if (problem.isPresent()) {
                 return Result.failed(problem.get());
@@ -96,10 +96,10 @@ public final class Pictures {
         }
         return content.isEmpty()
                 ? Result.ok(new Picture.Change(Optional.empty(), texts))
-                : upload(content.get()).map(upload -> new Picture.Change(Optional.of(upload), texts));
+                : parseUpload(content.get()).map(upload -> new Picture.Change(Optional.of(upload), texts));
     }
 
-    private static Result<Picture.Upload> upload(byte[] content) {
+    private static Result<Picture.Upload> parseUpload(byte[] content) {
         if (content.length == 0) {
             return Result.ok(Picture.Upload.NONE);
         }
@@ -125,7 +125,7 @@ public final class Pictures {
      * Returns a picture's file. Needs no majority if this node has the file, because a hash always identifies the same
      * content.
      */
-    CompletableFuture<Result<HttpBody>> content(Call call, String hash) {
+    CompletableFuture<Result<HttpBody>> readFile(Call call, String hash) {
         if (!HASH.matcher(hash).matches()) {
             return CompletableFuture.completedFuture(NOT_FOUND);
         }

@@ -63,7 +63,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private static final String ALL_BRANCHES = "-";
     private static final List<String> FEATURES = Stream.concat(
                     Stream.of(SeatProtos.POWER, SeatProtos.MONITOR),
-                    Stream.of(SeatFeature.values()).map(SeatFeature::field))
+                    Stream.of(SeatFeature.values()).map(SeatFeature::fieldName))
             .toList();
     private static final int CACHED_RESPONSES_MAX = 16;
 
@@ -71,12 +71,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private final Places places;
     private final SeatFeed feed;
     private final NoticeFeed notices;
-    private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> lists =
-            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::list);
-    private final IdentityCache<List<Seats.SeatView>, Map<Scope, Long>> areaSizes =
+    private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> listResponseCache =
+            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toListResponse);
+    private final IdentityCache<List<Seats.SeatView>, Map<Scope, Long>> areaSizeCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::countByArea);
-    private final IdentityCache<SeatFeed.Change, SeatsChange> changes =
-            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::change);
+    private final IdentityCache<SeatFeed.Change, SeatsChange> changeProtoCache =
+            new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toProto);
 
     public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices) {
         this.seats = seats;
@@ -89,15 +89,15 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     public void listBranches(ListBranchesRequest request, StreamObserver<ListBranchesResponse> to) {
         Replies.send(
                 to,
-                incoming -> branches(incoming.read()),
+                incoming -> readBranches(incoming.read()),
                 all -> ListBranchesResponse.newBuilder().addAllBranches(all).build());
     }
 
-    private CompletableFuture<Result<List<Branch>>> branches(Call call) {
+    private CompletableFuture<Result<List<Branch>>> readBranches(Call call) {
         return seats.branches(call)
                 .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
                         .thenApply(known -> known.map(details -> found.stream()
-                                .map(each -> SeatProtos.branch(each, details))
+                                .map(each -> SeatProtos.toBranchProto(each, details))
                                 .sorted(Comparator.comparing(Branch::getName, SearchText.NATURAL_ORDER))
                                 .toList()))));
     }
@@ -108,36 +108,37 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.change(changed)))
-                        .thenCompose(result -> result.thenRead(saved -> branches(incoming.read())
-                                .thenApply(all -> all.map(found -> changedBranch(found, saved))))),
+                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.toChange(changed)))
+                        .thenCompose(result -> result.thenRead(savedDetails -> readBranches(incoming.read())
+                                .thenApply(all -> all.map(found -> changedBranch(found, savedDetails))))),
                 branch -> branch);
     }
 
     /**
      * Finds the changed branch in the list, or builds it if absent (branches with only retired seats are not listed).
      */
-    private static Branch changedBranch(List<Branch> found, PlaceDetails saved) {
-        String id = saved.scope().branch();
+    private static Branch changedBranch(List<Branch> found, PlaceDetails savedDetails) {
+        String id = savedDetails.scope().branch();
         return found.stream()
                 .filter(each -> each.getId().equals(id))
                 .findFirst()
-                .orElseGet(() -> SeatProtos.branch(new Seats.Branch(id, 0, 0, 0), Map.of(saved.scope(), saved)));
+                .orElseGet(() -> SeatProtos.toBranchProto(
+                        new Seats.Branch(id, 0, 0, 0), Map.of(savedDetails.scope(), savedDetails)));
     }
 
     @Override
     public void listAreas(ListAreasRequest request, StreamObserver<ListAreasResponse> to) {
         Replies.send(
                 to,
-                incoming -> areas(incoming.read(), request.getBranch()),
+                incoming -> buildAreas(incoming.read(), request.getBranch()),
                 all -> ListAreasResponse.newBuilder().addAllAreas(all).build());
     }
 
-    private CompletableFuture<Result<List<Area>>> areas(Call call, String branch) {
+    private CompletableFuture<Result<List<Area>>> buildAreas(Call call, String branch) {
         var filter = new Seats.Filter(branch, "", Optional.empty(), Optional.empty(), false, List.of(), false);
         return requireBranch(call, branch, seats.findWithTimes(call, filter, Optional.empty()))
                 .thenCompose(result -> result.then(found -> places.all(call.withLocalRead(result.index()))
-                        .thenApply(known -> known.map(details -> areas(found, details)))));
+                        .thenApply(known -> known.map(details -> buildAreas(found, details)))));
     }
 
     private static Map<Scope, Long> countByArea(List<Seats.SeatView> seats) {
@@ -145,8 +146,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 .collect(Collectors.groupingBy(view -> Scope.of(view.seat()), TreeMap::new, Collectors.counting()));
     }
 
-    private List<Area> areas(List<Seats.SeatView> found, Map<Scope, PlaceDetails> details) {
-        return areaSizes.get(found).entrySet().stream()
+    private List<Area> buildAreas(List<Seats.SeatView> found, Map<Scope, PlaceDetails> details) {
+        return areaSizeCache.get(found).entrySet().stream()
                 .map(each -> SeatProtos.area(each.getKey(), each.getValue(), details))
                 .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .toList();
@@ -158,30 +159,33 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.change(changed)))
-                        .thenCompose(result -> result.thenRead(saved -> areas(incoming.read(), request.getBranch())
+                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.toChange(changed)))
+                        .thenCompose(result -> result.thenRead(savedDetails -> buildAreas(
+                                        incoming.read(), request.getBranch())
                                 .thenApply(all -> all.map(found -> found.stream()
                                         .filter(each -> each.getId()
-                                                .equals(saved.scope().area()))
+                                                .equals(savedDetails.scope().area()))
                                         .findFirst()
-                                        .orElseGet(() ->
-                                                SeatProtos.area(saved.scope(), 0, Map.of(saved.scope(), saved))))))),
+                                        .orElseGet(() -> SeatProtos.area(
+                                                savedDetails.scope(),
+                                                0,
+                                                Map.of(savedDetails.scope(), savedDetails))))))),
                 area -> area);
     }
 
     @Override
     public void listSeats(ListSeatsRequest request, StreamObserver<ListSeatsResponse> to) {
-        Replies.sendList(to, incoming -> find(incoming.read(), request), found -> {
+        Replies.sendList(to, incoming -> findSeats(incoming.read(), request), found -> {
             boolean isWholeList =
                     request.getPageToken().isEmpty() && request.getPageSize() == 0 && found.size() <= PAGE_SIZE_MAX;
-            return isWholeList ? lists.get(found) : page(request, found);
+            return isWholeList ? listResponseCache.get(found) : toPageResponse(request, found);
         });
     }
 
-    private CompletableFuture<Result<List<Seats.SeatView>>> find(Call call, ListSeatsRequest request) {
-        return page(request)
+    private CompletableFuture<Result<List<Seats.SeatView>>> findSeats(Call call, ListSeatsRequest request) {
+        return parsePage(request)
                 .flatMap(page -> page.afterNumber())
-                .flatMap(after -> filter(request))
+                .flatMap(after -> parseFilter(request))
                 .then(filter -> Convert.window(request.getStartTime(), request.getEndTime())
                         .then(window ->
                                 requireBranch(call, filter.branch(), seats.findWithTimes(call, filter, window))));
@@ -207,32 +211,32 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 .findFirst();
     }
 
-    private static Result<Page> page(ListSeatsRequest request) {
+    private static Result<Page> parsePage(ListSeatsRequest request) {
         return Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_MAX, PAGE_SIZE_MAX);
     }
 
     // Returns the requested page of the seats. The page size and token were validated before the search.
-    private static ListSeatsResponse page(ListSeatsRequest request, List<Seats.SeatView> found) {
-        if (!(page(request) instanceof Result.Ok<Page>(Page page, var ignored)
+    private static ListSeatsResponse toPageResponse(ListSeatsRequest request, List<Seats.SeatView> found) {
+        if (!(parsePage(request) instanceof Result.Ok<Page>(Page page, var ignored)
                 && page.afterNumber() instanceof Result.Ok<Integer>(Integer after, var alsoIgnored))) {
             throw new IllegalStateException("no page: " + request.getPageToken());
         }
         List<Seats.SeatView> rest =
                 found.stream().filter(view -> view.seat().id().value() > after).toList();
-        return list(page.of(rest)).toBuilder()
+        return toListResponse(page.of(rest)).toBuilder()
                 .setNextPageToken(page.nextToken(rest, view -> view.seat().id()))
                 .build();
     }
 
-    private static ListSeatsResponse list(List<Seats.SeatView> seats) {
+    private static ListSeatsResponse toListResponse(List<Seats.SeatView> seats) {
         var response = ListSeatsResponse.newBuilder();
-        seats.forEach(view -> response.addSeats(SeatProtos.seat(view)));
+        seats.forEach(view -> response.addSeats(SeatProtos.toSeatProto(view)));
         return response.build();
     }
 
-    private static Result<Seats.Filter> filter(ListSeatsRequest request) {
+    private static Result<Seats.Filter> parseFilter(ListSeatsRequest request) {
         List<String> features = request.getFeaturesList();
-        return features(features)
+        return validateFeatures(features)
                 .map(valid -> new Seats.Filter(
                         request.getBranch().equals(ALL_BRANCHES) ? "" : request.getBranch(),
                         request.getArea(),
@@ -249,7 +253,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return features.contains(feature) ? Optional.of(true) : Optional.empty();
     }
 
-    private static Result<List<String>> features(List<String> features) {
+    private static Result<List<String>> validateFeatures(List<String> features) {
         return features.stream()
                 .filter(feature -> !FEATURES.contains(feature))
                 .findFirst()
@@ -266,7 +270,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void getSeat(GetSeatRequest request, StreamObserver<Seat> to) {
-        Replies.send(to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatProtos::seat);
+        Replies.send(
+                to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatProtos::toSeatProto);
     }
 
     @Override
@@ -279,12 +284,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void getAvailability(GetAvailabilityRequest request, StreamObserver<Availability> to) {
-        Result<Slot> window = Convert.orderedSlot(request.getStartTime(), request.getEndTime());
+        Result<Slot> window = Convert.toOrderedSlot(request.getStartTime(), request.getEndTime());
         Replies.send(
                 to,
                 incoming -> window.then(
                         slot -> seats.windowAvailability(incoming.read(), new SeatId(request.getSeatId()), slot)),
-                SeatProtos::availability);
+                SeatProtos::toAvailabilityProto);
     }
 
     @Override
@@ -298,28 +303,29 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 request.getClosed());
         Replies.send(
                 to,
-                incoming -> features(features)
-                        .then(valid -> seats.add(incoming.call(""), command, SeatChangeProtos.details(request))),
-                SeatProtos::seat);
+                incoming -> validateFeatures(features)
+                        .then(valid ->
+                                seats.add(incoming.call(""), command, SeatChangeProtos.additionalAttributes(request))),
+                SeatProtos::toSeatProto);
     }
 
     @Override
     public void updateSeat(UpdateSeatRequest request, StreamObserver<Seat> to) {
-        LibraryCommand.WhenReserved cancelled = request.getCancelReservations()
+        LibraryCommand.WhenReserved cancelOrRefuse = request.getCancelReservations()
                 ? LibraryCommand.WhenReserved.CANCEL
                 : LibraryCommand.WhenReserved.REFUSE;
-        LibraryCommand.WhenReserved reserved =
-                request.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelled;
+        LibraryCommand.WhenReserved whenReserved =
+                request.getMoveReservations() ? LibraryCommand.WhenReserved.MOVE : cancelOrRefuse;
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .flatMap(SeatChangeProtos::change)
+                        .flatMap(SeatChangeProtos::toChange)
                         .then(change -> seats.change(
                                 incoming.call("").withReason(request.getReason()),
                                 new SeatId(request.getSeatId()),
                                 change,
-                                reserved)),
-                SeatProtos::seat);
+                                whenReserved)),
+                SeatProtos::toSeatProto);
     }
 
     @Override
@@ -327,13 +333,13 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .flatMap(SeatChangeProtos::change)
+                        .flatMap(SeatChangeProtos::toChange)
                         .then(change -> seats.preview(
                                 incoming.read(),
                                 new SeatId(request.getSeatId()),
                                 change,
                                 request.getMoveReservations())),
-                ChangePreviewProtos::message);
+                ChangePreviewProtos::toProto);
     }
 
     @Override
@@ -342,12 +348,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> seats.endReport(incoming.call("").withReason(request.getReason()), command),
-                SeatProtos::seat);
+                SeatProtos::toSeatProto);
     }
 
     @Override
     public void watchSeats(WatchSeatsRequest request, StreamObserver<SeatsChange> to) {
-        var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changes);
+        var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changeProtoCache);
         Replies.startStream(
                 to,
                 incoming -> requireBranch(incoming.read(), request.getBranch())
@@ -366,11 +372,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                         all.flatMap(branches -> Result.of(storedBranchName(branches, input), Refusal.BRANCH_UNKNOWN)));
     }
 
-    private static SeatsChange change(SeatFeed.Change change) {
+    private static SeatsChange toProto(SeatFeed.Change change) {
         return SeatsChange.newBuilder()
                 .setIndex(change.index())
                 .setComplete(change.complete())
-                .addAllSeats(change.seats().stream().map(SeatProtos::seat).toList())
+                .addAllSeats(
+                        change.seats().stream().map(SeatProtos::toSeatProto).toList())
                 .build();
     }
 }

@@ -28,26 +28,28 @@ final class SeatChangeProtos {
 
     private SeatChangeProtos() {}
 
-    static PlaceDetails.Change change(UpdateBranchRequest request) {
+    static PlaceDetails.Change toChange(UpdateBranchRequest request) {
         return new PlaceDetails.Change(
                         request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                         Optional.empty(),
                         request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
                         Optional.empty())
-                .with(localNames(request, request.getNamesMap()));
+                .with(parseTranslatedNames(request, request.getNamesMap()));
     }
 
-    static PlaceDetails.Change change(UpdateAreaRequest request) {
+    static PlaceDetails.Change toChange(UpdateAreaRequest request) {
         return new PlaceDetails.Change(
                         request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                         request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
                         request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
-                        request.hasPlan() ? Optional.of(FloorPlanProtos.plan(request.getPlan())) : Optional.empty())
-                .with(localNames(request, request.getNamesMap()));
+                        request.hasPlan()
+                                ? Optional.of(FloorPlanProtos.fromProto(request.getPlan()))
+                                : Optional.empty())
+                .with(parseTranslatedNames(request, request.getNamesMap()));
     }
 
     /** Reads and trims the translated names, so that a blank name counts as empty. */
-    private static SortedMap<String, String> localNames(Message request, Map<String, String> byTag) {
+    private static SortedMap<String, String> parseTranslatedNames(Message request, Map<String, String> byTag) {
         SortedMap<String, String> names =
                 PlaceNameField.merge(NamedFieldCodec.read(PlaceNameField.values(), request), Map.of());
         byTag.forEach((tag, name) -> names.put(LanguageTags.normalize(tag).orElse(tag), name));
@@ -55,14 +57,14 @@ final class SeatChangeProtos {
         return names;
     }
 
-    static Result<SeatChange> change(UpdateSeatRequest request) {
-        return closure(request)
+    static Result<SeatChange> toChange(UpdateSeatRequest request) {
+        return parseClosure(request)
                 .map(closing -> new SeatChange(
                         request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
                         request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
                         request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
                         request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
-                        features(request),
+                        parseFeatures(request),
                         NamedFieldCodec.readQuantities(request),
                         closing,
                         position(request.hasPosition(), request.getPosition()),
@@ -72,7 +74,7 @@ final class SeatChangeProtos {
     }
 
     /** Returns the attributes of a new seat that the AddSeat command has no fields for. */
-    static SeatChange details(CreateSeatRequest request) {
+    static SeatChange additionalAttributes(CreateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         request.getFeaturesList().stream()
                 .flatMap(name -> SeatFeature.of(name).stream())
@@ -95,10 +97,10 @@ final class SeatChangeProtos {
         return isGiven ? Optional.of(new SeatDetails.Position(position.getX(), position.getY())) : Optional.empty();
     }
 
-    private static SortedMap<SeatFeature, Boolean> features(UpdateSeatRequest request) {
+    private static SortedMap<SeatFeature, Boolean> parseFeatures(UpdateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         for (SeatFeature feature : SeatFeature.values()) {
-            var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.field());
+            var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName());
             if (request.hasField(field)) {
                 features.put(feature, (Boolean) request.getField(field));
             }
@@ -106,21 +108,21 @@ final class SeatChangeProtos {
         return features;
     }
 
-    private static Result<Optional<SeatDetails.Closure>> closure(UpdateSeatRequest request) {
+    private static Result<Optional<SeatDetails.Closure>> parseClosure(UpdateSeatRequest request) {
         if (request.hasRemoveClosingTime()) {
-            return removal(request).map(Optional::of);
+            return parseClosureRemoval(request).map(Optional::of);
         }
         SeatClosing closing = request.getClosing();
         if (!request.hasClosing()) {
             return Result.ok(Optional.empty());
         }
         Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
-                ? Convert.orderedSlot(closing.getStartTime(), closing.getEndTime())
+                ? Convert.toOrderedSlot(closing.getStartTime(), closing.getEndTime())
                 : Result.ok(SeatDetails.Closure.NONE.slot());
         return slot.map(when -> Optional.of(new SeatDetails.Closure(when, closing.getReason())));
     }
 
-    private static Result<SeatDetails.Closure> removal(UpdateSeatRequest request) {
+    private static Result<SeatDetails.Closure> parseClosureRemoval(UpdateSeatRequest request) {
         return request.hasClosing()
                 ? Convert.badValue("remove_closing_time", "remove_closing_time can't be combined with closing")
                 : Convert.instant("remove_closing_time", request.getRemoveClosingTime())

@@ -46,13 +46,13 @@ public final class SeatFeed implements AutoCloseable {
      * Each watcher costs one write per update, so the update interval grows by a millisecond per watcher, up to this
      * number of watchers.
      */
-    private static final int DELAYING_WATCHERS_MAX = 400;
+    private static final int COUNTED_WATCHERS_MAX = 400;
 
     /**
      * For every this many seats in an update, the delay per watcher grows by a millisecond. Under peak load nobody can
      * follow individual seats anyway.
      */
-    private static final int SEATS_PER_DELAY = 20;
+    private static final int SEATS_PER_DELAY_STEP = 20;
 
     private static final Duration UPDATE_INTERVAL_MAX = Duration.ofSeconds(1);
 
@@ -91,7 +91,7 @@ public final class SeatFeed implements AutoCloseable {
     private volatile int lastSeatCount;
 
     // The watches of each branch. This field and those below are confined to the feed's thread.
-    private final Map<String, Set<Watch>> watches = new HashMap<>();
+    private final Map<String, Set<Watch>> watchesByBranch = new HashMap<>();
     private final ArrayDeque<RetainedChange> history = new ArrayDeque<>();
     private final ArrayDeque<PendingWatch> pendingWatches = new ArrayDeque<>();
     private int historySeatCount;
@@ -110,7 +110,7 @@ public final class SeatFeed implements AutoCloseable {
         executor = new ScheduledThreadPoolExecutor(1, Threads.named("seat-feed").factory());
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        gateway.machine().onStateChanged(this::onStateChanged);
+        gateway.machine().addStateListener(this::onStateChanged);
         onStateChanged(); // take a baseline, so that watchers from other nodes can resume
     }
 
@@ -131,7 +131,7 @@ public final class SeatFeed implements AutoCloseable {
          */
         boolean isReady();
 
-        void onNotice(Change change);
+        void onChange(Change change);
     }
 
     private record Snapshot(Timetable seats, Calendars calendars, long index) {}
@@ -170,12 +170,12 @@ public final class SeatFeed implements AutoCloseable {
         @Override
         public void close() {
             run(() -> {
-                Set<Watch> others = watchesOf(branch);
-                if (others.remove(this)) {
+                Set<Watch> branchWatches = watchesOf(branch);
+                if (branchWatches.remove(this)) {
                     watcherCount.decrementAndGet();
                 }
-                if (others.isEmpty()) {
-                    watches.remove(branch);
+                if (branchWatches.isEmpty()) {
+                    watchesByBranch.remove(branch);
                 }
             });
         }
@@ -187,9 +187,9 @@ public final class SeatFeed implements AutoCloseable {
         }
 
         /** Sends the first update, even if it is empty, because it tells the watcher that the watch has begun. */
-        private void begin(Change missed) {
-            sentIndex = missed.index();
-            watcher.onNotice(missed);
+        private void sendFirstUpdate(Change missedChanges) {
+            sentIndex = missedChanges.index();
+            watcher.onChange(missedChanges);
         }
 
         private void offer(Change change) {
@@ -209,7 +209,7 @@ public final class SeatFeed implements AutoCloseable {
             sentIndex = change.index();
             isLagging = false;
             if (change.complete() || !change.seats().isEmpty()) {
-                watcher.onNotice(change);
+                watcher.onChange(change);
             }
         }
     }
@@ -224,7 +224,8 @@ public final class SeatFeed implements AutoCloseable {
      */
     public CompletableFuture<Watch> watch(String branch, long minIndex, long after, Watcher watcher) {
         return CompletableFuture.supplyAsync(
-                () -> begin(branch, after, watcher), begin -> executor.execute(() -> join(minIndex, begin)));
+                () -> registerWatch(branch, after, watcher),
+                begin -> executor.execute(() -> startWhenCaughtUp(minIndex, begin)));
     }
 
     /** A new watcher that waits until the feed has reached a log index. */
@@ -232,7 +233,7 @@ public final class SeatFeed implements AutoCloseable {
 
     // With many watchers, a new one waits for the next regular update. Otherwise, each arrival in a rush would cause an
     // update for everybody, and would need its own list of all seats.
-    private void join(long minIndex, Runnable begin) {
+    private void startWhenCaughtUp(long minIndex, Runnable begin) {
         if (hasReached(minIndex)) {
             begin.run();
             return;
@@ -249,18 +250,18 @@ public final class SeatFeed implements AutoCloseable {
         return lastSnapshot.isPresent() && lastSnapshot.get().index() >= index;
     }
 
-    private void update(Snapshot now) {
-        advance(now);
+    private void update(Snapshot current) {
+        publishChanges(current);
         while (!pendingWatches.isEmpty() && hasReached(pendingWatches.peek().index())) {
             pendingWatches.remove().begin().run();
         }
     }
 
-    private Watch begin(String branch, long after, Watcher watcher) {
+    private Watch registerWatch(String branch, long after, Watcher watcher) {
         var watch = new Watch(branch, watcher, after);
-        watches.computeIfAbsent(branch, name -> new LinkedHashSet<>()).add(watch);
+        watchesByBranch.computeIfAbsent(branch, name -> new LinkedHashSet<>()).add(watch);
         watcherCount.incrementAndGet();
-        watch.begin(changesSince(branch, after));
+        watch.sendFirstUpdate(changesSince(branch, after));
         return watch;
     }
 
@@ -289,13 +290,13 @@ public final class SeatFeed implements AutoCloseable {
                 : updateIntervalMillis(lastRecipientCount, lastSeatCount);
     }
 
-    static long updateIntervalMillis(int recipients, int seats) {
-        long delay = Math.min(recipients, DELAYING_WATCHERS_MAX) * (1L + seats / SEATS_PER_DELAY);
+    static long updateIntervalMillis(int recipientCount, int seats) {
+        long delay = Math.min(recipientCount, COUNTED_WATCHERS_MAX) * (1L + seats / SEATS_PER_DELAY_STEP);
         return Math.min(UPDATE_INTERVAL_MIN.toMillis() + delay, UPDATE_INTERVAL_MAX.toMillis());
     }
 
     private Set<Watch> watchesOf(String branch) {
-        return watches.getOrDefault(branch, new LinkedHashSet<>());
+        return watchesByBranch.getOrDefault(branch, new LinkedHashSet<>());
     }
 
     private void readChanges() {
@@ -324,23 +325,23 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     /** Records the changes since the previous read of the state, and sends them to the watchers. */
-    private void advance(Snapshot now) {
+    private void publishChanges(Snapshot current) {
         if (lastSnapshot.isEmpty()) {
-            lastSnapshot = Optional.of(now);
-            historyStartIndex = now.index();
+            lastSnapshot = Optional.of(current);
+            historyStartIndex = current.index();
             return;
         }
         Map<String, List<SeatSchedule>> byBranch = new HashMap<>();
         deferredBranches.forEach(branch -> byBranch.put(branch, new ArrayList<>()));
         deferredBranches.clear();
-        if (now.index() > lastSnapshot.get().index()) {
-            Snapshot before = lastSnapshot.get();
-            List<SeatSchedule> changed = now.seats().changedSince(before.seats());
-            lastSnapshot = Optional.of(now);
+        if (current.index() > lastSnapshot.get().index()) {
+            Snapshot previous = lastSnapshot.get();
+            List<SeatSchedule> changedSeats = current.seats().changedSince(previous.seats());
+            lastSnapshot = Optional.of(current);
             catchUpCache.clear();
             // Record invisible changes too: a watcher from another node may have seen an intermediate state.
-            addToHistory(now.index(), changed);
-            visiblyChanged(changed, before)
+            addToHistory(current.index(), changedSeats);
+            filterVisibleChanges(changedSeats, previous)
                     .forEach(seat -> byBranch.computeIfAbsent(seat.seat().branch(), name -> new ArrayList<>())
                             .add(seat));
         }
@@ -354,17 +355,17 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private void send(String branch, Change change) {
-        int groups = change.seats().size() < SEATS_PER_DELAY
+        int groupCount = change.seats().size() < SEATS_PER_DELAY_STEP
                 ? 1
                 : Math.min(Math.ceilDiv(watchesOf(branch).size(), GROUP_WATCHERS_MAX), GROUPS_MAX);
         for (Watch watch : watchesOf(branch)) {
-            if ((watch.number + updateCount) % groups == 0) {
+            if ((watch.number + updateCount) % groupCount == 0) {
                 watch.offer(change);
             } else {
                 watch.skip();
             }
         }
-        if (groups > 1) {
+        if (groupCount > 1) {
             deferredBranches.add(branch);
             onStateChanged(); // the other groups need an update even if nothing else changes
         }
@@ -372,24 +373,25 @@ public final class SeatFeed implements AutoCloseable {
 
     // Returns the watched seats whose visible data changed. Under peak load, most new reservations are too far ahead
     // to be shown.
-    private List<SeatSchedule> visiblyChanged(List<SeatSchedule> changed, Snapshot before) {
+    private List<SeatSchedule> filterVisibleChanges(List<SeatSchedule> changedSeats, Snapshot previous) {
         var views = new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars());
-        return changed.stream()
-                .filter(seat -> watches.containsKey(seat.seat().branch()))
-                .filter(seat -> !before.seats()
+        return changedSeats.stream()
+                .filter(seat -> watchesByBranch.containsKey(seat.seat().branch()))
+                .filter(seat -> !previous.seats()
                         .seat(seat.seat().id())
-                        .map(old -> views.withTimes(List.of(old)))
-                        .equals(Optional.of(views.withTimes(List.of(seat)))))
+                        .map(old -> views.viewsWithTimes(List.of(old)))
+                        .equals(Optional.of(views.viewsWithTimes(List.of(seat)))))
                 .toList();
     }
 
-    private void addToHistory(long index, List<SeatSchedule> changed) {
-        if (changed.isEmpty()) {
+    private void addToHistory(long index, List<SeatSchedule> changedSeats) {
+        if (changedSeats.isEmpty()) {
             return;
         }
         history.add(new RetainedChange(
-                index, changed.stream().map(SeatSchedule::seat).map(Seat::id).toList()));
-        historySeatCount += changed.size();
+                index,
+                changedSeats.stream().map(SeatSchedule::seat).map(Seat::id).toList()));
+        historySeatCount += changedSeats.size();
         while (historySeatCount > RETAINED_CHANGES_MAX) {
             RetainedChange oldest = history.remove();
             historySeatCount -= oldest.seats().size();
@@ -406,19 +408,19 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private Change changesSince(CatchUpKey key) {
-        Snapshot now = lastSnapshot.orElseThrow();
+        Snapshot current = lastSnapshot.orElseThrow();
         boolean complete = key.after() == 0;
         List<SeatSchedule> seats = complete
-                ? now.seats().seats()
+                ? current.seats().seats()
                 : history.stream()
                         .filter(each -> each.index() > key.after())
                         .flatMap(each -> each.seats().stream())
                         .distinct()
                         .sorted()
-                        .flatMap(id -> now.seats().seat(id).stream())
+                        .flatMap(id -> current.seats().seat(id).stream())
                         .toList();
         return new Change(
-                now.index(),
+                current.index(),
                 complete,
                 views(seats.stream()
                         .filter(seat -> seat.seat().branch().equals(key.branch()))
@@ -428,7 +430,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private List<Seats.SeatView> views(List<SeatSchedule> seats) {
-        return new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars()).withTimes(seats);
+        return new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars()).viewsWithTimes(seats);
     }
 
     private void run(Runnable work) {

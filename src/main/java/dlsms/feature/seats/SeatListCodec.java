@@ -32,17 +32,17 @@ import java.util.Optional;
 public final class SeatListCodec implements AnswerCodec<SeatList> {
 
     /** The format version. Change it whenever the layout changes, because nodes of different releases share Redis. */
-    private static final byte FORMAT = 6;
+    private static final byte FORMAT_VERSION = 6;
 
-    private static final byte SEATS = 1;
-    private static final byte BRANCHES = 2;
+    private static final byte KIND_SEATS = 1;
+    private static final byte KIND_BRANCHES = 2;
 
-    private static final int POWER = 1;
-    private static final int MONITOR = 2;
-    private static final int MAINTENANCE = 4;
-    private static final int AVAILABLE = 8;
-    private static final int TIMES = 16;
-    private static final int DETAILS = 32;
+    private static final int FLAG_POWER = 1;
+    private static final int FLAG_MONITOR = 2;
+    private static final int FLAG_MAINTENANCE = 4;
+    private static final int FLAG_AVAILABLE = 8;
+    private static final int FLAG_TIMES = 16;
+    private static final int FLAG_DETAILS = 32;
 
     /** The encoding of an absent time. */
     private static final long NO_TIME = Long.MIN_VALUE;
@@ -50,7 +50,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     private static final long LIST_HEAP_BYTES = 64;
     private static final long SEAT_HEAP_BYTES = 96;
     private static final long TIMES_HEAP_BYTES = 80;
-    private static final long TAKEN_HEAP_BYTES = 100;
+    private static final long TAKEN_PERIOD_HEAP_BYTES = 100;
     private static final long BRANCH_HEAP_BYTES = 160;
 
     private record Area(String branch, String name) {}
@@ -59,7 +59,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     public byte[] encode(SeatList list) {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {
-            out.writeByte(FORMAT);
+            out.writeByte(FORMAT_VERSION);
             switch (list) {
                 case SeatList.Matches(List<Seats.SeatView> seats) -> writeSeats(seats, out);
                 case SeatList.Branches(List<Seats.Branch> branches) -> writeBranches(branches, out);
@@ -73,7 +73,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     private static void writeSeats(List<Seats.SeatView> views, DataOutputStream out) throws IOException {
         Map<Area, Integer> areas = new LinkedHashMap<>();
         views.forEach(view -> areas.putIfAbsent(area(view), areas.size()));
-        out.writeByte(SEATS);
+        out.writeByte(KIND_SEATS);
         out.writeInt(areas.size());
         for (Area area : areas.keySet()) {
             out.writeUTF(area.branch());
@@ -128,16 +128,16 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
 
     private static int flags(Seats.SeatView view) {
         Seat seat = view.seat();
-        return (seat.power() ? POWER : 0)
-                | (seat.monitor() ? MONITOR : 0)
-                | (seat.maintenance() ? MAINTENANCE : 0)
-                | (view.available() ? AVAILABLE : 0)
-                | (view.times().isPresent() ? TIMES : 0)
-                | (seat.details().equals(SeatDetails.DEFAULT) ? 0 : DETAILS);
+        return (seat.power() ? FLAG_POWER : 0)
+                | (seat.monitor() ? FLAG_MONITOR : 0)
+                | (seat.maintenance() ? FLAG_MAINTENANCE : 0)
+                | (view.available() ? FLAG_AVAILABLE : 0)
+                | (view.times().isPresent() ? FLAG_TIMES : 0)
+                | (seat.details().equals(SeatDetails.DEFAULT) ? 0 : FLAG_DETAILS);
     }
 
     private static void writeBranches(List<Seats.Branch> branches, DataOutputStream out) throws IOException {
-        out.writeByte(BRANCHES);
+        out.writeByte(KIND_BRANCHES);
         out.writeInt(branches.size());
         for (Seats.Branch branch : branches) {
             out.writeUTF(branch.name());
@@ -152,10 +152,10 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
         try (var in = new DataInputStream(new ByteArrayInputStream(bytes))) {
             byte format = in.readByte();
             byte kind = in.readByte();
-            if (format == FORMAT && kind == SEATS) {
+            if (format == FORMAT_VERSION && kind == KIND_SEATS) {
                 return readSeats(in);
             }
-            if (format == FORMAT && kind == BRANCHES) {
+            if (format == FORMAT_VERSION && kind == KIND_BRANCHES) {
                 return readBranches(in);
             }
             throw new IllegalArgumentException("format " + format + ", kind " + kind);
@@ -180,13 +180,13 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
                     id,
                     area.branch(),
                     area.name(),
-                    (flags & POWER) != 0,
-                    (flags & MONITOR) != 0,
-                    (flags & MAINTENANCE) != 0,
+                    (flags & FLAG_POWER) != 0,
+                    (flags & FLAG_MONITOR) != 0,
+                    (flags & FLAG_MAINTENANCE) != 0,
                     in.readUTF(),
-                    (flags & DETAILS) != 0 ? readDetails(in) : SeatDetails.DEFAULT);
-            Optional<SeatTimes> times = (flags & TIMES) != 0 ? Optional.of(readTimes(in)) : Optional.empty();
-            views.add(new Seats.SeatView(seat, status, (flags & AVAILABLE) != 0, times));
+                    (flags & FLAG_DETAILS) != 0 ? readDetails(in) : SeatDetails.DEFAULT);
+            Optional<SeatTimes> times = (flags & FLAG_TIMES) != 0 ? Optional.of(readTimes(in)) : Optional.empty();
+            views.add(new Seats.SeatView(seat, status, (flags & FLAG_AVAILABLE) != 0, times));
         }
         return new SeatList.Matches(List.copyOf(views));
     }
@@ -227,7 +227,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     private static long heapBytes(Seats.SeatView seat) {
         return SEAT_HEAP_BYTES
                 + seat.times()
-                        .map(times -> TIMES_HEAP_BYTES + times.taken().size() * TAKEN_HEAP_BYTES)
+                        .map(times -> TIMES_HEAP_BYTES + times.taken().size() * TAKEN_PERIOD_HEAP_BYTES)
                         .orElse(0L);
     }
 }

@@ -62,7 +62,7 @@ final class SeatLists {
         Duration remaining = call.timeout().minusMillis(COOLDOWN_MILLIS);
         return cooldown == null || !remaining.isPositive()
                 ? queryNow(call, query)
-                : cooldown.queryAfter(call.withTimeout(remaining), query);
+                : cooldown.queryAfterCooldown(call.withTimeout(remaining), query);
     }
 
     /**
@@ -70,27 +70,28 @@ final class SeatLists {
      */
     private final class Cooldown {
 
-        private final CompletableFuture<Void> elapsed = new CompletableFuture<>();
+        private final CompletableFuture<Void> cooldownEnd = new CompletableFuture<>();
         private final Map<Call.Freshness, CompletableFuture<Result<SeatList>>> answers = new ConcurrentHashMap<>();
 
-        CompletableFuture<Result<SeatList>> queryAfter(Call call, SeatQuery query) {
+        CompletableFuture<Result<SeatList>> queryAfterCooldown(Call call, SeatQuery query) {
             if (call.timeout().compareTo(SHARED_READ_TIMEOUT) < 0) {
-                return elapsed.thenCompose(now -> queryNow(call, query)); // a shared read may take too long
+                return cooldownEnd.thenCompose(now -> queryNow(call, query)); // a shared read may take too long
             }
-            var any = new Call(call.actor(), "", SHARED_READ_TIMEOUT, call.freshness());
-            return answers.computeIfAbsent(call.freshness(), fresh -> elapsed.thenCompose(now -> queryNow(any, query)));
+            var sharedCall = new Call(call.actor(), "", SHARED_READ_TIMEOUT, call.freshness());
+            return answers.computeIfAbsent(
+                    call.freshness(), fresh -> cooldownEnd.thenCompose(now -> queryNow(sharedCall, query)));
         }
     }
 
     private CompletableFuture<Result<SeatList>> queryNow(Call call, SeatQuery query) {
-        return gateway.read(call, state -> snapshot(state, query))
-                .thenCompose(result -> result.then(snapshot ->
-                        answer(snapshot, query).thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
+        return gateway.read(call, state -> takeSnapshot(state, query))
+                .thenCompose(result -> result.then(snapshot -> getOrCompute(snapshot, query)
+                        .thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
     }
 
     /** Captures the state for a query. Runs on the main loop. */
-    private Snapshot snapshot(LibraryState state, SeatQuery original) {
-        SeatQuery query = original.withStoredNames(state.places());
+    private Snapshot takeSnapshot(LibraryState state, SeatQuery originalQuery) {
+        SeatQuery query = originalQuery.withStoredNames(state.places());
         return new Snapshot(
                 query,
                 state.timetable(),
@@ -99,33 +100,33 @@ final class SeatLists {
                 state.cluster().map(Cluster::id));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> answer(Snapshot snapshot, SeatQuery original) {
+    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(Snapshot snapshot, SeatQuery originalQuery) {
         SeatQuery query = snapshot.query();
         if (!query.isCacheable()) {
-            return compute(snapshot, original);
+            return compute(snapshot, originalQuery);
         }
         return snapshot.cluster()
                 .map(id -> new CacheKey(id, query.scope(), snapshot.version(), query.text()))
-                .map(key ->
-                        gateway.onIoThread(cache.get(key, snapshot.views().now(), () -> compute(snapshot, original))))
-                .orElseGet(() -> compute(snapshot, original));
+                .map(key -> gateway.onIoThread(
+                        cache.get(key, snapshot.views().now(), () -> compute(snapshot, originalQuery))))
+                .orElseGet(() -> compute(snapshot, originalQuery));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot snapshot, SeatQuery original) {
+    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot snapshot, SeatQuery originalQuery) {
         SeatQuery query = snapshot.query();
         if (snapshot.seats().size() <= INLINE_SEATS_MAX) {
             return CompletableFuture.completedFuture(
                     query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
         }
-        cooldowns.computeIfAbsent(original, this::startCooldown);
+        cooldowns.computeIfAbsent(originalQuery, this::startCooldown);
         return gateway.runAsync(() -> query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
     }
 
-    private Cooldown startCooldown(SeatQuery original) {
+    private Cooldown startCooldown(SeatQuery originalQuery) {
         var cooldown = new Cooldown();
         delayedExecutor.execute(() -> {
-            cooldowns.remove(original);
-            cooldown.elapsed.complete(null);
+            cooldowns.remove(originalQuery);
+            cooldown.cooldownEnd.complete(null);
         });
         return cooldown;
     }

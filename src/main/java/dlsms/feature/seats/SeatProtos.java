@@ -27,7 +27,7 @@ public final class SeatProtos {
 
     private SeatProtos() {}
 
-    static Seat seat(Seats.SeatView view) {
+    static Seat toSeatProto(Seats.SeatView view) {
         dlsms.core.model.Seat seat = view.seat();
         SeatTimes times = view.times().orElseThrow();
         var message = Seat.newBuilder()
@@ -40,8 +40,10 @@ public final class SeatProtos {
                 .setLent(view.status() == Seats.Status.LENT)
                 .setAvailable(view.available())
                 .setRetired(seat.details().retired());
-        times.currentOrNext(seat.details().closings()).map(SeatProtos::closing).ifPresent(message::setClosing);
-        seat.details().closings().forEach(each -> message.addClosings(closing(each)));
+        times.currentOrNextClosure(seat.details().closings())
+                .map(SeatProtos::toClosingProto)
+                .ifPresent(message::setClosing);
+        seat.details().closings().forEach(each -> message.addClosings(toClosingProto(each)));
         seat.details()
                 .position()
                 .ifPresent(position -> message.setPosition(
@@ -53,17 +55,18 @@ public final class SeatProtos {
                         .setCreateTime(Convert.timestamp(report.period().start()))
                         .setEndTime(Convert.timestamp(report.period().end())));
         if (!seat.details().picture().isEmpty()) {
-            message.setPicture(PictureApi.message(seat.details().picture()));
+            message.setPicture(PictureApi.toProto(seat.details().picture()));
         }
         NamedFieldCodec.writeQuantities(seat.details(), message);
         NamedFieldCodec.write(seat.details().texts(), message);
         if (view.available()) {
             times.freeUntil().map(Convert::timestamp).ifPresent(message::setAvailableUntil);
         }
-        times.taken().forEach(taken -> message.addTaken(taken(taken)));
+        times.taken().forEach(taken -> message.addTaken(toTakenProto(taken)));
         seat.details()
                 .lent()
-                .forEach(slot -> message.addLentPeriods(taken(new SeatTimes.TakenPeriod(slot, SeatTimes.Reason.LENT))));
+                .forEach(slot ->
+                        message.addLentPeriods(toTakenProto(new SeatTimes.TakenPeriod(slot, SeatTimes.Reason.LENT))));
         times.moreTakenFrom().map(Convert::timestamp).ifPresent(message::setMoreTakenFrom);
         return message.build();
     }
@@ -76,7 +79,7 @@ public final class SeatProtos {
         };
     }
 
-    private static SeatClosing closing(SeatDetails.Closure closing) {
+    private static SeatClosing toClosingProto(SeatDetails.Closure closing) {
         return SeatClosing.newBuilder()
                 .setStartTime(Convert.timestamp(closing.slot().start()))
                 .setEndTime(Convert.timestamp(closing.slot().end()))
@@ -84,7 +87,7 @@ public final class SeatProtos {
                 .build();
     }
 
-    static Taken taken(SeatTimes.TakenPeriod taken) {
+    static Taken toTakenProto(SeatTimes.TakenPeriod taken) {
         return Taken.newBuilder()
                 .setStartTime(Convert.timestamp(taken.slot().start()))
                 .setEndTime(Convert.timestamp(taken.slot().end()))
@@ -95,46 +98,49 @@ public final class SeatProtos {
                 .build();
     }
 
-    static Availability availability(Seats.WindowAvailability plan) {
-        var message =
-                Availability.newBuilder().setSeatId(plan.seat().id().value()).setAvailable(plan.available());
-        Stream.concat(plan.conflicts().stream().map(SeatTimes.TakenPeriod::of), plan.blocked().stream())
+    static Availability toAvailabilityProto(Seats.WindowAvailability availability) {
+        var message = Availability.newBuilder()
+                .setSeatId(availability.seat().id().value())
+                .setAvailable(availability.available());
+        Stream.concat(availability.conflicts().stream().map(SeatTimes.TakenPeriod::of), availability.blocked().stream())
                 .sorted(Comparator.comparing(each -> each.slot().start()))
-                .forEach(each -> message.addConflicts(taken(each)));
-        plan.nextFree().map(Convert::timestamp).ifPresent(message::setNextStartTime);
+                .forEach(each -> message.addConflicts(toTakenProto(each)));
+        availability.nextFree().map(Convert::timestamp).ifPresent(message::setNextStartTime);
         return message.build();
     }
 
-    public static Branch branch(Seats.Branch branch, Map<Scope, PlaceDetails> details) {
+    public static Branch toBranchProto(Seats.Branch branch, Map<Scope, PlaceDetails> details) {
         var message = Branch.newBuilder()
                 .setId(branch.name())
                 .setName(branch.name())
                 .setSeatCount(branch.seats())
                 .putFeatureCounts(POWER, branch.withPower())
                 .putFeatureCounts(MONITOR, branch.withMonitor());
-        Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(known -> {
-            message.setName(known.displayName()).setContact(known.contact());
-            message.putAllNames(known.translatedNames());
-            NamedFieldCodec.write(PlaceNameField.namesWithField(known.translatedNames()), message);
+        Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(placeDetails -> {
+            message.setName(placeDetails.displayName()).setContact(placeDetails.contact());
+            message.putAllNames(placeDetails.translatedNames());
+            NamedFieldCodec.write(PlaceNameField.namesWithField(placeDetails.translatedNames()), message);
         });
         return message.build();
     }
 
-    public static Area area(Scope area, long seats, Map<Scope, PlaceDetails> details) {
+    public static Area area(Scope area, long seatCount, Map<Scope, PlaceDetails> details) {
         var message = Area.newBuilder()
                 .setId(area.area())
                 .setName(area.area())
                 .setBranch(area.branch())
-                .setSeatCount((int) seats);
-        Optional.ofNullable(details.get(area)).ifPresent(known -> {
-            message.setName(known.displayName()).setFloor(known.floor()).setContact(known.contact());
-            message.putAllNames(known.translatedNames());
-            NamedFieldCodec.write(PlaceNameField.namesWithField(known.translatedNames()), message);
-            if (!known.picture().isEmpty()) {
-                message.setPicture(PictureApi.message(known.picture()));
+                .setSeatCount((int) seatCount);
+        Optional.ofNullable(details.get(area)).ifPresent(placeDetails -> {
+            message.setName(placeDetails.displayName())
+                    .setFloor(placeDetails.floor())
+                    .setContact(placeDetails.contact());
+            message.putAllNames(placeDetails.translatedNames());
+            NamedFieldCodec.write(PlaceNameField.namesWithField(placeDetails.translatedNames()), message);
+            if (!placeDetails.picture().isEmpty()) {
+                message.setPicture(PictureApi.toProto(placeDetails.picture()));
             }
-            if (!known.plan().isEmpty()) {
-                message.setPlan(FloorPlanProtos.message(known.plan()));
+            if (!placeDetails.plan().isEmpty()) {
+                message.setPlan(FloorPlanProtos.toProto(placeDetails.plan()));
             }
         });
         return message.build();

@@ -72,7 +72,7 @@ sealed interface SeatQuery {
     default CachedAnswer<SeatList> answer(Timetable seats, SeatViews views, long version) {
         return switch (this) {
             case Find find -> views.find(seats, find, version);
-            case Branches all -> SeatViews.branches(seats, version);
+            case Branches all -> SeatViews.listBranches(seats, version);
         };
     }
 

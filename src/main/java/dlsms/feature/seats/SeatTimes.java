@@ -56,8 +56,8 @@ public record SeatTimes(
 
     /** @param window the period to check; empty for the current time */
     static SeatTimes of(SeatSchedule seat, Instant now, Optional<Slot> window) {
-        List<TakenPeriod> next = takenAfter(seat, now, TAKEN_PERIODS_MAX + 1);
-        Instant free = window.map(Slot::end).orElse(now);
+        List<TakenPeriod> next = takenPeriodsAfter(seat, now, TAKEN_PERIODS_MAX + 1);
+        Instant freeFrom = window.map(Slot::end).orElse(now);
         return new SeatTimes(
                 next.stream()
                         .filter(each -> each.reason().isReservation())
@@ -66,9 +66,9 @@ public record SeatTimes(
                         .isPresent(),
                 next.stream()
                         .map(each -> each.slot().start())
-                        .filter(start -> !start.isBefore(free))
+                        .filter(start -> !start.isBefore(freeFrom))
                         .findFirst()
-                        .or(() -> nextTakenBeyondList(seat, free, next)),
+                        .or(() -> nextTakenBeyondList(seat, freeFrom, next)),
                 next.stream().limit(TAKEN_PERIODS_MAX).toList(),
                 next.size() > TAKEN_PERIODS_MAX
                         ? Optional.of(next.getLast().slot().start())
@@ -76,16 +76,17 @@ public record SeatTimes(
     }
 
     // Searches beyond the listed periods, which is needed only for a window far in the future.
-    private static Optional<Instant> nextTakenBeyondList(SeatSchedule seat, Instant free, List<TakenPeriod> next) {
+    private static Optional<Instant> nextTakenBeyondList(SeatSchedule seat, Instant freeFrom, List<TakenPeriod> next) {
         return next.size() <= TAKEN_PERIODS_MAX
                 ? Optional.empty()
-                : takenAfter(seat, free, 1).stream()
+                : takenPeriodsAfter(seat, freeFrom, 1).stream()
                         .map(each -> each.slot().start())
                         .findFirst();
     }
 
-    private static List<TakenPeriod> takenAfter(SeatSchedule seat, Instant moment, int max) {
-        return Stream.concat(seat.endingAfter(moment, max).stream().map(TakenPeriod::of), blockedPeriods(seat))
+    private static List<TakenPeriod> takenPeriodsAfter(SeatSchedule seat, Instant moment, int max) {
+        return Stream.concat(
+                        seat.reservationsEndingAfter(moment, max).stream().map(TakenPeriod::of), blockedPeriods(seat))
                 .filter(each -> each.slot().end().isAfter(moment))
                 .sorted(Comparator.comparing(each -> each.slot().start()))
                 .limit(max)
@@ -96,7 +97,7 @@ public record SeatTimes(
      * Returns the current or next closure, as of when these times were computed. If all closures are over, returns the
      * last one.
      */
-    Optional<SeatDetails.Closure> currentOrNext(List<SeatDetails.Closure> closures) {
+    Optional<SeatDetails.Closure> currentOrNextClosure(List<SeatDetails.Closure> closures) {
         for (SeatDetails.Closure each : closures) {
             boolean isOmitted = moreTakenFrom
                     .filter(from -> !from.isAfter(each.slot().start()))
@@ -125,8 +126,8 @@ public record SeatTimes(
         return seat.heldPeriods().stream().anyMatch(slot -> slot.contains(moment) && isEarlyUse(seat, slot));
     }
 
-    private static boolean isEarlyUse(SeatSchedule seat, Slot held) {
-        return seat.endingAfter(held.end(), 1).stream()
-                .anyMatch(next -> next.earlyUse().equals(Optional.of(held)));
+    private static boolean isEarlyUse(SeatSchedule seat, Slot heldPeriod) {
+        return seat.reservationsEndingAfter(heldPeriod.end(), 1).stream()
+                .anyMatch(next -> next.earlyCheckInPeriod().equals(Optional.of(heldPeriod)));
     }
 }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 record SeatViews(Instant now, Calendars calendars) {
 
     /** Returns the current views of the seats, including their {@link SeatTimes}. */
-    List<Seats.SeatView> withTimes(List<SeatSchedule> seats) {
+    List<Seats.SeatView> viewsWithTimes(List<SeatSchedule> seats) {
         var open = new OpeningHoursCheck(calendars, now, Optional.empty());
         return seats.stream()
                 .map(seat -> view(
@@ -33,17 +33,17 @@ record SeatViews(Instant now, Calendars calendars) {
 
     private Seats.SeatView view(
             SeatSchedule schedule,
-            SeatOccupancy holding,
+            SeatOccupancy occupancy,
             Optional<Slot> window,
             Optional<SeatTimes> times,
             boolean open) {
         Seat seat = schedule.seat();
-        boolean taken = window.map(schedule::isTaken)
-                .orElseGet(() -> holding.reservation().isPresent() || schedule.isUnavailable(now));
-        return new Seats.SeatView(seat, status(schedule, holding), open && !taken && !seat.maintenance(), times);
+        boolean isTaken = window.map(schedule::isTaken)
+                .orElseGet(() -> occupancy.reservation().isPresent() || schedule.isUnavailable(now));
+        return new Seats.SeatView(seat, status(schedule, occupancy), open && !isTaken && !seat.maintenance(), times);
     }
 
-    private Seats.Status status(SeatSchedule schedule, SeatOccupancy holding) {
+    private Seats.Status status(SeatSchedule schedule, SeatOccupancy occupancy) {
         Seat seat = schedule.seat();
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
             boolean isClosedByStaff = seat.maintenance()
@@ -51,47 +51,48 @@ record SeatViews(Instant now, Calendars calendars) {
                             .anyMatch(closing -> closing.slot().contains(now));
             return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
         }
-        boolean occupied = holding.reservation()
+        boolean isOccupied = occupancy
+                .reservation()
                 .filter(reservation -> reservation.status() == Reservation.Status.CHECKED_IN)
                 .isPresent();
-        return occupied || SeatTimes.isUsedEarly(schedule, now) ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
+        return isOccupied || SeatTimes.isUsedEarly(schedule, now) ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
     }
 
     /**
      * Returns the matching seats, ordered by id. The answer expires when a seat is taken or freed, or a place opens or
      * closes.
      */
-    CachedAnswer<SeatList> find(Timetable all, SeatQuery.Find query, long version) {
+    CachedAnswer<SeatList> find(Timetable timetable, SeatQuery.Find query, long version) {
         var found = new ArrayList<Seats.SeatView>();
-        Instant from = Instant.MIN;
-        Instant until = Instant.MAX;
+        Instant validFrom = Instant.MIN;
+        Instant validUntil = Instant.MAX;
         var open = new OpeningHoursCheck(calendars, now, query.window());
-        for (SeatSchedule seat : all.seats()) {
+        for (SeatSchedule seat : timetable.seats()) {
             if (!query.filter().matches(seat.seat())) {
                 continue;
             }
-            SeatOccupancy holding = seat.occupancyAt(now);
-            Slot unchanged = holding.period();
-            from = unchanged.start().isAfter(from) ? unchanged.start() : from;
-            until = unchanged.end().isBefore(until) ? unchanged.end() : until;
+            SeatOccupancy occupancy = seat.occupancyAt(now);
+            Slot stablePeriod = occupancy.period();
+            validFrom = stablePeriod.start().isAfter(validFrom) ? stablePeriod.start() : validFrom;
+            validUntil = stablePeriod.end().isBefore(validUntil) ? stablePeriod.end() : validUntil;
             Optional<SeatTimes> times =
                     query.includesTimes() ? Optional.of(SeatTimes.of(seat, now, query.window())) : Optional.empty();
-            Seats.SeatView view = view(seat, holding, query.window(), times, open.isOpen(seat.seat()));
+            Seats.SeatView view = view(seat, occupancy, query.window(), times, open.isOpen(seat.seat()));
             if (view.available() || !query.filter().availableOnly()) {
                 found.add(view);
             }
         }
-        if (open.nextChange().isBefore(until)) {
-            from = now;
-            until = open.nextChange();
+        if (open.nextChange().isBefore(validUntil)) {
+            validFrom = now;
+            validUntil = open.nextChange();
         }
-        return new CachedAnswer<>(new SeatList.Matches(List.copyOf(found)), version, from, until);
+        return new CachedAnswer<>(new SeatList.Matches(List.copyOf(found)), version, validFrom, validUntil);
     }
 
     /** Returns all branches, ordered by name. The answer is valid until a seat is added. */
-    static CachedAnswer<SeatList> branches(Timetable all, long version) {
+    static CachedAnswer<SeatList> listBranches(Timetable timetable, long version) {
         SortedMap<String, Seats.Branch> branches = new TreeMap<>();
-        for (SeatSchedule each : all.seats()) {
+        for (SeatSchedule each : timetable.seats()) {
             Seat seat = each.seat();
             if (seat.details().retired()) {
                 continue;

@@ -72,8 +72,8 @@ public final class Seats {
 
         Filter withStoredNames(PlaceNames names) {
             return new Filter(
-                    branch.isEmpty() ? "" : names.branch(branch),
-                    area.isEmpty() ? "" : names.area(area),
+                    branch.isEmpty() ? "" : names.resolveBranch(branch),
+                    area.isEmpty() ? "" : names.resolveArea(area),
                     power,
                     monitor,
                     availableOnly,
@@ -153,7 +153,7 @@ public final class Seats {
     }
 
     private static <T> Result<T> unlessRefused(Optional<Outcome.Rejected> refused, Supplier<T> answer) {
-        return refused.<Result<T>>map(why -> Result.failed(new Failure.Rejected(why)))
+        return refused.<Result<T>>map(rejection -> Result.failed(new Failure.Rejected(rejection)))
                 .orElseGet(() -> Result.ok(answer.get()));
     }
 
@@ -162,7 +162,7 @@ public final class Seats {
         Instant now = gateway.now();
         return gateway.machine()
                 .policy()
-                .check(window, state.calendars().at(place.orElse(input)), now)
+                .checkSlot(window, state.calendars().at(place.orElse(input)), now)
                 .or(() -> actor.isStaff()
                         ? Optional.empty()
                         : place.flatMap(
@@ -177,7 +177,7 @@ public final class Seats {
     public CompletableFuture<Result<SeatView>> get(Call call, SeatId id) {
         return readSeat(call, id)
                 .thenApply(result -> result.map(found -> new SeatViews(gateway.now(), found.calendars())
-                        .withTimes(List.of(found.seat()))
+                        .viewsWithTimes(List.of(found.seat()))
                         .getFirst()));
     }
 
@@ -231,9 +231,10 @@ public final class Seats {
 
         private static WindowAvailability of(SeatWithHours seatWithHours, Slot window) {
             SeatSchedule schedule = seatWithHours.seat();
-            List<Reservation> conflicts = schedule.endingAfter(window.start(), SeatTimes.TAKEN_PERIODS_MAX).stream()
-                    .filter(each -> each.slot().start().isBefore(window.end()))
-                    .toList();
+            List<Reservation> conflicts =
+                    schedule.reservationsEndingAfter(window.start(), SeatTimes.TAKEN_PERIODS_MAX).stream()
+                            .filter(each -> each.slot().start().isBefore(window.end()))
+                            .toList();
             Seat seat = schedule.seat();
             return new WindowAvailability(
                     seat,
@@ -241,13 +242,13 @@ public final class Seats {
                     Stream.concat(
                                     SeatTimes.blockedPeriods(schedule)
                                             .filter(each -> each.slot().overlaps(window)),
-                                    closed(seatWithHours.calendar(), window).stream())
+                                    firstClosedPeriod(seatWithHours.calendar(), window).stream())
                             .toList(),
-                    seat.maintenance() ? Optional.empty() : nextFree(seatWithHours, window, window));
+                    seat.maintenance() ? Optional.empty() : findNextFreeStart(seatWithHours, window, window));
         }
 
         /** Returns the first period within the window in which the place is closed. */
-        private static Optional<SeatTimes.TakenPeriod> closed(Calendar calendar, Slot window) {
+        private static Optional<SeatTimes.TakenPeriod> firstClosedPeriod(Calendar calendar, Slot window) {
             Instant from = calendar.openUntil(window.start(), window.end());
             if (!from.isBefore(window.end())) {
                 return Optional.empty();
@@ -262,15 +263,15 @@ public final class Seats {
          *
          * @param from the first slot to try; it has the length of {@code wanted} and starts no earlier
          */
-        private static Optional<Instant> nextFree(SeatWithHours seatWithHours, Slot wanted, Slot from) {
+        private static Optional<Instant> findNextFreeStart(SeatWithHours seatWithHours, Slot wanted, Slot from) {
             Instant free = seatWithHours.seat().nextFree(from);
             return seatWithHours
                     .calendar()
-                    .nextOpenFor(wanted.length(), free)
+                    .findOpenPeriodStart(wanted.length(), free)
                     .filter(open -> open.isBefore(wanted.start().plus(NEXT_FREE_SEARCH_MAX)))
                     .flatMap(open -> open.equals(free)
                             ? Optional.of(free)
-                            : nextFree(seatWithHours, wanted, new Slot(open, open.plus(wanted.length()))));
+                            : findNextFreeStart(seatWithHours, wanted, new Slot(open, open.plus(wanted.length()))));
         }
 
         public boolean available() {
@@ -286,9 +287,9 @@ public final class Seats {
 
     private Availability availability(SeatWithHours schedule, Optional<Slot> window) {
         Instant now = gateway.now();
-        WindowAvailability plan =
+        WindowAvailability availability =
                 WindowAvailability.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
-        return new Availability(plan.seat().id(), plan.available(), window, plan.conflicts());
+        return new Availability(availability.seat().id(), availability.available(), window, availability.conflicts());
     }
 
     /** Returns the branches, ordered by name. */
@@ -322,21 +323,22 @@ public final class Seats {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, command.branch()),
                         Inputs.required(TextRule.AREA, command.area()))
-                .then(valid -> gateway.propose(call, command, Outcome.SeatAdded.class, added -> view(added.seat())));
+                .then(valid ->
+                        gateway.propose(call, command, Outcome.SeatAdded.class, added -> viewOfNewSeat(added.seat())));
     }
 
     /**
      * Changes a seat.
      *
-     * @param reserved what to do with existing reservations if the change closes the seat
+     * @param whenReserved what to do with existing reservations if the change closes the seat
      */
     public CompletableFuture<Result<SeatView>> change(
-            Call call, SeatId id, SeatChange change, LibraryCommand.WhenReserved reserved) {
+            Call call, SeatId id, SeatChange change, LibraryCommand.WhenReserved whenReserved) {
         String reason = change.closing().map(SeatDetails.Closure::reason).orElse("");
         return check(change)
                 .then(valid -> gateway.propose(
                         call.actor().reason().isEmpty() ? call.withReason(reason) : call,
-                        new LibraryCommand.ChangeSeat(id, change, reserved),
+                        new LibraryCommand.ChangeSeat(id, change, whenReserved),
                         Outcome.Changed.class,
                         Outcome.Changed::record))
                 .thenCompose(result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), id)));
@@ -352,10 +354,12 @@ public final class Seats {
      * Previews the effect of {@link #change} on reservations and loans. Affected reservations are treated as moved,
      * shortened or cancelled instead of causing a refusal.
      */
-    public CompletableFuture<Result<ChangePreview>> preview(Call call, SeatId id, SeatChange change, boolean move) {
-        var reserved = move ? LibraryCommand.WhenReserved.MOVE : LibraryCommand.WhenReserved.CANCEL;
+    public CompletableFuture<Result<ChangePreview>> preview(
+            Call call, SeatId id, SeatChange change, boolean movesReservations) {
+        var whenReserved = movesReservations ? LibraryCommand.WhenReserved.MOVE : LibraryCommand.WhenReserved.CANCEL;
         return check(change)
-                .then(valid -> ChangePreview.of(gateway, call, new LibraryCommand.ChangeSeat(id, change, reserved)));
+                .then(valid ->
+                        ChangePreview.of(gateway, call, new LibraryCommand.ChangeSeat(id, change, whenReserved)));
     }
 
     private Result<Inputs.Success> check(SeatChange change) {
@@ -384,7 +388,8 @@ public final class Seats {
                                 || set.getValue() > set.getKey().max())
                         .map(Map.Entry::getKey)
                         .findFirst()
-                        .map(quantity -> outOfRange(quantity.field(), quantity.field() + " is", quantity.max())));
+                        .map(quantity ->
+                                outOfRange(quantity.fieldName(), quantity.fieldName() + " is", quantity.max())));
     }
 
     private static Failure outOfRange(String field, String text, int max) {
@@ -392,7 +397,7 @@ public final class Seats {
     }
 
     // Returns the view of a newly added seat, which has no reservations yet.
-    private static SeatView view(Seat added) {
+    private static SeatView viewOfNewSeat(Seat added) {
         return new SeatView(
                 added,
                 added.maintenance() ? Status.MAINTENANCE : Status.AVAILABLE,

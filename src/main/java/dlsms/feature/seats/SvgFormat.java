@@ -64,7 +64,7 @@ final class SvgFormat extends DefaultHandler {
     static PictureFormat of(byte[] file) throws ParseException {
         var svg = new SvgFormat();
         try {
-            parser().parse(new ByteArrayInputStream(file), svg);
+            newParser().parse(new ByteArrayInputStream(file), svg);
         } catch (SAXException | IOException e) {
             throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NOT_A_PICTURE, 0);
         }
@@ -78,15 +78,15 @@ final class SvgFormat extends DefaultHandler {
             throw new ParseException("the SVG file has no size: give it a viewBox, or save it as a PNG file", 0);
         }
         double scale = LONGER_SIDE_PIXELS / Math.max(svg.width, svg.height);
-        return new PictureFormat("image/svg+xml", pixels(svg.width * scale), pixels(svg.height * scale));
+        return new PictureFormat("image/svg+xml", roundToPixels(svg.width * scale), roundToPixels(svg.height * scale));
     }
 
-    private static int pixels(double length) {
+    private static int roundToPixels(double length) {
         return (int) Math.max(1, Math.round(length));
     }
 
     /** Creates a parser that allows a DTD with entities, as drawing programs write it, but reads no external files. */
-    private static SAXParser parser() throws SAXException {
+    private static SAXParser newParser() throws SAXException {
         try {
             SAXParserFactory factory = SAXParserFactory.newDefaultNSInstance();
             factory.setFeature("http://apache.org/xml/features/nonvalidating/load-external-dtd", false);
@@ -122,9 +122,9 @@ final class SvgFormat extends DefaultHandler {
     }
 
     private void readSize(Attributes root) {
-        width = length(root, "width");
-        height = length(root, "height");
-        Matcher box = VIEW_BOX.matcher(value(root, "viewBox"));
+        width = lengthInPixels(root, "width");
+        height = lengthInPixels(root, "height");
+        Matcher box = VIEW_BOX.matcher(attributeValue(root, "viewBox"));
         if ((width <= 0 || height <= 0) && box.matches()) {
             width = Double.parseDouble(box.group(3));
             height = Double.parseDouble(box.group(4));
@@ -132,12 +132,12 @@ final class SvgFormat extends DefaultHandler {
     }
 
     /** Returns 0 for a missing or relative length. */
-    private static double length(Attributes root, String name) {
-        Matcher length = LENGTH.matcher(value(root, name));
+    private static double lengthInPixels(Attributes root, String name) {
+        Matcher length = LENGTH.matcher(attributeValue(root, name));
         return length.matches() ? Double.parseDouble(length.group(1)) * PIXELS_PER_UNIT.get(length.group(2)) : 0;
     }
 
-    private static String value(Attributes root, String name) {
+    private static String attributeValue(Attributes root, String name) {
         return Objects.requireNonNullElse(root.getValue(name), "").strip();
     }
 }

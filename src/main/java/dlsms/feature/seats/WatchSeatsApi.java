@@ -19,7 +19,7 @@ import java.util.Optional;
 final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
 
     private final ServerCallStreamObserver<SeatsChange> responses;
-    private final IdentityCache<SeatFeed.Change, SeatsChange> messages;
+    private final IdentityCache<SeatFeed.Change, SeatsChange> protoCache;
 
     // Guarded by this.
     private Optional<SeatFeed.Watch> watch = Optional.empty();
@@ -28,29 +28,29 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     private long lastIndex;
     private boolean isClosed;
 
-    WatchSeatsApi(ServerCallStreamObserver<SeatsChange> to, IdentityCache<SeatFeed.Change, SeatsChange> messages) {
+    WatchSeatsApi(ServerCallStreamObserver<SeatsChange> to, IdentityCache<SeatFeed.Change, SeatsChange> protoCache) {
         this.responses = to;
-        this.messages = messages;
+        this.protoCache = protoCache;
         to.setOnReadyHandler(this::onReady);
-        to.setOnCancelHandler(this::end);
-        to.setOnCloseHandler(this::end);
+        to.setOnCancelHandler(this::closeSubscriptions);
+        to.setOnCloseHandler(this::closeSubscriptions);
     }
 
     /** Attaches the subscription that delivers seat updates. */
     synchronized WatchSeatsApi attach(SeatFeed.Watch subscription) {
         watch = Optional.of(subscription);
-        return afterAttach();
+        return resumeOrClose();
     }
 
     /** Attaches the subscription that delivers the caller's notices. */
     synchronized WatchSeatsApi attach(NoticeFeed.Subscription subscription) {
         noticeSubscription = Optional.of(subscription);
-        return afterAttach();
+        return resumeOrClose();
     }
 
-    private WatchSeatsApi afterAttach() {
+    private WatchSeatsApi resumeOrClose() {
         if (isClosed) {
-            end();
+            closeSubscriptions();
         } else {
             onReady(); // a ready signal may have come before the subscription
         }
@@ -62,7 +62,7 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
         noticeSubscription.ifPresent(NoticeFeed.Subscription::resume);
     }
 
-    private synchronized void end() {
+    private synchronized void closeSubscriptions() {
         isClosed = true;
         watch.ifPresent(SeatFeed.Watch::close);
         noticeSubscription.ifPresent(NoticeFeed.Subscription::close);
@@ -74,9 +74,9 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     }
 
     @Override
-    public synchronized void onNotice(SeatFeed.Change change) {
+    public synchronized void onChange(SeatFeed.Change change) {
         lastIndex = change.index();
-        send(messages.get(change));
+        send(protoCache.get(change));
         pendingNotices.forEach(this::send);
         pendingNotices.clear();
     }

@@ -38,10 +38,10 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
 
     @Override
     public void listBookingRules(ListBookingRulesRequest request, StreamObserver<ListBookingRulesResponse> to) {
-        Replies.send(to, incoming -> settings.all(incoming.read()), BookingRulesApi::list);
+        Replies.send(to, incoming -> settings.all(incoming.read()), BookingRulesApi::toListResponse);
     }
 
-    private static ListBookingRulesResponse list(List<dlsms.core.model.BookingRules> all) {
+    private static ListBookingRulesResponse toListResponse(List<dlsms.core.model.BookingRules> all) {
         var response = ListBookingRulesResponse.newBuilder();
         for (dlsms.core.model.BookingRules each : all) {
             if (each.terms().weekdays().isEmpty()) {
@@ -57,8 +57,8 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
     public void getBookingRules(GetBookingRulesRequest request, StreamObserver<BookingRules> to) {
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.optionalDate("day", request.getDay())
-                        .then(day -> settings.effectiveAt(
+                incoming -> OpeningHoursProtos.parseOptionalDate("day", request.getDay())
+                        .then(day -> settings.readEffectiveRules(
                                 incoming.read(),
                                 new Scope(request.getBranch(), request.getArea(), request.getGroup()),
                                 day)),
@@ -118,7 +118,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 case FLAG -> values.put(rule, (Boolean) value ? 1 : 0);
                 case TEXT -> texts.put(rule, (String) value);
                 case TIME_OF_DAY -> {
-                    switch (OpeningHoursProtos.time(rule.field(), (String) value)) {
+                    switch (OpeningHoursProtos.parseTimeOfDay(rule.field(), (String) value)) {
                         case Result.Ok<Integer> time -> values.put(rule, time.value());
                         case Result.Failed<Integer> failed -> {
                             return Result.failed(failed.failure());
@@ -127,15 +127,15 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 }
             }
         }
-        return days(message)
-                .flatMap(days -> OpeningHoursProtos.weekdays("weekdays", message.getWeekdaysList())
+        return parseDays(message)
+                .flatMap(days -> OpeningHoursProtos.parseWeekdays("weekdays", message.getWeekdaysList())
                         .map(weekdays -> new LibraryCommand.SetBookingRules(
                                 new Scope(message.getBranch(), message.getArea(), message.getGroup()),
                                 values,
                                 new RuleTerms(texts, days, weekdays, message.getExplanation()))));
     }
 
-    private static Result<Optional<RuleTerms.Days>> days(BookingRules message) {
+    private static Result<Optional<RuleTerms.Days>> parseDays(BookingRules message) {
         return message.getFirstDay().isEmpty() && message.getLastDay().isEmpty()
                 ? Result.ok(Optional.empty())
                 : Inputs.date("first_day", message.getFirstDay())
@@ -148,7 +148,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setBranch(rules.scope().branch())
                 .setArea(rules.scope().area())
                 .setGroup(rules.scope().group())
-                .addAllWeekdays(OpeningHoursProtos.weekdays(rules.terms().weekdays()))
+                .addAllWeekdays(OpeningHoursProtos.toWeekdayProtos(rules.terms().weekdays()))
                 .setExplanation(rules.terms().explanation());
         rules.terms()
                 .days()
@@ -166,15 +166,16 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         return message.build();
     }
 
-    public static BookingRules message(RuleBook.EffectiveRules found) {
-        var message = message(found.rules()).toBuilder();
-        found.sources().forEach((rule, set) -> {
+    public static BookingRules message(RuleBook.EffectiveRules effectiveRules) {
+        var message = message(effectiveRules.rules()).toBuilder();
+        effectiveRules.sources().forEach((rule, set) -> {
             RuleSource.Builder source = message.addSourcesBuilder()
                     .setRule(rule.field())
                     .setBranch(set.scope().branch())
                     .setArea(set.scope().area())
                     .setGroup(set.scope().group())
-                    .addAllWeekdays(OpeningHoursProtos.weekdays(set.terms().weekdays()))
+                    .addAllWeekdays(
+                            OpeningHoursProtos.toWeekdayProtos(set.terms().weekdays()))
                     .setExplanation(set.terms().explanation());
             set.terms()
                     .days()

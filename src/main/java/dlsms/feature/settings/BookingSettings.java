@@ -47,7 +47,7 @@ public final class BookingSettings {
      * @param scope the place and user group; without a group, the caller's own group is used
      * @param day empty for today
      */
-    public CompletableFuture<Result<RuleBook.EffectiveRules>> effectiveAt(
+    public CompletableFuture<Result<RuleBook.EffectiveRules>> readEffectiveRules(
             Call call, Scope scope, Optional<LocalDate> day) {
         return gateway.read(
                         call,
@@ -61,7 +61,7 @@ public final class BookingSettings {
                                         .resolve(
                                                 place,
                                                 day.orElseGet(
-                                                        () -> state.rules().day(place, gateway.now())))))
+                                                        () -> state.rules().effectiveDay(place, gateway.now())))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
@@ -96,19 +96,19 @@ public final class BookingSettings {
     }
 
     private static Result<String> normalize(BookingRule rule, String input) {
-        RuleTextFormat form = rule.textFormat().orElseThrow();
-        String limitText = form.isList() ? ", with at most " + RuleTextFormat.ITEMS_MAX + " items" : "";
-        return form.clean(input)
-                .map(text -> Inputs.check(form == RuleTextFormat.NETWORKS ? validateNetworks(text) : Optional.empty())
+        RuleTextFormat format = rule.textFormat().orElseThrow();
+        String limitText = format.isList() ? ", with at most " + RuleTextFormat.ITEMS_MAX + " items" : "";
+        return format.clean(input)
+                .map(text -> Inputs.check(format == RuleTextFormat.NETWORKS ? validateNetworks(text) : Optional.empty())
                         .map(valid -> text))
-                .orElseGet(() -> Result.failed(
-                        Inputs.invalid(rule.field(), rule.field() + " must be " + form.expected() + limitText)));
+                .orElseGet(() -> Result.failed(Inputs.invalid(
+                        rule.field(), rule.field() + " must be " + format.expectedFormat() + limitText)));
     }
 
     private static Optional<Failure> validateNetworks(String list) {
         String field = BookingRule.NETWORKS.field();
         try {
-            return RuleTextFormat.items(list).stream()
+            return RuleTextFormat.splitItems(list).stream()
                     .filter(item -> Network.parse(item).prefixBits() > PREFIX_BITS_MAX)
                     .findFirst()
                     .map(item ->

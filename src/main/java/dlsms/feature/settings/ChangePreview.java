@@ -31,13 +31,13 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param reservations the reservations that would be shortened, moved or cancelled, ordered by start
  * @param loans the number of loans whose holders would be notified
- * @param timeZoneChanges the number of reservations whose local times would change only because of a new time zone
+ * @param timeZoneChangeCount the number of reservations whose local times would change only because of a new time zone
  */
 public record ChangePreview(
-        List<AffectedStay> reservations, int loans, int timeZoneChanges, DisplacedCounts displacedCounts) {
+        List<AffectedStay> reservations, int loans, int timeZoneChangeCount, DisplacedCounts displacedCounts) {
 
     /** The numbers of draw entries and waitlist entries that would be displaced, and of offers withdrawn. */
-    public record DisplacedCounts(int drawEntries, int waitlistEntries, int offers) {}
+    public record DisplacedCounts(int drawEntryCount, int waitlistEntryCount, int offerCount) {}
 
     /** @param after the reservation that the user would have; empty if it would be cancelled */
     public record AffectedStay(String userName, ReservationAtSeat before, Optional<ReservationAtSeat> after) {
@@ -55,7 +55,7 @@ public record ChangePreview(
     public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, LibraryCommand command) {
         var rules = new LibraryRules(gateway.machine().policy());
         return Inputs.check(gateway.checkLevel(command.requiredLevel()))
-                .then(fine -> gateway.read(call, state -> {
+                .then(valid -> gateway.read(call, state -> {
                     Instant now = gateway.now();
                     return of(state, now, rules.decide(state, call.actor(), now, command));
                 }))
@@ -63,8 +63,8 @@ public record ChangePreview(
     }
 
     private static Result<ChangePreview> of(LibraryState state, Instant now, Decision decision) {
-        if (decision.outcome() instanceof Outcome.Rejected why) {
-            return Result.failed(new Failure.Rejected(why));
+        if (decision.outcome() instanceof Outcome.Rejected rejection) {
+            return Result.failed(new Failure.Rejected(rejection));
         }
         Map<ReservationId, Reservation> before = new TreeMap<>(); // by stay
         Map<ReservationId, ReservationAtSeat> after = new TreeMap<>();
@@ -74,7 +74,7 @@ public record ChangePreview(
                     && changed.record() instanceof Reservation next) {
                 changed.before().ifPresent(old -> before.put(next.stayId(), (Reservation) old));
                 if (next.status().isOpen()) {
-                    after.put(next.stayId(), booked(state, next));
+                    after.put(next.stayId(), withSeat(state, next));
                 }
             }
         }
@@ -82,24 +82,27 @@ public record ChangePreview(
                 .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
                 .map(old -> new AffectedStay(
                         state.user(old.user()).map(User::name).orElse(""),
-                        booked(state, old),
+                        withSeat(state, old),
                         Optional.ofNullable(after.get(old.stayId()))))
                 .toList();
         DisplacedRequests displaced = DisplacedRequests.of(state, now, decision.events());
         var requests = new DisplacedCounts(
-                displaced.drawEntryCount(), displaced.waitlistEntryCount(), count(decision, Cause.OFFER_OVER));
+                displaced.drawEntryCount(), displaced.waitlistEntryCount(), countEvents(decision, Cause.OFFER_OVER));
         return Result.ok(new ChangePreview(
-                affected, count(decision, Cause.LENT_SEAT_CLOSED), count(decision, Cause.TIME_ZONE_CHANGED), requests));
+                affected,
+                countEvents(decision, Cause.LENT_SEAT_CLOSED),
+                countEvents(decision, Cause.TIME_ZONE_CHANGED),
+                requests));
     }
 
-    private static int count(Decision decision, Cause cause) {
+    private static int countEvents(Decision decision, Cause cause) {
         return (int) decision.events().stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == cause)
                 .count();
     }
 
-    private static ReservationAtSeat booked(LibraryState state, Reservation reservation) {
+    private static ReservationAtSeat withSeat(LibraryState state, Reservation reservation) {
         return new ReservationAtSeat(reservation, state.seat(reservation.seat()).orElseThrow());
     }
 }

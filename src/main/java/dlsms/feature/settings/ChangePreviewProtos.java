@@ -14,46 +14,46 @@ public final class ChangePreviewProtos {
 
     private ChangePreviewProtos() {}
 
-    public static ChangePreview message(dlsms.feature.settings.ChangePreview preview) {
+    public static ChangePreview toProto(dlsms.feature.settings.ChangePreview preview) {
         return ChangePreview.newBuilder()
                 .setShortenedCount(count(preview, Effect.SHORTENED))
                 .setMovedCount(count(preview, Effect.MOVED))
                 .setCancelledCount(count(preview, Effect.CANCELLED))
                 .setLoanCount(preview.loans())
-                .setTimeZoneChangedCount(preview.timeZoneChanges())
-                .setDrawEntryCount(preview.displacedCounts().drawEntries())
-                .setWaitlistEntryCount(preview.displacedCounts().waitlistEntries())
-                .setOfferCount(preview.displacedCounts().offers())
+                .setTimeZoneChangedCount(preview.timeZoneChangeCount())
+                .setDrawEntryCount(preview.displacedCounts().drawEntryCount())
+                .setWaitlistEntryCount(preview.displacedCounts().waitlistEntryCount())
+                .setOfferCount(preview.displacedCounts().offerCount())
                 .addAllReservations(preview.reservations().stream()
                         .limit(LISTED_RESERVATIONS_MAX)
-                        .map(ChangePreviewProtos::message)
+                        .map(ChangePreviewProtos::toProto)
                         .toList())
                 .build();
     }
 
     private static int count(dlsms.feature.settings.ChangePreview preview, Effect effect) {
         return (int) preview.reservations().stream()
-                .filter(each -> effect(each) == effect)
+                .filter(each -> effectOf(each) == effect)
                 .count();
     }
 
-    private static Effect effect(AffectedStay affected) {
-        if (affected.after().isEmpty()) {
+    private static Effect effectOf(AffectedStay stay) {
+        if (stay.after().isEmpty()) {
             return Effect.CANCELLED;
         }
-        return affected.isMoved() ? Effect.MOVED : Effect.SHORTENED;
+        return stay.isMoved() ? Effect.MOVED : Effect.SHORTENED;
     }
 
-    private static AffectedReservation message(AffectedStay affected) {
-        Reservation old = affected.before().reservation();
+    private static AffectedReservation toProto(AffectedStay stay) {
+        Reservation old = stay.before().reservation();
         var message = AffectedReservation.newBuilder()
                 .setId(old.number())
-                .setUserName(affected.userName())
-                .setSeat(affected.before().seat().displayName())
+                .setUserName(stay.userName())
+                .setSeat(stay.before().seat().displayName())
                 .setStartTime(Convert.timestamp(old.slot().start()))
                 .setEndTime(Convert.timestamp(old.slot().end()))
-                .setEffect(effect(affected));
-        affected.after()
+                .setEffect(effectOf(stay));
+        stay.after()
                 .ifPresent(next -> message.setNewSeat(next.seat().displayName())
                         .setNewStartTime(
                                 Convert.timestamp(next.reservation().slot().start()))

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 public final class Holidays {
 
     /** How many days ahead a calendar file is read. Users reserve a year ahead, and calendars cover a year or two. */
-    private static final int AHEAD_DAYS = 800;
+    private static final int LOOKAHEAD_DAYS = 800;
 
     private final Gateway gateway;
     private final OpeningSettings settings;
@@ -54,12 +54,12 @@ public final class Holidays {
      */
     public record Day(LocalDate date, String reason, String kind, boolean isLikelyHoliday, boolean isClosedByDefault) {
 
-        private static final String OPENED = "OPENED";
+        private static final String KIND_OPENED = "OPENED";
 
         private static Day of(HolidayFile.Day day, Set<LocalDate> opened) {
             boolean isOpened = opened.contains(day.date());
             boolean looksClosed = day.guess().closes();
-            String kind = isOpened ? OPENED : day.guess().name();
+            String kind = isOpened ? KIND_OPENED : day.guess().name();
             return new Day(day.date(), day.reason(), kind, looksClosed, looksClosed && !isOpened);
         }
     }
@@ -75,9 +75,9 @@ public final class Holidays {
     /** @param explicitlyOpenDays the special days for which staff have set opening hours */
     private record PlaceCalendar(String branch, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
 
-    private static Optional<PlaceCalendar> placeCalendar(LibraryState state, Scope typed) {
+    private static Optional<PlaceCalendar> placeCalendar(LibraryState state, Scope input) {
         return state.places()
-                .find(typed)
+                .find(input)
                 .map(scope -> new PlaceCalendar(
                         branchOf(state, scope),
                         state.calendars().at(scope),
@@ -107,9 +107,9 @@ public final class Holidays {
     private Result<HolidayList> read(PlaceCalendar place, byte[] calendar) {
         LocalDate today = place.calendar().day(gateway.now());
         var window = new HolidayFile.Window(
-                today, today.plusDays(AHEAD_DAYS), place.calendar().zone(), place.branch());
+                today, today.plusDays(LOOKAHEAD_DAYS), place.calendar().zone(), place.branch());
         return switch (HolidayFile.read(calendar, window)) {
-            case HolidayFile.Unreadable(String why) -> invalid("file", why);
+            case HolidayFile.Unreadable(String problem) -> invalid("file", problem);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->
                 days.isEmpty()
                         ? invalid("file", "the calendar has no event that lasts whole days from today on")
@@ -140,17 +140,17 @@ public final class Holidays {
     }
 
     private static Result<SortedMap<LocalDate, SpecialDay>> selectDays(HolidayList found, SortedSet<LocalDate> dates) {
-        SortedMap<LocalDate, SpecialDay> chosen = new TreeMap<>();
+        SortedMap<LocalDate, SpecialDay> selectedDays = new TreeMap<>();
         found.days().stream()
                 .filter(day -> dates.isEmpty() ? day.isClosedByDefault() : dates.contains(day.date()))
-                .forEach(day -> chosen.put(day.date(), new SpecialDay(List.of(), day.reason())));
-        Optional<LocalDate> unknown =
-                dates.stream().filter(date -> !chosen.containsKey(date)).findFirst();
-        if (unknown.isPresent()) {
-            return invalid("dates", "the calendar has no event on " + unknown.get());
+                .forEach(day -> selectedDays.put(day.date(), new SpecialDay(List.of(), day.reason())));
+        Optional<LocalDate> unknownDate =
+                dates.stream().filter(date -> !selectedDays.containsKey(date)).findFirst();
+        if (unknownDate.isPresent()) {
+            return invalid("dates", "the calendar has no event on " + unknownDate.get());
         }
         return found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.isLikelyHoliday())
                 ? invalid("dates", "no event of the calendar looks like a holiday: say on which dates it is closed")
-                : Result.ok(chosen);
+                : Result.ok(selectedDays);
     }
 }

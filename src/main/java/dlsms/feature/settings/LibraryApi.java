@@ -34,11 +34,11 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.changeLibrary(incoming.call(""), change(changed))),
+                        .then(changed -> places.changeLibrary(incoming.call(""), toChange(changed))),
                 LibraryApi::library);
     }
 
-    private static PlaceDetails.Change change(UpdateLibraryRequest request) {
+    private static PlaceDetails.Change toChange(UpdateLibraryRequest request) {
         return new PlaceDetails.Change(
                 request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                 Optional.empty(),
@@ -50,9 +50,9 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
 
     public static Library library(PlaceDetails details) {
         var message = Library.newBuilder().setName(details.name()).setContact(details.contact());
-        var shown = new TreeMap<>(details.library());
-        shown.keySet().retainAll(List.of(LibraryDetail.publicValues()));
-        NamedFieldCodec.write(shown, message);
+        var publicDetails = new TreeMap<>(details.library());
+        publicDetails.keySet().retainAll(List.of(LibraryDetail.publicValues()));
+        NamedFieldCodec.write(publicDetails, message);
         return message.build();
     }
 }

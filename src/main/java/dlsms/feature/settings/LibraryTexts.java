@@ -44,7 +44,7 @@ public final class LibraryTexts {
 
     /** Reads an existing language. */
     CompletableFuture<Result<LanguageState>> read(Call call, String language) {
-        return current(call, language)
+        return readLanguageState(call, language)
                 .thenApply(result -> result.flatMap(
                         languageState -> languageState.translations().names().containsKey(languageState.tag())
                                 ? Result.ok(languageState)
@@ -56,55 +56,57 @@ public final class LibraryTexts {
     /** Overrides single texts. An empty text restores the default. */
     CompletableFuture<Result<LibraryCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
         return read(call, language)
-                .thenCompose(result -> result.flatMap(languageState -> changes(languageState, entries))
+                .thenCompose(result -> result.flatMap(languageState -> buildUpdateCommand(languageState, entries))
                         .then(command -> propose(call, command)));
     }
 
     /** Replaces the library's texts in a language with those in a file. */
     CompletableFuture<Result<LibraryCommand.SetTexts>> replace(Call call, String language, byte[] file) {
-        return current(call, language)
-                .thenCompose(result -> result.flatMap(
-                                languageState -> parse(file).flatMap(texts -> replacement(languageState, texts)))
+        return readLanguageState(call, language)
+                .thenCompose(result -> result.flatMap(languageState ->
+                                parse(file).flatMap(texts -> buildReplaceCommand(languageState, texts)))
                         .then(command -> propose(call, command)));
     }
 
     CompletableFuture<Result<LibraryCommand.SetTexts>> delete(Call call, String language) {
-        return tag(language).then(tag -> propose(call, new LibraryCommand.SetTexts(tag, new TreeMap<>(), true)));
+        return parseTag(language).then(tag -> propose(call, new LibraryCommand.SetTexts(tag, new TreeMap<>(), true)));
     }
 
     /**
      * Returns the current texts once this node is up to date. Completes off the I/O thread, because a language has
      * thousands of texts.
      */
-    private CompletableFuture<Result<LanguageState>> current(Call call, String language) {
-        return tag(language)
+    private CompletableFuture<Result<LanguageState>> readLanguageState(Call call, String language) {
+        return parseTag(language)
                 .then(tag -> gateway.read(call, state -> tag))
                 .thenApplyAsync(
                         result -> result.map(tag -> new LanguageState(tag, gateway.translations())),
-                        Threads.perTask("texts"));
+                        Threads.threadPerTaskExecutor("texts"));
     }
 
-    private static Result<String> tag(String input) {
+    private static Result<String> parseTag(String input) {
         return LanguageTags.normalize(input)
                 .map(Result::ok)
-                .orElseGet(() -> Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_MESSAGE)));
+                .orElseGet(() ->
+                        Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_TAG_MESSAGE)));
     }
 
-    private static Result<LibraryCommand.SetTexts> changes(LanguageState languageState, Map<String, String> entries) {
-        var after = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
-        Map<String, LocalizedText> changed = nonEmpty(entries);
+    private static Result<LibraryCommand.SetTexts> buildUpdateCommand(
+            LanguageState languageState, Map<String, String> entries) {
+        var updatedTexts = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
+        Map<String, LocalizedText> changedTexts = groupNonEmptyTexts(entries);
         var command = new TreeMap<>(entries);
         // Derive the command from the request alone, so that a retry with the same request id is identical.
-        LocalizedText.group(entries).keySet().forEach(key -> {
-            after.remove(key);
+        LocalizedText.groupByBaseKey(entries).keySet().forEach(key -> {
+            updatedTexts.remove(key);
             LocalizedText.possibleKeys(key).forEach(form -> command.putIfAbsent(form, ""));
         });
-        after.putAll(changed);
+        updatedTexts.putAll(changedTexts);
         Stream<String> problems = Stream.concat(
-                languageState.translations().validateDescription(languageState.tag(), after).stream(),
-                changed.values().stream()
+                languageState.translations().validateDescription(languageState.tag(), updatedTexts).stream(),
+                changedTexts.values().stream()
                         .flatMap(text -> TranslationValidator.validate(languageState.tag(), text).stream()));
-        return unlessProblems(
+        return requireNoProblems(
                 "texts", problems.toList(), new LibraryCommand.SetTexts(languageState.tag(), command, false));
     }
 
@@ -114,7 +116,7 @@ public final class LibraryTexts {
                     "content", "the file has more than " + FILE_BYTES_MAX + " bytes (languageFileBytesMax)"));
         }
         try {
-            Map<String, LocalizedText> texts = nonEmpty(LanguageFiles.parse(file));
+            Map<String, LocalizedText> texts = groupNonEmptyTexts(LanguageFiles.parse(file));
             return Collections.disjoint(texts.keySet(), Translations.english().keySet())
                     ? Result.failed(
                             Inputs.invalid("content", "the file has no known text; start from a downloaded file"))
@@ -124,39 +126,40 @@ public final class LibraryTexts {
         }
     }
 
-    private static Map<String, LocalizedText> nonEmpty(Map<String, String> entries) {
-        var filled = new LinkedHashMap<>(entries);
-        filled.values().removeIf(String::isEmpty);
-        return LocalizedText.group(filled);
+    private static Map<String, LocalizedText> groupNonEmptyTexts(Map<String, String> entries) {
+        var nonEmptyEntries = new LinkedHashMap<>(entries);
+        nonEmptyEntries.values().removeIf(String::isEmpty);
+        return LocalizedText.groupByBaseKey(nonEmptyEntries);
     }
 
     /** Keeps only the texts that differ from the defaults, so that later releases can still improve the others. */
-    private static Result<LibraryCommand.SetTexts> replacement(
+    private static Result<LibraryCommand.SetTexts> buildReplaceCommand(
             LanguageState languageState, Map<String, LocalizedText> file) {
         Map<String, LocalizedText> defaults =
                 languageState.translations().defaults(languageState.tag()).texts();
-        boolean isAdded = Translations.bundledFile(languageState.tag()).isEmpty();
+        boolean isCustomLanguage = Translations.bundledFile(languageState.tag()).isEmpty();
         var problems = new ArrayList<>(languageState.translations().validateDescription(languageState.tag(), file));
         var entries = new TreeMap<String, String>();
         file.forEach((key, text) -> {
-            if (!text.equals(defaults.get(key)) || isAdded && key.startsWith("language:")) {
+            if (!text.equals(defaults.get(key)) || isCustomLanguage && key.startsWith("language:")) {
                 entries.putAll(text.forms());
                 if (defaults.containsKey(key)) { // other keys may belong to another release
                     TranslationValidator.validate(languageState.tag(), text).ifPresent(problems::add);
                 }
             }
         });
-        return unlessProblems("content", problems, new LibraryCommand.SetTexts(languageState.tag(), entries, true));
+        return requireNoProblems("content", problems, new LibraryCommand.SetTexts(languageState.tag(), entries, true));
     }
 
-    private static Result<LibraryCommand.SetTexts> unlessProblems(
+    private static Result<LibraryCommand.SetTexts> requireNoProblems(
             String field, List<String> problems, LibraryCommand.SetTexts command) {
         if (problems.isEmpty()) {
             return Result.ok(command);
         }
-        int hidden = problems.size() - PROBLEMS_SHOWN_MAX;
-        String shown = problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining(". "));
-        return Result.failed(Inputs.invalid(field, hidden > 0 ? shown + ". Further problems: " + hidden : shown));
+        int omittedCount = problems.size() - PROBLEMS_SHOWN_MAX;
+        String summary = problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining(". "));
+        return Result.failed(
+                Inputs.invalid(field, omittedCount > 0 ? summary + ". Further problems: " + omittedCount : summary));
     }
 
     private CompletableFuture<Result<LibraryCommand.SetTexts>> propose(Call call, LibraryCommand.SetTexts command) {

@@ -45,20 +45,20 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> settings.all(incoming.read()),
                 all -> ListOpeningHoursResponse.newBuilder()
                         .addAllOpeningHours(
-                                all.stream().map(OpeningHoursProtos::message).toList())
+                                all.stream().map(OpeningHoursProtos::toProto).toList())
                         .build());
     }
 
     @Override
     public void listOpenDays(ListOpenDaysRequest request, StreamObserver<ListOpenDaysResponse> to) {
-        int days = request.getDayCount() == 0 ? DAYS_DEFAULT : request.getDayCount();
+        int dayCount = request.getDayCount() == 0 ? DAYS_DEFAULT : request.getDayCount();
         Replies.send(
                 to,
-                incoming -> days < 1 || days > DAYS_MAX
+                incoming -> dayCount < 1 || dayCount > DAYS_MAX
                         ? OpeningHoursProtos.completed(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
-                        : settings.effectiveAt(incoming.read(), request.getBranch(), request.getArea())
+                        : settings.readEffectiveHours(incoming.read(), request.getBranch(), request.getArea())
                                 .thenApply(result -> result.flatMap(place -> firstDay(request.getFromDate(), place)
-                                        .map(first -> days(place.calendar(), first, days)))),
+                                        .map(first -> days(place.calendar(), first, dayCount)))),
                 response -> response);
     }
 
@@ -71,19 +71,19 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 .setTimeZone(calendar.zone().zone())
                 .addAllDays(Stream.iterate(first, day -> day.plusDays(1))
                         .limit(count)
-                        .map(day -> day(calendar, day))
+                        .map(day -> toOpenDay(calendar, day))
                         .toList())
                 .build();
     }
 
-    private static OpenDay day(Calendar calendar, LocalDate day) {
+    private static OpenDay toOpenDay(Calendar calendar, LocalDate day) {
         ZoneOffsets zone = calendar.zone();
-        List<OpenSpan> open = calendar.openSpans(day);
+        List<OpenSpan> openSpans = calendar.openSpans(day);
         return OpenDay.newBuilder()
                 .setDate(day.toString())
                 .setStartTime(Convert.timestamp(calendar.startOfDay(day)))
                 .setEndTime(Convert.timestamp(calendar.startOfDay(day.plusDays(1))))
-                .addAllOpenPeriods(open.stream()
+                .addAllOpenPeriods(openSpans.stream()
                         .map(span -> OpenPeriod.newBuilder()
                                 .setStartTime(Convert.timestamp(span.start(day, zone)))
                                 .setEndTime(Convert.timestamp(span.end(day, zone)))
@@ -100,15 +100,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.week(request)
-                        .then(week -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
-                                .then(special -> settings.set(
+                incoming -> OpeningHoursProtos.convertWeek(request)
+                        .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
+                                .then(specialDays -> settings.set(
                                         incoming.callWithInputHash(request).withReason(request.getReason()),
                                         scope,
                                         new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
-                                        special,
+                                        specialDays,
                                         request.getCancelReservations()))),
-                OpeningHoursProtos::message);
+                OpeningHoursProtos::toProto);
     }
 
     @Override
@@ -116,14 +116,14 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.week(request)
-                        .then(week -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
-                                .then(special -> settings.preview(
+                incoming -> OpeningHoursProtos.convertWeek(request)
+                        .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
+                                .then(specialDays -> settings.preview(
                                         incoming.read(),
                                         scope,
                                         new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
-                                        special))),
-                ChangePreviewProtos::message);
+                                        specialDays))),
+                ChangePreviewProtos::toProto);
     }
 
     @Override
@@ -131,11 +131,11 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
-                        .then(special -> OpeningHoursProtos.dates("usual_dates", request.getUsualDatesList())
-                                .then(regularDates ->
-                                        settings.previewSpecialDays(incoming.read(), scope, special, regularDates))),
-                ChangePreviewProtos::message);
+                incoming -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
+                        .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
+                                .then(regularDates -> settings.previewSpecialDays(
+                                        incoming.read(), scope, specialDays, regularDates))),
+                ChangePreviewProtos::toProto);
     }
 
     @Override
@@ -143,7 +143,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.dates("dates", request.getDatesList())
+                incoming -> OpeningHoursProtos.parseDates("dates", request.getDatesList())
                         .then(dates -> settings.holidays()
                                 .close(
                                         incoming.callWithInputHash(request),
@@ -151,7 +151,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         request.getFile().toByteArray(),
                                         dates,
                                         request.getCancelReservations())),
-                OpeningHoursProtos::message);
+                OpeningHoursProtos::toProto);
     }
 
     @Override
@@ -161,7 +161,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 to,
                 incoming -> settings.holidays()
                         .find(incoming.read(), scope, request.getFile().toByteArray()),
-                OpeningHoursProtos::message);
+                OpeningHoursProtos::toProto);
     }
 
     @Override
@@ -169,14 +169,14 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.specialDays(request.getSpecialDaysList())
-                        .then(special -> OpeningHoursProtos.dates("usual_dates", request.getUsualDatesList())
+                incoming -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
+                        .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
                                 .then(regularDates -> settings.setSpecialDays(
                                         incoming.call(""),
                                         scope,
-                                        special,
+                                        specialDays,
                                         regularDates,
                                         request.getCancelReservations()))),
-                OpeningHoursProtos::message);
+                OpeningHoursProtos::toProto);
     }
 }

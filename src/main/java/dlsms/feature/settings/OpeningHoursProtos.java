@@ -37,14 +37,14 @@ public final class OpeningHoursProtos {
         return CompletableFuture.completedFuture(result);
     }
 
-    static OpeningHours message(dlsms.core.model.OpeningHours stored) {
+    static OpeningHours toProto(dlsms.core.model.OpeningHours stored) {
         var message = OpeningHours.newBuilder()
                 .setBranch(stored.scope().branch())
                 .setArea(stored.scope().area())
                 .setTimeZone(stored.zone().map(ZoneOffsets::zone).orElse(""))
                 .setClosedAllWeek(!stored.hours().week().isEmpty()
                         && stored.hours().week().values().stream().allMatch(List::isEmpty));
-        week(stored.hours().week())
+        convertWeek(stored.hours().week())
                 .forEach((open, days) -> message.addWeek(WeeklyHours.newBuilder()
                         .addAllDays(days)
                         .setOpens(ClockTime.format(open.from()))
@@ -55,13 +55,13 @@ public final class OpeningHoursProtos {
                         .setDate(date.toString())
                         .setReason(day.reason())
                         .addAllOpenTimes(OpenSpan.sorted(day.open()).stream()
-                                .map(OpeningHoursProtos::time)
+                                .map(OpeningHoursProtos::toOpenTime)
                                 .toList())));
         return message.build();
     }
 
     /** Groups the weekdays by opening period. */
-    private static Map<OpenSpan, List<Weekday>> week(SortedMap<DayOfWeek, List<OpenSpan>> week) {
+    private static Map<OpenSpan, List<Weekday>> convertWeek(SortedMap<DayOfWeek, List<OpenSpan>> week) {
         var daysBySpan = new LinkedHashMap<OpenSpan, List<Weekday>>();
         week.forEach((day, spans) -> OpenSpan.sorted(spans)
                 .forEach(span -> daysBySpan
@@ -70,7 +70,7 @@ public final class OpeningHoursProtos {
         return daysBySpan;
     }
 
-    private static OpenTime time(OpenSpan span) {
+    private static OpenTime toOpenTime(OpenSpan span) {
         return OpenTime.newBuilder()
                 .setOpens(ClockTime.format(span.from()))
                 .setCloses(ClockTime.format(span.until()))
@@ -81,61 +81,63 @@ public final class OpeningHoursProtos {
     private record WeeklySpan(OpenSpan open, List<Weekday> days) {}
 
     /** Reads the weekly hours from a message. Closed days are omitted from the result, unless all days are closed. */
-    static Result<SortedMap<DayOfWeek, List<OpenSpan>>> week(OpeningHours hours) {
+    static Result<SortedMap<DayOfWeek, List<OpenSpan>>> convertWeek(OpeningHours hours) {
         if (hours.getClosedAllWeek() && hours.getWeekCount() > 0) {
             return Convert.badValue(
                     "closed_all_week", "closed_all_week is for places without a time of opening: leave out week");
         }
-        return Result.mapAll(hours.getWeekList(), OpeningHoursProtos::weekly).map(all -> {
-            SortedMap<DayOfWeek, List<OpenSpan>> week = new TreeMap<>();
-            if (hours.getClosedAllWeek()) {
-                Stream.of(DayOfWeek.values()).forEach(day -> week.put(day, List.of()));
-            }
-            all.forEach(weekly -> weekly.days()
-                    .forEach(
-                            day -> week.merge(DayOfWeek.of(day.getNumber()), List.of(weekly.open()), OpenSpan::merge)));
-            return week;
-        });
+        return Result.mapAll(hours.getWeekList(), OpeningHoursProtos::parseWeeklySpan)
+                .map(all -> {
+                    SortedMap<DayOfWeek, List<OpenSpan>> week = new TreeMap<>();
+                    if (hours.getClosedAllWeek()) {
+                        Stream.of(DayOfWeek.values()).forEach(day -> week.put(day, List.of()));
+                    }
+                    all.forEach(weekly -> weekly.days()
+                            .forEach(day -> week.merge(
+                                    DayOfWeek.of(day.getNumber()), List.of(weekly.open()), OpenSpan::merge)));
+                    return week;
+                });
     }
 
-    static List<Weekday> weekdays(List<DayOfWeek> days) {
+    static List<Weekday> toWeekdayProtos(List<DayOfWeek> days) {
         return days.stream().map(day -> Weekday.forNumber(day.getValue())).toList();
     }
 
-    static Result<List<DayOfWeek>> weekdays(String field, List<Weekday> days) {
+    static Result<List<DayOfWeek>> parseWeekdays(String field, List<Weekday> days) {
         return days.contains(Weekday.WEEKDAY_UNSPECIFIED) || days.contains(Weekday.UNRECOGNIZED)
                 ? Convert.badValue(field, field + " must name some of MONDAY to SUNDAY")
                 : Result.ok(
                         days.stream().map(day -> DayOfWeek.of(day.getNumber())).toList());
     }
 
-    private static Result<WeeklySpan> weekly(WeeklyHours hours) {
-        boolean noDays = hours.getDaysList().isEmpty()
+    private static Result<WeeklySpan> parseWeeklySpan(WeeklyHours hours) {
+        boolean hasInvalidDays = hours.getDaysList().isEmpty()
                 || hours.getDaysList().contains(Weekday.WEEKDAY_UNSPECIFIED)
                 || hours.getDaysList().contains(Weekday.UNRECOGNIZED);
-        return noDays
+        return hasInvalidDays
                 ? Convert.badValue("days", "days must name some of MONDAY to SUNDAY")
-                : span(hours.getOpens(), hours.getCloses()).map(open -> new WeeklySpan(open, hours.getDaysList()));
+                : parseSpan(hours.getOpens(), hours.getCloses()).map(open -> new WeeklySpan(open, hours.getDaysList()));
     }
 
     private record DatedSpecialDay(LocalDate date, dlsms.core.hours.SpecialDay day) {}
 
-    static Result<SortedMap<LocalDate, dlsms.core.hours.SpecialDay>> specialDays(List<SpecialDay> days) {
-        return Result.mapAll(days, OpeningHoursProtos::dated).map(all -> {
+    static Result<SortedMap<LocalDate, dlsms.core.hours.SpecialDay>> parseSpecialDays(List<SpecialDay> days) {
+        return Result.mapAll(days, OpeningHoursProtos::parseSpecialDay).map(all -> {
             SortedMap<LocalDate, dlsms.core.hours.SpecialDay> special = new TreeMap<>();
             all.forEach(each -> special.put(each.date(), each.day()));
             return special;
         });
     }
 
-    private static Result<DatedSpecialDay> dated(SpecialDay day) {
+    private static Result<DatedSpecialDay> parseSpecialDay(SpecialDay day) {
         return Inputs.date("date", day.getDate())
-                .flatMap(date -> Result.mapAll(day.getOpenTimesList(), time -> span(time.getOpens(), time.getCloses()))
+                .flatMap(date -> Result.mapAll(
+                                day.getOpenTimesList(), time -> parseSpan(time.getOpens(), time.getCloses()))
                         .map(open -> new DatedSpecialDay(
                                 date, new dlsms.core.hours.SpecialDay(OpenSpan.sorted(open), day.getReason()))));
     }
 
-    static FindHolidaysResponse message(Holidays.HolidayList found) {
+    static FindHolidaysResponse toProto(Holidays.HolidayList found) {
         var message = FindHolidaysResponse.newBuilder().setLeftOutCount(found.leftOut());
         found.days()
                 .forEach(day -> message.addHolidays(Holiday.newBuilder()
@@ -146,20 +148,20 @@ public final class OpeningHoursProtos {
         return message.build();
     }
 
-    static Result<SortedSet<LocalDate>> dates(String field, List<String> texts) {
+    static Result<SortedSet<LocalDate>> parseDates(String field, List<String> texts) {
         return Result.mapAll(texts, text -> Inputs.date(field, text)).map(TreeSet::new);
     }
 
-    private static Result<OpenSpan> span(String opens, String closes) {
-        return time("opens", opens)
-                .flatMap(from -> time("closes", closes)
+    private static Result<OpenSpan> parseSpan(String opens, String closes) {
+        return parseTimeOfDay("opens", opens)
+                .flatMap(from -> parseTimeOfDay("closes", closes)
                         .flatMap(until -> from == 24 * 60
                                 ? Convert.badValue("opens", "opens is 00:00 to 23:59")
                                 : Result.ok(OpenSpan.of(from, until))));
     }
 
     /** Parses a time of day into minutes after midnight. */
-    static Result<Integer> time(String field, String text) {
+    static Result<Integer> parseTimeOfDay(String field, String text) {
         OptionalInt minutes = ClockTime.parseMinutes(text);
         return minutes.isPresent()
                 ? Result.ok(minutes.getAsInt())
@@ -167,7 +169,7 @@ public final class OpeningHoursProtos {
     }
 
     /** Parses an optional date. An empty string yields an empty result. */
-    public static Result<Optional<LocalDate>> optionalDate(String field, String text) {
+    public static Result<Optional<LocalDate>> parseOptionalDate(String field, String text) {
         return text.isEmpty()
                 ? Result.ok(Optional.empty())
                 : Inputs.date(field, text).map(Optional::of);

@@ -56,7 +56,7 @@ public final class OpeningSettings {
      *
      * @param area empty for the whole branch
      */
-    public CompletableFuture<Result<EffectiveHours>> effectiveAt(Call call, String branch, String area) {
+    public CompletableFuture<Result<EffectiveHours>> readEffectiveHours(Call call, String branch, String area) {
         return gateway.read(
                         call,
                         state -> state.places()
@@ -78,31 +78,32 @@ public final class OpeningSettings {
     public CompletableFuture<Result<OpeningHours>> set(
             Call call,
             Scope scope,
-            RegularHoursInput regular,
-            SortedMap<LocalDate, SpecialDay> special,
+            RegularHoursInput regularHours,
+            SortedMap<LocalDate, SpecialDay> specialDays,
             boolean cancelReservations) {
-        return weekCommand(scope, regular, special, cancelReservations).then(command -> set(call, command));
+        return buildSetHoursCommand(scope, regularHours, specialDays, cancelReservations)
+                .then(command -> set(call, command));
     }
 
     /** Previews the effect of {@link #set} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> preview(
-            Call call, Scope scope, RegularHoursInput regular, SortedMap<LocalDate, SpecialDay> special) {
-        return weekCommand(scope, regular, special, true).then(command -> preview(call, command));
+            Call call, Scope scope, RegularHoursInput regularHours, SortedMap<LocalDate, SpecialDay> specialDays) {
+        return buildSetHoursCommand(scope, regularHours, specialDays, true).then(command -> preview(call, command));
     }
 
-    private Result<LibraryCommand.SetOpeningHours> weekCommand(
+    private Result<LibraryCommand.SetOpeningHours> buildSetHoursCommand(
             Scope scope,
-            RegularHoursInput regular,
-            SortedMap<LocalDate, SpecialDay> special,
+            RegularHoursInput regularHours,
+            SortedMap<LocalDate, SpecialDay> specialDays,
             boolean cancelReservations) {
-        Optional<ZoneOffsets> table = TimeZones.offsetTable(regular.zone(), gateway.now());
+        Optional<ZoneOffsets> table = TimeZones.offsetTable(regularHours.zone(), gateway.now());
         return Inputs.check(
-                        validateZone(regular.zone(), table),
-                        validateSpanCount("week", regular.week().values()))
+                        validateZone(regularHours.zone(), table),
+                        validateSpanCount("week", regularHours.week().values()))
                 .map(valid -> new LibraryCommand.SetOpeningHours(
                         scope,
-                        Optional.of(new LibraryCommand.UsualHours(table, regular.week())),
-                        special,
+                        Optional.of(new LibraryCommand.UsualHours(table, regularHours.week())),
+                        specialDays,
                         new TreeSet<>(),
                         cancelReservations));
     }
@@ -123,10 +124,10 @@ public final class OpeningSettings {
     public CompletableFuture<Result<OpeningHours>> setSpecialDays(
             Call call,
             Scope scope,
-            SortedMap<LocalDate, SpecialDay> special,
+            SortedMap<LocalDate, SpecialDay> specialDays,
             SortedSet<LocalDate> revertedDates,
             boolean cancelReservations) {
-        String reasons = special.values().stream()
+        String reasons = specialDays.values().stream()
                 .map(SpecialDay::reason)
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
@@ -134,13 +135,14 @@ public final class OpeningSettings {
         return set(
                 call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : ""),
                 new LibraryCommand.SetOpeningHours(
-                        scope, Optional.empty(), special, revertedDates, cancelReservations));
+                        scope, Optional.empty(), specialDays, revertedDates, cancelReservations));
     }
 
     /** Previews the effect of {@link #setSpecialDays} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> previewSpecialDays(
-            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> special, SortedSet<LocalDate> revertedDates) {
-        return preview(call, new LibraryCommand.SetOpeningHours(scope, Optional.empty(), special, revertedDates, true));
+            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> specialDays, SortedSet<LocalDate> revertedDates) {
+        return preview(
+                call, new LibraryCommand.SetOpeningHours(scope, Optional.empty(), specialDays, revertedDates, true));
     }
 
     private CompletableFuture<Result<OpeningHours>> set(Call call, LibraryCommand.SetOpeningHours command) {
@@ -152,13 +154,13 @@ public final class OpeningSettings {
     }
 
     private static Result<Inputs.Success> check(LibraryCommand.SetOpeningHours command) {
-        var special = new TreeMap<>(command.special());
+        var specialDays = new TreeMap<>(command.special());
         return Inputs.check(
                 Inputs.place(command.scope()),
                 validateSpanCount(
                         "special_days",
-                        special.values().stream().map(SpecialDay::open).toList()),
-                special.values().stream()
+                        specialDays.values().stream().map(SpecialDay::open).toList()),
+                specialDays.values().stream()
                         .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
                         .findFirst());
     }

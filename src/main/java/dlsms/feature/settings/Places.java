@@ -73,23 +73,26 @@ public final class Places {
 
     private static Optional<Failure> validate(Map<LibraryDetail, String> library) {
         return library.entrySet().stream()
-                .flatMap(each -> each.getKey().problem(each.getValue()).stream()
+                .flatMap(each -> each.getKey().findProblem(each.getValue()).stream()
                         .map(text -> (Failure) Failure.Invalid.of(
-                                Failure.InvalidReason.BAD_VALUE, each.getKey().field(), text)))
+                                Failure.InvalidReason.BAD_VALUE, each.getKey().fieldName(), text)))
                 .findFirst();
     }
 
     private Optional<Failure> validateLanguage(String tag) {
-        List<String> available = List.copyOf(gateway.translations().names().keySet());
-        return tag.isEmpty() || available.contains(tag)
+        List<String> availableLanguages =
+                List.copyOf(gateway.translations().names().keySet());
+        return tag.isEmpty() || availableLanguages.contains(tag)
                 ? Optional.empty()
                 : Optional.of(Inputs.invalid(
-                        "default_language", "default_language must be one of " + String.join(", ", available)));
+                        "default_language",
+                        "default_language must be one of " + String.join(", ", availableLanguages)));
     }
 
     private static Optional<Failure> validateNames(Map<String, String> names) {
-        if (names.size() > PlaceDetails.NAMES_MAX) {
-            return Optional.of(new Failure.Rejected(Refusal.limitReached("placeNamesMax", PlaceDetails.NAMES_MAX)));
+        if (names.size() > PlaceDetails.TRANSLATED_NAMES_MAX) {
+            return Optional.of(
+                    new Failure.Rejected(Refusal.limitReached("placeNamesMax", PlaceDetails.TRANSLATED_NAMES_MAX)));
         }
         return names.entrySet().stream()
                 .flatMap(each -> validateName(each.getKey(), each.getValue()).stream())
@@ -97,7 +100,7 @@ public final class Places {
     }
 
     private static Optional<Failure> validateName(String tag, String name) {
-        return Inputs.languageKey("names", tag)
+        return Inputs.checkLanguageKey("names", tag)
                 .or(() -> Inputs.text(TextRule.BRANCH, name)
                         .map(failure -> withField(PlaceNameField.fieldOf(tag), failure)));
     }
@@ -106,8 +109,8 @@ public final class Places {
     private static Failure withField(String name, Failure failure) {
         return failure
                         instanceof
-                        Failure.Invalid(Failure.InvalidReason flaw, String field, String text, OptionalLong max)
-                ? new Failure.Invalid(flaw, name, text.replace(field, name), max)
+                        Failure.Invalid(Failure.InvalidReason reason, String field, String text, OptionalLong max)
+                ? new Failure.Invalid(reason, name, text.replace(field, name), max)
                 : failure;
     }
 

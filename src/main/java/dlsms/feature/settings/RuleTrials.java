@@ -51,7 +51,7 @@ public final class RuleTrials {
     private static final int DAYS_DEFAULT = 28;
 
     /** The maximum number of past reservations that a trial replays, newest first. */
-    static final int REPLAYED_MAX = 100_000;
+    static final int REPLAYED_RESERVATIONS_MAX = 100_000;
 
     private static final int PROPOSALS_MAX = 101;
 
@@ -90,11 +90,11 @@ public final class RuleTrials {
      */
     public CompletableFuture<Result<Trial>> run(Call call, List<LibraryCommand.SetBookingRules> proposals, int days) {
         return Result.mapAll(proposals, BookingSettings::validate)
-                .flatMap(checked -> Inputs.check(validateProposalCount(checked), validateDays(days))
-                        .map(valid -> checked))
-                .then(checked -> gateway.read(call, TrialInput::of)
+                .flatMap(validProposals -> Inputs.check(validateProposalCount(validProposals), validateDays(days))
+                        .map(valid -> validProposals))
+                .then(validProposals -> gateway.read(call, TrialInput::of)
                         .thenCompose(result ->
-                                result.then(input -> gateway.runAsync(() -> run(call, input, checked, days)))));
+                                result.then(input -> gateway.runAsync(() -> run(call, input, validProposals, days)))));
     }
 
     private static Optional<Failure> validateProposalCount(List<LibraryCommand.SetBookingRules> proposals) {
@@ -136,15 +136,15 @@ public final class RuleTrials {
     }
 
     private Result<Trial> run(Call call, TrialInput input, List<LibraryCommand.SetBookingRules> proposals, int days) {
-        LibraryState state = withoutReservations(input);
-        LibraryState baseline = withoutReservations(input);
+        LibraryState state = buildStateForReplay(input);
+        LibraryState baseline = buildStateForReplay(input);
         var rules = new LibraryRules(gateway.machine().policy());
         Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
         List<BookingRules> tried = new ArrayList<>();
         var untried = new TreeSet<BookingRule>();
         for (LibraryCommand.SetBookingRules proposal : proposals) {
-            var decision =
-                    rules.decide(state, Actor.SYSTEM, gateway.now(), forTrial(state, proposal, since, tried.size()));
+            var decision = rules.decide(
+                    state, Actor.SYSTEM, gateway.now(), extendToTrialPeriod(state, proposal, since, tried.size()));
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
                 return Result.failed(new Failure.Rejected(rejected));
             }
@@ -154,11 +154,15 @@ public final class RuleTrials {
             BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
             // If the proposal is for a future period, it was extended to the trial's days. Extend the saved rules that
             // it replaces in the same way, so that the two are comparable.
-            var unchanged = new LibraryCommand.SetBookingRules(
+            var baselineCommand = new LibraryCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
                     new RuleTerms(before.terms().texts(), terms.days(), terms.weekdays(), ""));
-            rules.decide(baseline, Actor.SYSTEM, gateway.now(), forTrial(baseline, unchanged, since, tried.size()))
+            rules.decide(
+                            baseline,
+                            Actor.SYSTEM,
+                            gateway.now(),
+                            extendToTrialPeriod(baseline, baselineCommand, since, tried.size()))
                     .events()
                     .forEach(baseline::apply);
             changedRules(before, after)
@@ -180,7 +184,7 @@ public final class RuleTrials {
     private record RuleComparison(
             LibraryState before, LibraryState after, List<BookingRules> tried, List<BookingRule> untried) {}
 
-    private LibraryState withoutReservations(TrialInput input) {
+    private LibraryState buildStateForReplay(TrialInput input) {
         var state = new LibraryState(gateway.machine().policy());
         state.restore(input.level());
         input.seats().seats().forEach(seat -> state.restore(seat.seat()));
@@ -192,7 +196,7 @@ public final class RuleTrials {
     private static Stream<BookingRule> changedRules(BookingRules before, BookingRules after) {
         return Stream.of(BookingRule.values())
                 .filter(rule -> !before.value(rule).equals(after.value(rule))
-                        || !before.text(rule).equals(after.text(rule)));
+                        || !before.textValue(rule).equals(after.textValue(rule)));
     }
 
     /**
@@ -201,15 +205,15 @@ public final class RuleTrials {
      *
      * @param position the number of earlier proposals, which keeps their periods distinct
      */
-    private LibraryCommand.SetBookingRules forTrial(
+    private LibraryCommand.SetBookingRules extendToTrialPeriod(
             LibraryState state, LibraryCommand.SetBookingRules proposal, Instant since, int position) {
         RuleTerms terms = proposal.terms();
-        LocalDate today = state.rules().day(proposal.scope(), gateway.now());
+        LocalDate today = state.rules().effectiveDay(proposal.scope(), gateway.now());
         if (terms.days().filter(days -> days.first().isAfter(today)).isEmpty()) {
             return proposal;
         }
         var all = new RuleTerms.Days(
-                state.rules().day(proposal.scope(), since).minusDays(PROPOSALS_MAX - position),
+                state.rules().effectiveDay(proposal.scope(), since).minusDays(PROPOSALS_MAX - position),
                 today.plusYears(1).plusDays(1));
         return new LibraryCommand.SetBookingRules(
                 proposal.scope(),
@@ -220,7 +224,7 @@ public final class RuleTrials {
     /** Returns a copy of the user without any reservation history. */
     private static User withoutHistory(User user) {
         String group = user.details().group();
-        var standing = new AccountDetails(
+        var details = new AccountDetails(
                 Profile.of(field -> field == ProfileField.GROUP ? group : ""),
                 List.of(),
                 List.of(),
@@ -231,19 +235,19 @@ public final class RuleTrials {
                 AccountHistory.NONE,
                 List.of(),
                 List.of());
-        return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), standing);
+        return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), details);
     }
 
     /** Returns the stays reserved since the given time, in order of creation. */
     private List<Reservation> reservationsSince(TrialInput input, Instant since) {
         var found = new TreeMap<Integer, Reservation>();
         input.seats().seats().stream()
-                .flatMap(seat -> seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).stream())
+                .flatMap(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE).stream())
                 .filter(each -> !each.created().isBefore(since))
                 .forEach(each -> found.put(each.number(), each));
-        PastReservations.scan(gateway.machine(), input.lastReservationId(), REPLAYED_MAX, batch -> {
+        PastReservations.scan(gateway.machine(), input.lastReservationId(), REPLAYED_RESERVATIONS_MAX, batch -> {
             batch.stream()
-                    .map(Reservation::asUsed)
+                    .map(Reservation::asCountedInReports)
                     .filter(RuleTrial::isReplayable)
                     .filter(each -> !each.created().isBefore(since))
                     .forEach(each -> found.putIfAbsent(each.number(), each));
@@ -256,27 +260,27 @@ public final class RuleTrials {
                 .toList();
     }
 
-    private static Trial replay(RuleComparison change, List<Reservation> replayed, Instant since) {
-        var baseline = new RuleTrial(change.before());
-        var trial = new RuleTrial(change.after());
+    private static Trial replay(RuleComparison comparison, List<Reservation> replayed, Instant since) {
+        var baseline = new RuleTrial(comparison.before());
+        var trial = new RuleTrial(comparison.after());
         var reasons = new TreeMap<Refusal, Integer>();
         int count = 0;
         long minutes = 0;
         long freed = 0;
         for (Reservation each : replayed) {
-            Optional<Outcome.Rejected> refused = trial.replay(each);
-            boolean isAllowedToday = baseline.replay(each).isEmpty();
+            Optional<Outcome.Rejected> refusal = trial.replay(each);
+            boolean isCurrentlyAllowed = baseline.replay(each).isEmpty();
             if (each.status() != Reservation.Status.CANCELLED
-                    && change.tried().stream().anyMatch(rules -> isInScope(change.after(), rules, each))) {
+                    && comparison.tried().stream().anyMatch(rules -> isInScope(comparison.after(), rules, each))) {
                 count += 1;
                 minutes += each.slot().length().toMinutes();
-                if (refused.isPresent() && isAllowedToday) {
+                if (refusal.isPresent() && isCurrentlyAllowed) {
                     freed += each.slot().length().toMinutes();
-                    reasons.merge(refused.get().refusal(), 1, Integer::sum);
+                    reasons.merge(refusal.get().refusal(), 1, Integer::sum);
                 }
             }
         }
-        return new Trial(since, count, minutes, freed, reasons, change.untried());
+        return new Trial(since, count, minutes, freed, reasons, comparison.untried());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */
@@ -287,7 +291,8 @@ public final class RuleTrials {
         return seat.filter(scope::contains).isPresent()
                 && rules.terms()
                         .appliesOn(state.rules()
-                                .day(Scope.of(seat.get()), reservation.slot().start()))
+                                .effectiveDay(
+                                        Scope.of(seat.get()), reservation.slot().start()))
                 && (scope.group().isEmpty() || scope.group().equals(group));
     }
 }

@@ -34,7 +34,7 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
 
     @Override
     public void getTexts(GetTextsRequest request, StreamObserver<Texts> to) {
-        Replies.send(to, incoming -> texts.read(incoming.read(), request.getLanguage()), TextApi::message);
+        Replies.send(to, incoming -> texts.read(incoming.read(), request.getLanguage()), TextApi::toProto);
     }
 
     @Override
@@ -42,12 +42,12 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
         Replies.send(
                 to,
                 incoming -> texts.update(incoming.call(""), request.getLanguage(), request.getTextsMap()),
-                TextApi::change);
+                TextApi::toChangeProto);
     }
 
     @Override
     public void deleteTexts(DeleteTextsRequest request, StreamObserver<TextsChange> to) {
-        Replies.send(to, incoming -> texts.delete(incoming.call(""), request.getLanguage()), TextApi::change);
+        Replies.send(to, incoming -> texts.delete(incoming.call(""), request.getLanguage()), TextApi::toChangeProto);
     }
 
     @Override
@@ -69,22 +69,22 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
                         incoming.call(""),
                         request.getLanguage(),
                         request.getContent().toByteArray()),
-                TextApi::change);
+                TextApi::toChangeProto);
     }
 
-    private static TextsChange change(LibraryCommand.SetTexts command) {
+    private static TextsChange toChangeProto(LibraryCommand.SetTexts command) {
         var message = TextsChange.newBuilder().setLanguage(command.language());
         if (command.replace()) {
-            LocalizedText.group(command.texts()).keySet().stream()
+            LocalizedText.groupByBaseKey(command.texts()).keySet().stream()
                     .filter(key -> !Translations.english().containsKey(key))
                     .forEach(message::addUnknownKeys);
         }
         return message.build();
     }
 
-    private static Texts message(LibraryTexts.LanguageState languageState) {
+    private static Texts toProto(LibraryTexts.LanguageState languageState) {
         String tag = languageState.tag();
-        Language shown = languageState.translations().choose(tag);
+        Language language = languageState.translations().choose(tag);
         Map<String, LocalizedText> defaults =
                 languageState.translations().defaults(tag).texts();
         Map<String, LocalizedText> custom = languageState.translations().customFile(tag);
@@ -95,20 +95,21 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
         Stream.concat(defaults.keySet().stream(), custom.keySet().stream())
                 .distinct()
                 .forEach(key -> {
-                    var none = new LocalizedText(key, Map.of());
-                    message.addTexts(entry(tag, defaults.getOrDefault(key, none), custom.getOrDefault(key, none))
+                    var emptyText = new LocalizedText(key, Map.of());
+                    message.addTexts(toEntryProto(
+                                    tag, defaults.getOrDefault(key, emptyText), custom.getOrDefault(key, emptyText))
                             .setEnglish(Translations.english()
-                                    .getOrDefault(key, none)
+                                    .getOrDefault(key, emptyText)
                                     .defaultForm())
-                            .setUntranslated(shown.isUntranslated(key)));
+                            .setUntranslated(language.isUntranslated(key)));
                 });
         return message.build();
     }
 
-    private static TextEntry.Builder entry(String tag, LocalizedText defaultText, LocalizedText custom) {
+    private static TextEntry.Builder toEntryProto(String tag, LocalizedText defaultText, LocalizedText custom) {
         var entry = TextEntry.newBuilder().setKey(defaultText.key());
         LocalizedText english = Translations.english().getOrDefault(defaultText.key(), defaultText);
-        for (String key : english.keysIn(tag)) {
+        for (String key : english.keysForLanguage(tag)) {
             entry.addForms(TextForm.newBuilder()
                     .setKey(key)
                     .setDefaultText(defaultText.form(key))

@@ -32,7 +32,7 @@ public final class TimeZones {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private Instant nextCheck = Instant.MIN;
+    private Instant nextCheckAt = Instant.MIN;
 
     public TimeZones(Gateway gateway) {
         this.gateway = gateway;
@@ -73,10 +73,10 @@ public final class TimeZones {
 
     /** Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. */
     public void renewIfDue() {
-        if (!gateway.node().isLeader() || gateway.now().isBefore(nextCheck)) {
+        if (!gateway.node().isLeader() || gateway.now().isBefore(nextCheckAt)) {
             return;
         }
-        nextCheck = gateway.now().plus(RENEWAL_CHECK_INTERVAL);
+        nextCheckAt = gateway.now().plus(RENEWAL_CHECK_INTERVAL);
         gateway.read(Call.bySystem("", TIMEOUT), this::renewedTables).thenAccept(result -> {
             if (result instanceof Result.Ok<List<ZoneOffsets>>(List<ZoneOffsets> renewed, var ignored)) {
                 renewed.forEach(zone -> gateway.propose(
@@ -92,17 +92,18 @@ public final class TimeZones {
         return state.calendars().all().stream()
                 .flatMap(hours -> hours.zone().stream())
                 .distinct()
-                .flatMap(stored ->
-                        offsetTable(stored.zone(), gateway.now())
-                                .filter(fresh -> shouldReplace(fresh, stored))
+                .flatMap(
+                        storedTable -> offsetTable(storedTable.zone(), gateway.now())
+                                .filter(newTable -> shouldReplace(newTable, storedTable))
                                 .stream())
                 .distinct()
                 .toList();
     }
 
-    private boolean shouldReplace(ZoneOffsets fresh, ZoneOffsets stored) {
-        int versionOrder = fresh.data().compareTo(stored.data());
+    private boolean shouldReplace(ZoneOffsets newTable, ZoneOffsets storedTable) {
+        int versionOrder = newTable.data().compareTo(storedTable.data());
         return versionOrder > 0
-                || versionOrder == 0 && stored.until().isBefore(gateway.now().plus(REMAINING_VALIDITY_MIN));
+                || versionOrder == 0
+                        && storedTable.until().isBefore(gateway.now().plus(REMAINING_VALIDITY_MIN));
     }
 }

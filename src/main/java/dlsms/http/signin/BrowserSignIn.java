@@ -39,15 +39,15 @@ final class BrowserSignIn {
          * @param session the new session, or empty if the sign-in was refused
          * @param address the page's URL, including the result
          */
-        String target(Optional<Session> session, String address);
+        String targetUrl(Optional<Session> session, String address);
     }
 
-    private final ConfirmationTokens confirmations;
+    private final ConfirmationTokens confirmationTokens;
     private final DirectCalls calls;
     private final Duration staySignedInMax;
 
     BrowserSignIn(Tokens tokens, DirectCalls calls) {
-        this.confirmations = tokens.confirmations();
+        this.confirmationTokens = tokens.confirmations();
         this.staySignedInMax = tokens.persistentSessionMax();
         this.calls = calls;
     }
@@ -65,7 +65,7 @@ final class BrowserSignIn {
     }
 
     void signIn(RoutingContext context, Person person, String page, Redirect next) {
-        confirmations
+        confirmationTokens
                 .issue(person)
                 .ifPresentOrElse(
                         confirmationToken -> signIn(context, person, confirmationToken, page, next),
@@ -87,7 +87,7 @@ final class BrowserSignIn {
                 context,
                 session -> {
                     SessionCookie.moveTokenToCookie(context, (Session) session);
-                    String target = next.target(Optional.of((Session) session), withQuery(page, "signed-in"));
+                    String target = next.targetUrl(Optional.of((Session) session), withQuery(page, "signed-in"));
                     if (((Session) session).getIdleMinutes() > 0) {
                         // Ask for the password at the next sign-in, or the session at the university would bypass the
                         // idle timeout.
@@ -100,11 +100,11 @@ final class BrowserSignIn {
 
     private void handleRefusal(RoutingContext context, Person person, String reason, String page, Redirect next) {
         if (reason.equals(Refusal.LINK_NEEDS_PASSWORD.name()) && !SignInAttemptCookies.isKiosk(page)) {
-            confirmations
+            confirmationTokens
                     .issue(person, ConfirmationTokens.ACCOUNT_LINK_LIFETIME)
                     .ifPresent(confirmationToken -> AccountLinkCookie.store(context, confirmationToken));
         }
-        redirect(context, next.target(Optional.empty(), withQuery(page, "refused=" + reason)));
+        redirect(context, next.targetUrl(Optional.empty(), withQuery(page, "refused=" + reason)));
     }
 
     /** Passes the future's result to {@code next} on the event loop. If the future fails, refuses the sign-in. */
@@ -134,8 +134,8 @@ final class BrowserSignIn {
                 CallerAddress.UNKNOWN,
                 Optional.of(RemoteAddress.of(request)),
                 Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
-        SignInFlow.refuse(why, origin);
-        redirect(context, next.target(Optional.empty(), withQuery(page, "refused=ID_TOKEN_INVALID")));
+        SignInFlow.logRefusal(why, origin);
+        redirect(context, next.targetUrl(Optional.empty(), withQuery(page, "refused=ID_TOKEN_INVALID")));
     }
 
     private static String withQuery(String page, String parameter) {

@@ -120,9 +120,13 @@ final class CasSignIn {
         access.tokens()
                 .casSessions()
                 .verify(context.pathParam("session"))
-                .ifPresent(named -> access.guard()
+                .ifPresent(casSession -> access.guard()
                         .sessions()
-                        .revoke(Call.bySystem("", SIGN_OUT_TIMEOUT), named.user(), named.signIn(), Tokens.LIFETIME));
+                        .revoke(
+                                Call.bySystem("", SIGN_OUT_TIMEOUT),
+                                casSession.user(),
+                                casSession.signIn(),
+                                Tokens.LIFETIME));
         context.response().end();
     }
 

@@ -21,14 +21,14 @@ final class OidcSignIn {
 
     private static final String CALLBACK_PATH = "/sign-in/done";
 
-    private final OidcAuthenticator accounts;
+    private final OidcAuthenticator authenticator;
     private final BrowserSignIn signIn;
     private final OidcSignOut signOut;
 
-    OidcSignIn(OidcAuthenticator accounts, BrowserSignIn signIn) {
-        this.accounts = accounts;
+    OidcSignIn(OidcAuthenticator authenticator, BrowserSignIn signIn) {
+        this.authenticator = authenticator;
         this.signIn = signIn;
-        this.signOut = new OidcSignOut(accounts);
+        this.signOut = new OidcSignOut(authenticator);
     }
 
     void addTo(Router router) {
@@ -39,10 +39,11 @@ final class OidcSignIn {
 
     private void begin(RoutingContext context) {
         String page = SignInAttemptCookies.safePage(context.request().getParam("to"));
-        SignInAttempt visit = SignInAttemptCookies.begin(context, page);
+        SignInAttempt attempt = SignInAttemptCookies.begin(context, page);
         BrowserSignIn.onSuccess(
                 context,
-                accounts.authorizationUrl(visit, redirectUri(context), OidcSignOut.passwordPrompt(context, page)),
+                authenticator.authorizationUrl(
+                        attempt, redirectUri(context), OidcSignOut.reauthenticationFor(context, page)),
                 page,
                 address -> BrowserSignIn.redirect(context, address.toString()));
     }
@@ -55,8 +56,8 @@ final class OidcSignIn {
             BrowserSignIn.redirect(context, OidcSignOut.returnUrl(context, page));
             return;
         }
-        Optional<SignInAttempt> visit = SignInAttemptCookies.take(context, request.getParam("state"));
-        if (visit.isEmpty()) {
+        Optional<SignInAttempt> attempt = SignInAttemptCookies.take(context, request.getParam("state"));
+        if (attempt.isEmpty()) {
             BrowserSignIn.refuse(context, page, "it was begun in another browser, too long ago, or ended before");
         } else if (code == null) {
             String description = request.getParam("error_description");
@@ -66,25 +67,25 @@ final class OidcSignIn {
                     "the account service says: " + request.getParam("error")
                             + (description == null ? "" : ", " + description));
         } else {
-            Reauthentication passwordPrompt = OidcSignOut.passwordPrompt(context, page);
+            Reauthentication passwordPrompt = OidcSignOut.reauthenticationFor(context, page);
             BrowserSignIn.onSuccess(
                     context,
-                    accounts.exchangeCode(visit.get(), redirectUri(context), code, passwordPrompt),
+                    authenticator.exchangeCode(attempt.get(), redirectUri(context), code, passwordPrompt),
                     page,
-                    visitor -> signIn(context, visitor, page));
+                    result -> signIn(context, result, page));
         }
     }
 
-    private void signIn(RoutingContext context, SignInResult visitor, String page) {
+    private void signIn(RoutingContext context, SignInResult result, String page) {
         if (SignInAttemptCookies.isKiosk(page)) {
             BrowserSignIn.onSuccess(
                     context,
-                    signOut.signOutKiosk(context, visitor, page),
+                    signOut.signOutKiosk(context, result, page),
                     page,
-                    next -> signIn.signIn(context, visitor.person(), page, next));
+                    next -> signIn.signIn(context, result.person(), page, next));
         } else {
-            OidcSignOut.storeIdToken(context, visitor.idToken(), signIn.sessionLifetime(context, page));
-            signIn.signIn(context, visitor.person(), page);
+            OidcSignOut.storeIdToken(context, result.idToken(), signIn.sessionLifetime(context, page));
+            signIn.signIn(context, result.person(), page);
         }
     }
 

@@ -39,10 +39,10 @@ final class OidcSignOut {
 
     private static final Pattern KIOSK_RESULT = Pattern.compile("/hall\\?kiosk&(signed-in|refused=\\w+)");
 
-    private final OidcAuthenticator accounts;
+    private final OidcAuthenticator authenticator;
 
-    OidcSignOut(OidcAuthenticator accounts) {
-        this.accounts = accounts;
+    OidcSignOut(OidcAuthenticator authenticator) {
+        this.authenticator = authenticator;
     }
 
     void addTo(Router router) {
@@ -50,7 +50,7 @@ final class OidcSignOut {
     }
 
     /** Returns whether the account service must ask for the password at the next sign-in. */
-    static Reauthentication passwordPrompt(RoutingContext context, String page) {
+    static Reauthentication reauthenticationFor(RoutingContext context, String page) {
         return SignInAttemptCookies.isKiosk(page)
                 ? Reauthentication.ALWAYS
                 : SignInCookie.LEFT.isSet(context) ? Reauthentication.IF_POSSIBLE : Reauthentication.NO;
@@ -70,7 +70,7 @@ final class OidcSignOut {
             return;
         }
         SignInCookie.LEFT.set(context);
-        var address = accounts.signOutUrl(
+        var address = authenticator.signOutUrl(
                 token.filter(text -> !text.equals(TOO_LONG_MARKER)),
                 OidcSignIn.redirectUri(context),
                 STATE_PREFIX + page);
@@ -97,13 +97,14 @@ final class OidcSignOut {
      * if the service is known to redirect back without a prompt; otherwise this node calls the service. Returns the
      * redirect that must follow the sign-in.
      */
-    CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult visitor, String page) {
+    CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult result, String page) {
         SignInCookie.LEFT.set(context);
-        if (!visitor.hasLogoutHint()) {
-            accounts.signOut(visitor.idToken());
+        if (!result.hasLogoutHint()) {
+            authenticator.signOut(result.idToken());
             return CompletableFuture.completedFuture(Redirect.TO_PAGE);
         }
-        return accounts.signOutUrl(Optional.of(visitor.idToken()), OidcSignIn.redirectUri(context), STATE_PREFIX + page)
+        return authenticator
+                .signOutUrl(Optional.of(result.idToken()), OidcSignIn.redirectUri(context), STATE_PREFIX + page)
                 .thenApply(end -> (session, address) -> {
                     SignInCookie.KIOSK_RESULT.set(context, address, KIOSK_SIGN_OUT_TIMEOUT);
                     return end.map(URI::toString).orElse(address);

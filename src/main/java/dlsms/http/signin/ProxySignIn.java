@@ -57,14 +57,14 @@ final class ProxySignIn {
         }
     }
 
-    private void signIn(RoutingContext context, String page, BrowserSignIn.Redirect next) {
+    private void signIn(RoutingContext context, String page, BrowserSignIn.Redirect redirect) {
         try {
             Person person = proxy.authenticate(
                     RemoteAddress.of(context.request()).getAddress(),
                     context.request().headers()::getAll);
-            signIn.signIn(context, person, page, next);
+            signIn.signIn(context, person, page, redirect);
         } catch (Refused e) {
-            BrowserSignIn.refuse(context, page, e.getMessage(), next);
+            BrowserSignIn.refuse(context, page, e.getMessage(), redirect);
         }
     }
 

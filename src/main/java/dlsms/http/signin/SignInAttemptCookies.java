@@ -69,18 +69,20 @@ final class SignInAttemptCookies {
 
     /** Starts a sign-in attempt and stores it in the browser's cookies. */
     static SignInAttempt begin(RoutingContext context, String page) {
-        var fresh = SignInAttempt.create();
-        String id = (wantsToStaySignedIn(context, page) ? STAY_SIGNED_IN_PREFIX : "") + fresh.state();
-        var visit = new SignInAttempt(id + page, fresh.nonce(), fresh.codeVerifier());
-        List<String> others = context.request().cookies().stream()
+        var randomValues = SignInAttempt.create();
+        String id = (wantsToStaySignedIn(context, page) ? STAY_SIGNED_IN_PREFIX : "") + randomValues.state();
+        var attempt = new SignInAttempt(id + page, randomValues.nonce(), randomValues.codeVerifier());
+        List<String> existingCookies = context.request().cookies().stream()
                 .map(Cookie::getName)
                 .filter(name -> name.startsWith(COOKIE_PREFIX))
                 .toList();
-        others.stream().limit(Math.max(0, others.size() - ATTEMPTS_MAX + 1)).forEach(name -> set(context, name, "", 0));
-        String cookieValue = String.join("~", visit.state(), visit.nonce(), visit.codeVerifier(), page);
+        existingCookies.stream()
+                .limit(Math.max(0, existingCookies.size() - ATTEMPTS_MAX + 1))
+                .forEach(name -> set(context, name, "", 0));
+        String cookieValue = String.join("~", attempt.state(), attempt.nonce(), attempt.codeVerifier(), page);
         set(context, LATEST_COOKIE, cookieValue, LIFETIME_SECONDS);
         set(context, COOKIE_PREFIX + id, cookieValue, LIFETIME_SECONDS);
-        return visit;
+        return attempt;
     }
 
     /**
@@ -95,15 +97,15 @@ final class SignInAttemptCookies {
         List<String> names = STATE_PATTERN.matcher(state.split("/", 2)[0]).matches()
                 ? List.of(LATEST_COOKIE, attemptCookie)
                 : List.of(LATEST_COOKIE);
-        Optional<SignInAttempt> visit = Optional.empty();
+        Optional<SignInAttempt> attempt = Optional.empty();
         for (String name : names) {
             String[] cookieValue = value(context.request(), name).split("~");
             if (cookieValue.length == 4 && cookieValue[0].equals(state)) {
-                visit = Optional.of(new SignInAttempt(cookieValue[0], cookieValue[1], cookieValue[2]));
+                attempt = Optional.of(new SignInAttempt(cookieValue[0], cookieValue[1], cookieValue[2]));
                 set(context, name, "", 0); // an authorization code can be used only once
             }
         }
-        return visit;
+        return attempt;
     }
 
     private static String value(HttpServerRequest request, String name) {
@@ -113,11 +115,11 @@ final class SignInAttemptCookies {
     }
 
     /** Sets a cookie with SameSite=Lax, because the browser must send it when it returns from another site. */
-    private static void set(RoutingContext context, String name, String text, long seconds) {
+    private static void set(RoutingContext context, String name, String text, long maxAgeSeconds) {
         context.response()
                 .addCookie(Responses.cookie(context, name, text)
                         .setPath(OidcAuthenticator.SIGN_IN_PATH)
-                        .setMaxAge(seconds)
+                        .setMaxAge(maxAgeSeconds)
                         .setSameSite(CookieSameSite.LAX));
     }
 }

@@ -32,7 +32,7 @@ public final class ActionLinks {
 
     private static final int SIGNATURE_BYTES = 16;
     private static final int RADIX = 36;
-    private static final Pattern PATTERN =
+    private static final Pattern LINK_PATTERN =
             Pattern.compile("([a-z])([1-9][0-9]{0,9})-([0-9]{1,10})-([0-9a-z]{1,11})-([0-9a-z]{1,11})-[0-9a-f]{32}");
 
     private final Supplier<byte[]> secret;
@@ -104,7 +104,7 @@ public final class ActionLinks {
 
     /** Parses a link without verifying it. The caller must then check it with {@link #isValid}. */
     public static Optional<ActionLink> parse(String text) {
-        Matcher parts = PATTERN.matcher(text);
+        Matcher parts = LINK_PATTERN.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }

@@ -33,12 +33,12 @@ public final class AttemptLimiter {
     private final RateLimiter<CallerAddress> failuresByAddress;
     private final RateLimiter<AccountAddress> failuresByPair;
     private final RateLimiter<String> failuresByAccount;
-    private final RateLimiter<CallerAddress> registrations;
+    private final RateLimiter<CallerAddress> registrationsByAddress;
     private final RateLimiter<CallerAddress> resetsByAddress;
     private final RateLimiter<String> resetsByAccount;
     private final RateLimiter.LruMap<AccountAddress, Boolean> knownPairs = new RateLimiter.LruMap<>(KEYS_MAX);
-    private final Map<Object, Integer> inProgress = new ConcurrentHashMap<>();
-    private final Map<Limit, LongAdder> refusalCount = new EnumMap<>(Limit.class);
+    private final Map<Object, Integer> runningCheckCounts = new ConcurrentHashMap<>();
+    private final Map<Limit, LongAdder> refusalCounts = new EnumMap<>(Limit.class);
 
     /** The attempt limits, named as in docs/api/api.md. */
     public enum Limit {
@@ -92,7 +92,7 @@ public final class AttemptLimiter {
         /** Creates a key with a normalized student ID, so that all spellings of an ID share one limit. */
         static AccountAddress of(String studentId, CallerAddress address) {
             return new AccountAddress(
-                    studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.key(studentId), address);
+                    studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.comparisonKey(studentId), address);
         }
     }
 
@@ -101,11 +101,11 @@ public final class AttemptLimiter {
         failuresByAddress = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ADDRESS);
         failuresByPair = createLimiter(nanoClock, Limit.LOGIN_FAILURES);
         failuresByAccount = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
-        registrations = createLimiter(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
+        registrationsByAddress = createLimiter(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
         resetsByAddress = createLimiter(nanoClock, Limit.RESETS_PER_ADDRESS);
         resetsByAccount = createLimiter(nanoClock, Limit.RESETS);
         for (Limit limit : Limit.values()) {
-            refusalCount.put(limit, new LongAdder());
+            refusalCounts.put(limit, new LongAdder());
         }
     }
 
@@ -183,7 +183,7 @@ public final class AttemptLimiter {
 
         @Override
         public void close() {
-            inProgress.computeIfPresent(
+            runningCheckCounts.computeIfPresent(
                     concurrencyKey(pair, isKnownAddress), (key, count) -> count == 1 ? null : count - 1);
         }
     }
@@ -215,9 +215,9 @@ public final class AttemptLimiter {
 
     private AttemptDecision begin(AccountAddress pair, boolean isKnownAddress) {
         int max = Limit.PASSWORDS_PER_ADDRESS.burstMax();
-        int concurrent = inProgress.merge(concurrencyKey(pair, isKnownAddress), 1, Integer::sum);
+        int runningCheckCount = runningCheckCounts.merge(concurrencyKey(pair, isKnownAddress), 1, Integer::sum);
         var decision = new AllowedAttempt(pair, isKnownAddress);
-        if (concurrent > max) {
+        if (runningCheckCount > max) {
             decision.close();
             return refuse(Limit.PASSWORDS_PER_ADDRESS, BUSY_RETRY_MILLIS);
         }
@@ -226,13 +226,13 @@ public final class AttemptLimiter {
 
     /** Decides whether to allow a registration. Call this before the expensive hashing of the password. */
     public AttemptDecision beginRegistration(CallerAddress from) {
-        long millis = registrations.waitMillis(from);
+        long millis = registrationsByAddress.waitMillis(from);
         if (millis > 0) {
             return refuse(Limit.REGISTRATIONS_PER_ADDRESS, millis);
         }
         AttemptDecision decision = begin(new AccountAddress("", from), false);
         if (decision instanceof AllowedAttempt) {
-            registrations.consume(from);
+            registrationsByAddress.consume(from);
         }
         return decision;
     }
@@ -262,7 +262,7 @@ public final class AttemptLimiter {
     }
 
     private Refused refuse(Limit limit, long retryMillis) {
-        refusalCount.get(limit).increment();
+        refusalCounts.get(limit).increment();
         return new Refused(limit, retryMillis);
     }
 
@@ -285,6 +285,6 @@ public final class AttemptLimiter {
 
     /** Returns the number of attempts that this limit has refused since the node started. */
     public long refusalCount(Limit limit) {
-        return refusalCount.get(limit).sum();
+        return refusalCounts.get(limit).sum();
     }
 }

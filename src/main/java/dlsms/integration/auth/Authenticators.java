@@ -56,14 +56,14 @@ public final class Authenticators {
         }
     }
 
-    /** @param library the name under which the app lists the account */
-    public Setup create(User user, String library) {
+    /** @param libraryName the name under which the app lists the account */
+    public Setup create(User user, String libraryName) {
         byte[] random = new byte[SEED_BYTES];
         RANDOM.nextBytes(random);
         String seed =
                 seedPrefix(secrets.apply(user.id()).getFirst()) + HexFormat.of().formatHex(random);
-        String secret = Base32.toBase32String(secret(user.id(), seed).orElseThrow());
-        String issuer = encodeLabel(library);
+        String secret = Base32.toBase32String(deriveSecret(user.id(), seed).orElseThrow());
+        String issuer = encodeLabel(libraryName);
         return new Setup(
                 seed,
                 secret,
@@ -77,17 +77,17 @@ public final class Authenticators {
     }
 
     /** Returns the time step of a code, or 0 if it is wrong. The app's clock may be one step ahead or behind. */
-    public long matchingStep(UserId user, String seed, String typed, Instant now) {
-        byte[] digits = TypedText.clean(typed).replace(" ", "").getBytes(StandardCharsets.UTF_8);
-        long current = now.getEpochSecond() / STEP_SECONDS;
-        return secret(user, seed).stream()
-                .flatMapToLong(secret -> LongStream.rangeClosed(current - 1, current + 1)
-                        .filter(step -> MessageDigest.isEqual(code(secret, step), digits)))
+    public long matchingStep(UserId user, String seed, String enteredCode, Instant now) {
+        byte[] digits = TypedText.clean(enteredCode).replace(" ", "").getBytes(StandardCharsets.UTF_8);
+        long currentStep = now.getEpochSecond() / STEP_SECONDS;
+        return deriveSecret(user, seed).stream()
+                .flatMapToLong(secret -> LongStream.rangeClosed(currentStep - 1, currentStep + 1)
+                        .filter(step -> MessageDigest.isEqual(generateCode(secret, step), digits)))
                 .max()
                 .orElse(0);
     }
 
-    private static byte[] code(byte[] secret, long step) {
+    private static byte[] generateCode(byte[] secret, long step) {
         var generator = new HmacOneTimePasswordGenerator();
         try {
             return generator
@@ -100,7 +100,7 @@ public final class Authenticators {
     }
 
     /** Returns empty if the seed was made with a secret that the cluster no longer has. */
-    private Optional<byte[]> secret(UserId user, String seed) {
+    private Optional<byte[]> deriveSecret(UserId user, String seed) {
         return secrets.apply(user).stream()
                 .filter(secret -> seed.startsWith(seedPrefix(secret)))
                 .findFirst()

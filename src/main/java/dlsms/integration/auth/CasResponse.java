@@ -33,7 +33,7 @@ final class CasResponse {
     private final Deque<String> openElements = new ArrayDeque<>();
 
     private final StringBuilder text = new StringBuilder();
-    private final List<String> users = new ArrayList<>();
+    private final List<String> userNames = new ArrayList<>();
     private final Map<String, List<String>> attributes = new TreeMap<>();
     private String errorCode = "";
 
@@ -44,7 +44,7 @@ final class CasResponse {
      *
      * @throws Refused if the server doesn't confirm the ticket, or if the XML is not a CAS response
      */
-    static Map<String, Object> attributes(byte[] xml) throws Refused {
+    static Map<String, Object> parseAttributes(byte[] xml) throws Refused {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -86,7 +86,7 @@ final class CasResponse {
             throw new Refused("--cas says " + errorCode + ": " + value);
         }
         if (parent.equals(SUCCESS_PATH) && name.equals(USER)) {
-            users.add(value);
+            userNames.add(value);
         } else if (parent.equals(SUCCESS_PATH + "/attributes")
                 || parent.equals(SUCCESS_PATH) && name.startsWith(NAMED_ATTRIBUTE_PREFIX)) {
             attributes
@@ -97,11 +97,12 @@ final class CasResponse {
 
     private Map<String, Object> result() throws Refused {
         // Two user names mean that the server copied user input into its response without escaping it.
-        if (users.size() != 1 || users.getFirst().isEmpty()) {
-            throw new Refused("the answer of --cas names " + users.size() + " people. Is it a CAS server's address?");
+        if (userNames.size() != 1 || userNames.getFirst().isEmpty()) {
+            throw new Refused(
+                    "the answer of --cas names " + userNames.size() + " people. Is it a CAS server's address?");
         }
         Map<String, Object> result = new TreeMap<>(attributes);
-        result.put(USER, users);
+        result.put(USER, userNames);
         return result;
     }
 }

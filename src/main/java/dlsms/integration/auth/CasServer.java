@@ -28,10 +28,10 @@ public final class CasServer implements SignInCheck {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final int RESPONSE_BYTES_MAX = 1 << 20;
 
-    private final BlockingCallRunner calls = new BlockingCallRunner();
+    private final BlockingCallRunner callRunner = new BlockingCallRunner();
     private final URI serverUrl;
     private final URI siteUrl;
-    private final ClaimMapping claims;
+    private final ClaimMapping claimMapping;
     private final Optional<SSLSocketFactory> socketFactory;
 
     /**
@@ -41,10 +41,10 @@ public final class CasServer implements SignInCheck {
      * @param socketFactory a socket factory that trusts the server's certificate, or empty for Java's default trust
      *     store
      */
-    public CasServer(URI serverUrl, URI siteUrl, ClaimMapping claims, Optional<SSLSocketFactory> socketFactory) {
+    public CasServer(URI serverUrl, URI siteUrl, ClaimMapping claimMapping, Optional<SSLSocketFactory> socketFactory) {
         this.serverUrl = serverUrl;
         this.siteUrl = siteUrl;
-        this.claims = claims;
+        this.claimMapping = claimMapping;
         this.socketFactory = socketFactory;
     }
 
@@ -78,8 +78,8 @@ public final class CasServer implements SignInCheck {
     public CompletableFuture<Person> validateTicket(String state, boolean forcePassword, String ticket) {
         URI validationUrl =
                 URI.create(endpointUrl("/p3/serviceValidate", state, forcePassword) + "&ticket=" + urlEncode(ticket));
-        return calls.run(() -> claims.toPersonWithOptionalIdentity(
-                Optional.of(serverUrl.toString()), CasResponse.attributes(fetch(validationUrl))));
+        return callRunner.run(() -> claimMapping.toPersonWithOptionalIdentity(
+                Optional.of(serverUrl.toString()), CasResponse.parseAttributes(fetch(validationUrl))));
     }
 
     private byte[] fetch(URI validationUrl) throws Refused {
@@ -114,7 +114,7 @@ public final class CasServer implements SignInCheck {
     public Findings run() {
         var findings = new Findings();
         try {
-            CasResponse.attributes(
+            CasResponse.parseAttributes(
                     fetch(URI.create(endpointUrl("/p3/serviceValidate", "test", false) + "&ticket=ST-0-test")));
             findings.problems().add("the server confirms a ticket that it has not issued");
         } catch (Refused e) {

@@ -53,21 +53,21 @@ public final class CasSessions {
     /** Returns the session with this name, or empty if the name is forged or has expired. */
     public Optional<Session> verify(String name) {
         Matcher parts = NAME_PATTERN.matcher(name);
-        if (!parts.matches() || clock.instant().isAfter(expiry(parts))) {
+        if (!parts.matches() || clock.instant().isAfter(parseExpiry(parts))) {
             return Optional.empty();
         }
-        byte[] presented = name.getBytes(StandardCharsets.US_ASCII);
+        byte[] nameBytes = name.getBytes(StandardCharsets.US_ASCII);
         String session = parts.group(1) + "-" + parts.group(2);
         return secrets.get().stream()
                 .map(secret -> sign(session, secret).getBytes(StandardCharsets.US_ASCII))
-                .filter(expected -> MessageDigest.isEqual(expected, presented))
+                .filter(expected -> MessageDigest.isEqual(expected, nameBytes))
                 .findFirst()
                 .map(expected -> new Session(
                         new UserId(Integer.parseInt(parts.group(1))),
-                        expiry(parts).minus(LIFETIME)));
+                        parseExpiry(parts).minus(LIFETIME)));
     }
 
-    private static Instant expiry(Matcher parts) {
+    private static Instant parseExpiry(Matcher parts) {
         long number = Long.parseLong(parts.group(2));
         return parts.group(2).length() > SECONDS_DIGITS_MAX ? Micros.toInstant(number) : Instant.ofEpochSecond(number);
     }

@@ -39,13 +39,13 @@ public final class ClaimMapping {
     /** The claim that permanently identifies a person at the service (OpenID Connect Core, section 2). */
     private static final String DEFAULT_SUBJECT = "sub";
 
-    private final Map<String, String> names;
-    private final RoleGroups roles;
+    private final Map<String, String> settingsByKey;
+    private final RoleGroups roleGroups;
     private final String optionNames;
 
-    private ClaimMapping(Map<String, String> names, RoleGroups roles, String optionNames) {
-        this.roles = roles;
-        this.names = Map.copyOf(names);
+    private ClaimMapping(Map<String, String> settingsByKey, RoleGroups roleGroups, String optionNames) {
+        this.roleGroups = roleGroups;
+        this.settingsByKey = Map.copyOf(settingsByKey);
         this.optionNames = optionNames;
     }
 
@@ -66,7 +66,7 @@ public final class ClaimMapping {
      * @throws IllegalArgumentException if a part is invalid; the message names that part
      */
     public static ClaimMapping parse(String defaults, String optionNames, String text) {
-        Map<String, String> names = new HashMap<>();
+        Map<String, String> settingsByKey = new HashMap<>();
         List<RoleGroups.Group> groups = new ArrayList<>();
         for (String each : (defaults + "," + text).split(",")) {
             Optional<RoleGroups.Group> group =
@@ -85,35 +85,35 @@ public final class ClaimMapping {
             if (ROLE_KEYS.contains(parts[0]) && !parts[1].contains(":")) {
                 throw new IllegalArgumentException(parts[0] + " must be CLAIM:VALUE, such as staff=groups:librarians");
             }
-            names.put(parts[0], parts[1].strip());
+            settingsByKey.put(parts[0], parts[1].strip());
         }
-        return new ClaimMapping(names, new RoleGroups(List.copyOf(groups)), optionNames);
+        return new ClaimMapping(settingsByKey, new RoleGroups(List.copyOf(groups)), optionNames);
     }
 
     /**
      * Returns the names of the mapped claims. Omits role claims, because in {@code CLAIM:VALUE} the name may end at any
      * colon.
      */
-    Set<String> names() {
+    Set<String> mappedClaimNames() {
         return Stream.of(STUDENT_ID, NAME, SUBJECT, GROUP, EMAIL)
-                .filter(names::containsKey)
-                .map(names::get)
+                .filter(settingsByKey::containsKey)
+                .map(settingsByKey::get)
                 .flatMap(ClaimMapping::alternatives)
                 .collect(Collectors.toSet());
     }
 
-    /** Returns {@link #names} plus every possible name of the role claims. */
+    /** Returns {@link #mappedClaimNames} plus every possible name of the role claims. */
     Set<String> allClaimNames() {
-        Stream<String> rights =
+        Stream<String> roleClaimNames =
                 roleConditions().flatMap(text -> colonPositions(text).mapToObj(colon -> text.substring(0, colon)));
-        return Stream.concat(names().stream(), rights).collect(Collectors.toSet());
+        return Stream.concat(mappedClaimNames().stream(), roleClaimNames).collect(Collectors.toSet());
     }
 
     /** Returns the CLAIM:VALUE conditions of all configured roles. */
     private Stream<String> roleConditions() {
         return Stream.concat(
-                ROLE_KEYS.stream().filter(names::containsKey).map(names::get),
-                roles.groups().stream().map(RoleGroups.Group::name));
+                ROLE_KEYS.stream().filter(settingsByKey::containsKey).map(settingsByKey::get),
+                roleGroups.groups().stream().map(RoleGroups.Group::name));
     }
 
     /** Whether the service's claims grant a role. */
@@ -128,7 +128,8 @@ public final class ClaimMapping {
 
     /** Returns whether all mapped claims are present. */
     boolean hasAllClaims(Map<String, Object> claims) {
-        return names().stream().allMatch(claim -> claimValues(claims, claim).isPresent())
+        return mappedClaimNames().stream()
+                        .allMatch(claim -> claimValues(claims, claim).isPresent())
                 && roleConditions()
                         .map(condition -> evaluateCondition(claims, condition))
                         .allMatch(grant -> grant == Grant.YES || grant == Grant.NO);
@@ -136,12 +137,12 @@ public final class ClaimMapping {
 
     /** Returns whether the student ID claim is present. */
     boolean hasStudentId(Map<String, Object> claims) {
-        return !firstValue(claims, names.get(STUDENT_ID)).isEmpty();
+        return !firstValue(claims, settingsByKey.get(STUDENT_ID)).isEmpty();
     }
 
     /** @param claims all claims by name */
     Person toPerson(String issuer, Map<String, Object> claims) throws Refused {
-        String subject = requireClaim(claims, names.getOrDefault(SUBJECT, DEFAULT_SUBJECT));
+        String subject = requireClaim(claims, settingsByKey.getOrDefault(SUBJECT, DEFAULT_SUBJECT));
         return buildPerson(Optional.of(new ExternalIdentity(issuer, subject)), claims);
     }
 
@@ -151,35 +152,35 @@ public final class ClaimMapping {
      * @param issuer the identity provider, or empty if it is unknown; the person then has no permanent identity
      */
     Person toPersonWithOptionalIdentity(Optional<String> issuer, Map<String, Object> claims) throws Refused {
-        String subject = firstValue(claims, names.getOrDefault(SUBJECT, ""));
+        String subject = firstValue(claims, settingsByKey.getOrDefault(SUBJECT, ""));
         return buildPerson(
                 subject.isEmpty() ? Optional.empty() : issuer.map(known -> new ExternalIdentity(known, subject)),
                 claims);
     }
 
     private Person buildPerson(Optional<ExternalIdentity> identity, Map<String, Object> claims) throws Refused {
-        String studentId = withoutDomain(requireClaim(claims, names.get(STUDENT_ID)));
-        String name = firstValue(claims, names.get(NAME));
+        String studentId = withoutDomain(requireClaim(claims, settingsByKey.get(STUDENT_ID)));
+        String name = firstValue(claims, settingsByKey.get(NAME));
         return new Person(
                 identity,
                 studentId,
                 name.isEmpty() ? studentId : name,
-                group(claims, studentId),
-                role(claims, studentId),
-                Optional.ofNullable(names.get(EMAIL)).map(claim -> firstValue(claims, claim)),
-                assignment(claims, studentId));
+                resolveGroup(claims, studentId),
+                resolveRole(claims, studentId),
+                Optional.ofNullable(settingsByKey.get(EMAIL)).map(claim -> firstValue(claims, claim)),
+                resolveAssignment(claims, studentId));
     }
 
     /** Returns the staff role that the claims grant, or empty if a claim that could grant one is missing. */
-    private Optional<Assignment> assignment(Map<String, Object> claims, String studentId) {
-        List<Grant> grants = roles.groups().stream()
+    private Optional<Assignment> resolveAssignment(Map<String, Object> claims, String studentId) {
+        List<Grant> grants = roleGroups.groups().stream()
                 .map(group -> evaluateCondition(claims, group.name()))
                 .toList();
         if (grants.contains(Grant.LEFT_OUT) || grants.contains(Grant.NOTHING) && !grants.contains(Grant.YES)) {
             logUnchanged("staff_role", grants.contains(Grant.LEFT_OUT), studentId);
             return Optional.empty();
         }
-        return roles.assignment(group -> evaluateCondition(claims, group.name()) == Grant.YES);
+        return roleGroups.assignment(group -> evaluateCondition(claims, group.name()) == Grant.YES);
     }
 
     private String requireClaim(Map<String, Object> claims, String claim) throws Refused {
@@ -196,15 +197,17 @@ public final class ClaimMapping {
      * different person.
      */
     private String withoutDomain(String id) {
-        String end = "@" + names.getOrDefault(DOMAIN, "");
-        int at = id.length() - end.length();
-        return names.containsKey(DOMAIN) && at > 0 && id.regionMatches(true, at, end, 0, end.length())
+        String domainSuffix = "@" + settingsByKey.getOrDefault(DOMAIN, "");
+        int at = id.length() - domainSuffix.length();
+        return settingsByKey.containsKey(DOMAIN)
+                        && at > 0
+                        && id.regionMatches(true, at, domainSuffix, 0, domainSuffix.length())
                 ? id.substring(0, at)
                 : id;
     }
 
-    private Optional<String> group(Map<String, Object> claims, String studentId) {
-        String claim = names.get(GROUP);
+    private Optional<String> resolveGroup(Map<String, Object> claims, String studentId) {
+        String claim = settingsByKey.get(GROUP);
         if (claim == null) {
             return Optional.empty();
         }
@@ -219,18 +222,18 @@ public final class ClaimMapping {
      * Returns the role that the claims grant. Returns empty, so that the user keeps the current role, if a claim that
      * could grant a role is missing.
      */
-    private Optional<Role> role(Map<String, Object> claims, String studentId) {
-        if (ROLE_KEYS.stream().noneMatch(names::containsKey)) {
+    private Optional<Role> resolveRole(Map<String, Object> claims, String studentId) {
+        if (ROLE_KEYS.stream().noneMatch(settingsByKey::containsKey)) {
             return Optional.empty();
         }
-        Grant staff = evaluateCondition(claims, names.getOrDefault(STAFF, ""));
-        Grant operator = evaluateCondition(claims, names.getOrDefault(OPERATOR, ""));
+        Grant staff = evaluateCondition(claims, settingsByKey.getOrDefault(STAFF, ""));
+        Grant operator = evaluateCondition(claims, settingsByKey.getOrDefault(OPERATOR, ""));
         if (staff == Grant.YES) {
             return Optional.of(Role.STAFF);
         }
         boolean isDistributed = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
         // If the staff claim denies the role, the user loses it even when the operator claim is missing.
-        boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !names.containsKey(STAFF);
+        boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !settingsByKey.containsKey(STAFF);
         if (isDistributed || isMissing) {
             logUnchanged("role", isDistributed, studentId);
             return Optional.empty();
@@ -238,15 +241,15 @@ public final class ClaimMapping {
         return Optional.of(Role.of(false, operator == Grant.YES));
     }
 
-    private static void logUnchanged(String what, boolean isDistributed, String studentId) {
+    private static void logUnchanged(String field, boolean isDistributed, String studentId) {
         if (isDistributed) {
             LOG.warn(
                     "event=claim-left-out studentId={} keeps={} why=\"the person has too many groups for a token:"
                             + " let the service send only the library's\"",
                     studentId,
-                    what);
+                    field);
         } else {
-            LOG.info("event=claim-missing studentId={} keeps={}", studentId, what);
+            LOG.info("event=claim-missing studentId={} keeps={}", studentId, field);
         }
     }
 

@@ -36,16 +36,16 @@ public final class ConfirmationTokens {
     public static final Duration ACCOUNT_LINK_LIFETIME = Duration.ofMinutes(10);
 
     private static final String PURPOSE = "confirmation of a person by the university";
-    private static final String ISSUER = "identity_issuer";
-    private static final String SUBJECT = "identity_subject";
-    private static final String STUDENT_ID = "student_id";
-    private static final String NAME = "name";
-    private static final String GROUP = "group";
-    private static final String ROLE = "role";
-    private static final String STAFF_ROLE = "staff_role";
-    private static final String BRANCHES = "branches";
-    private static final String EVERYWHERE = "everywhere";
-    private static final String EMAIL = "email";
+    private static final String ISSUER_CLAIM = "identity_issuer";
+    private static final String SUBJECT_CLAIM = "identity_subject";
+    private static final String STUDENT_ID_CLAIM = "student_id";
+    private static final String NAME_CLAIM = "name";
+    private static final String GROUP_CLAIM = "group";
+    private static final String ROLE_CLAIM = "role";
+    private static final String STAFF_ROLE_CLAIM = "staff_role";
+    private static final String BRANCHES_CLAIM = "branches";
+    private static final String ALL_BRANCHES_CLAIM = "everywhere";
+    private static final String EMAIL_CLAIM = "email";
 
     private final Supplier<List<byte[]>> secrets;
     private final InstantSource clock;
@@ -64,18 +64,20 @@ public final class ConfirmationTokens {
     /** @param lifetime the time after which the token expires */
     public Optional<String> issue(Person person, Duration lifetime) {
         var claims = new JWTClaimsSet.Builder()
-                .claim(STUDENT_ID, person.studentId())
-                .claim(NAME, person.name())
+                .claim(STUDENT_ID_CLAIM, person.studentId())
+                .claim(NAME_CLAIM, person.name())
                 .expirationTime(Date.from(clock.instant().plus(lifetime)));
         person.identity()
-                .ifPresent(identity -> claims.claim(ISSUER, identity.issuer()).claim(SUBJECT, identity.subject()));
-        person.group().ifPresent(group -> claims.claim(GROUP, group));
-        person.role().ifPresent(role -> claims.claim(ROLE, role.name()));
+                .ifPresent(identity ->
+                        claims.claim(ISSUER_CLAIM, identity.issuer()).claim(SUBJECT_CLAIM, identity.subject()));
+        person.group().ifPresent(group -> claims.claim(GROUP_CLAIM, group));
+        person.role().ifPresent(role -> claims.claim(ROLE_CLAIM, role.name()));
         person.assignment()
-                .ifPresent(given -> claims.claim(STAFF_ROLE, given.role().name())
-                        .claim(BRANCHES, given.branches())
-                        .claim(EVERYWHERE, given.everywhere()));
-        person.email().ifPresent(email -> claims.claim(EMAIL, email));
+                .ifPresent(assignment -> claims.claim(
+                                STAFF_ROLE_CLAIM, assignment.role().name())
+                        .claim(BRANCHES_CLAIM, assignment.branches())
+                        .claim(ALL_BRANCHES_CLAIM, assignment.everywhere()));
+        person.email().ifPresent(email -> claims.claim(EMAIL_CLAIM, email));
         return secrets.get().stream().findFirst().map(secret -> sign(claims.build(), secret));
     }
 
@@ -122,26 +124,26 @@ public final class ConfirmationTokens {
     }
 
     private static Person toPerson(JWTClaimsSet claims) throws ParseException {
-        String issuer = claims.getStringClaim(ISSUER);
+        String issuer = claims.getStringClaim(ISSUER_CLAIM);
         return new Person(
                 issuer == null
                         ? Optional.empty()
-                        : Optional.of(new ExternalIdentity(issuer, claims.getStringClaim(SUBJECT))),
-                claims.getStringClaim(STUDENT_ID),
-                claims.getStringClaim(NAME),
-                Optional.ofNullable(claims.getStringClaim(GROUP)),
-                Optional.ofNullable(claims.getStringClaim(ROLE)).map(Role::valueOf),
-                Optional.ofNullable(claims.getStringClaim(EMAIL)),
+                        : Optional.of(new ExternalIdentity(issuer, claims.getStringClaim(SUBJECT_CLAIM))),
+                claims.getStringClaim(STUDENT_ID_CLAIM),
+                claims.getStringClaim(NAME_CLAIM),
+                Optional.ofNullable(claims.getStringClaim(GROUP_CLAIM)),
+                Optional.ofNullable(claims.getStringClaim(ROLE_CLAIM)).map(Role::valueOf),
+                Optional.ofNullable(claims.getStringClaim(EMAIL_CLAIM)),
                 toAssignment(claims));
     }
 
     private static Optional<Assignment> toAssignment(JWTClaimsSet claims) throws ParseException {
-        String role = claims.getStringClaim(STAFF_ROLE);
+        String role = claims.getStringClaim(STAFF_ROLE_CLAIM);
         return role == null
                 ? Optional.empty()
                 : Optional.of(new Assignment(
                         StaffRole.valueOf(role),
-                        claims.getStringListClaim(BRANCHES),
-                        claims.getBooleanClaim(EVERYWHERE)));
+                        claims.getStringListClaim(BRANCHES_CLAIM),
+                        claims.getBooleanClaim(ALL_BRANCHES_CLAIM)));
     }
 }

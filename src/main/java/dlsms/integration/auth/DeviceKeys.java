@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 public final class DeviceKeys {
 
-    private static final int PARTS_WITH_PLACE = 5;
-    private static final int PARTS_WITH_ROOM = 4;
+    private static final int PLACE_KEY_PART_COUNT = 5;
+    private static final int ROOM_KEY_PART_COUNT = 4;
 
     private final Function<UserId, List<byte[]>> secrets;
 
@@ -75,10 +75,10 @@ public final class DeviceKeys {
     }
 
     private String issue(Kind kind, User account, Instant expiresAt, String... location) {
-        Stream<String> common =
+        Stream<String> commonParts =
                 Stream.of(kind.name(), account.id().toString(), Long.toString(expiresAt.getEpochSecond()));
         return codec(secrets.apply(account.id()).getFirst())
-                .encode(Stream.concat(common, Stream.of(location)).toList(), signOutMarker(account));
+                .encode(Stream.concat(commonParts, Stream.of(location)).toList(), signOutMarker(account));
     }
 
     private static SignedTokenCodec codec(byte[] secret) {
@@ -90,8 +90,8 @@ public final class DeviceKeys {
     }
 
     /** Returns the key's device, or empty if the input is not a valid key for this device type. */
-    public Optional<Device> read(String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
-        return verify(input, kind, accounts, now)
+    public Optional<Device> read(String input, Kind kind, Function<UserId, Optional<User>> accountLookup, Instant now) {
+        return verify(input, kind, accountLookup, now)
                 .map(key -> new Device(
                         kind,
                         key.account(),
@@ -101,8 +101,8 @@ public final class DeviceKeys {
 
     /** Like {@link #read}, for the kinds that belong to a room. */
     public Optional<RoomDevice> readRoom(
-            String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
-        return verify(input, kind, accounts, now)
+            String input, Kind kind, Function<UserId, Optional<User>> accountLookup, Instant now) {
+        return verify(input, kind, accountLookup, now)
                 .map(key -> new RoomDevice(
                         kind,
                         key.account(),
@@ -111,15 +111,16 @@ public final class DeviceKeys {
     }
 
     private Optional<VerifiedKey> verify(
-            String input, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
+            String input, Kind kind, Function<UserId, Optional<User>> accountLookup, Instant now) {
         String key = input.strip();
         List<String> parts = SignedTokenCodec.decodeUnverified(key);
-        if (parts.size() != (kind.belongsToRoom() ? PARTS_WITH_ROOM : PARTS_WITH_PLACE)
+        if (parts.size() != (kind.belongsToRoom() ? ROOM_KEY_PART_COUNT : PLACE_KEY_PART_COUNT)
                 || !parts.get(0).equals(kind.name())
                 || !parts.get(1).matches("[1-9][0-9]{0,8}")) {
             return Optional.empty();
         }
-        return accounts.apply(new UserId(Integer.parseInt(parts.get(1))))
+        return accountLookup
+                .apply(new UserId(Integer.parseInt(parts.get(1))))
                 .filter(account -> secrets.apply(account.id()).stream()
                         .anyMatch(secret -> codec(secret).verify(key, signOutMarker(account))))
                 .map(account -> new VerifiedKey(

@@ -17,12 +17,12 @@ import java.util.function.Supplier;
 public final class EmailCodes {
 
     /** The minimum lifetime of a code. The maximum is twice as long. */
-    private static final Duration STEP = Duration.ofMinutes(30);
+    private static final Duration TIME_STEP = Duration.ofMinutes(30);
 
-    private static final int CODE_COUNT = 1_000_000;
+    private static final int CODE_MODULUS = 1_000_000;
 
     /** The maximum number of accounts that each rate limiter tracks. */
-    private static final int KEYS_MAX = 50_000;
+    private static final int TRACKED_ACCOUNTS_MAX = 50_000;
 
     private final Supplier<byte[]> secret;
     private final RateLimiter<UserId> sendLimiter;
@@ -56,9 +56,10 @@ public final class EmailCodes {
      */
     public EmailCodes(Supplier<byte[]> secret, LongSupplier nanoClock) {
         this.secret = secret;
-        this.sendLimiter = new RateLimiter<>(nanoClock, Limit.SENT.burstMax, Limit.SENT.refillInterval, KEYS_MAX);
+        this.sendLimiter =
+                new RateLimiter<>(nanoClock, Limit.SENT.burstMax, Limit.SENT.refillInterval, TRACKED_ACCOUNTS_MAX);
         this.wrongCodeLimiter =
-                new RateLimiter<>(nanoClock, Limit.WRONG.burstMax, Limit.WRONG.refillInterval, KEYS_MAX);
+                new RateLimiter<>(nanoClock, Limit.WRONG.burstMax, Limit.WRONG.refillInterval, TRACKED_ACCOUNTS_MAX);
     }
 
     /** Returns the account's remaining wait under this limit, or 0 if it is not rate-limited. */
@@ -85,22 +86,23 @@ public final class EmailCodes {
 
     /** Returns the current six-digit verification code for this user and email address. */
     public String code(UserId user, String email, Instant now) {
-        return code(user, email, now.getEpochSecond() / STEP.toSeconds());
+        return code(user, email, now.getEpochSecond() / TIME_STEP.toSeconds());
     }
 
     private String code(UserId user, String email, long step) {
         byte[] mac = Hmac.of(secret.get(), "mail code\n" + user + "\n" + TypedText.clean(email) + "\n" + step);
-        return "%06d".formatted(Long.remainderUnsigned(ByteBuffer.wrap(mac).getLong(), CODE_COUNT));
+        return "%06d".formatted(Long.remainderUnsigned(ByteBuffer.wrap(mac).getLong(), CODE_MODULUS));
     }
 
     /** Returns whether the typed code is valid for this user and email address. Ignores whitespace. */
-    public boolean isValid(UserId user, String email, String typed, Instant now) {
-        String digits = typed.replaceAll("\\s", "");
+    public boolean isValid(UserId user, String email, String enteredCode, Instant now) {
+        String digits = enteredCode.replaceAll("\\s", "");
         return constantTimeEquals(code(user, email, now), digits)
-                | constantTimeEquals(code(user, email, now.minus(STEP)), digits);
+                | constantTimeEquals(code(user, email, now.minus(TIME_STEP)), digits);
     }
 
-    private static boolean constantTimeEquals(String code, String typed) {
-        return MessageDigest.isEqual(code.getBytes(StandardCharsets.US_ASCII), typed.getBytes(StandardCharsets.UTF_8));
+    private static boolean constantTimeEquals(String code, String enteredCode) {
+        return MessageDigest.isEqual(
+                code.getBytes(StandardCharsets.US_ASCII), enteredCode.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -55,7 +55,7 @@ public final class OidcAuthenticator {
 
     private final OidcClientConfig config;
     private final OidcProviderClient providerClient;
-    private final BlockingCallRunner calls = new BlockingCallRunner();
+    private final BlockingCallRunner callRunner = new BlockingCallRunner();
 
     public OidcAuthenticator(OidcClientConfig config) {
         this.config = config;
@@ -109,7 +109,7 @@ public final class OidcAuthenticator {
      */
     public CompletableFuture<URI> authorizationUrl(
             SignInAttempt attempt, URI redirectUri, Reauthentication reauthentication) {
-        return calls.run(() -> {
+        return callRunner.run(() -> {
             var request = new AuthenticationRequest.Builder(
                             ResponseType.CODE, Scope.parse(config.scopes()), providerClient.clientId(), redirectUri)
                     .endpointURI(providerClient.metadata().getAuthorizationEndpointURI())
@@ -141,7 +141,7 @@ public final class OidcAuthenticator {
      * @param redirectUri the URI to which the browser returns with the state; it must be registered for this purpose
      */
     public CompletableFuture<Optional<URI>> signOutUrl(Optional<String> idToken, URI redirectUri, String state) {
-        return calls.run(() -> {
+        return callRunner.run(() -> {
             URI endpoint = providerClient.metadata().getEndSessionEndpointURI();
             if (endpoint == null) {
                 return Optional.empty();
@@ -159,7 +159,7 @@ public final class OidcAuthenticator {
      * wait for the result, because the next user must enter a password anyway.
      */
     public CompletableFuture<Void> signOut(String token) {
-        return calls.run(() -> {
+        return callRunner.run(() -> {
             URI endpoint = providerClient.metadata().getEndSessionEndpointURI();
             if (endpoint != null) {
                 var request = new LogoutRequest(endpoint, JWTParser.parse(token)).toHTTPRequest();
@@ -176,28 +176,28 @@ public final class OidcAuthenticator {
      */
     public CompletableFuture<SignInResult> exchangeCode(
             SignInAttempt attempt, URI redirectUri, String code, Reauthentication reauthentication) {
-        return calls.run(() -> {
+        return callRunner.run(() -> {
             var grant = new AuthorizationCodeGrant(
                     new AuthorizationCode(code), redirectUri, new CodeVerifier(attempt.codeVerifier()));
             OIDCTokens tokens = requestTokens(grant);
             JWTClaimsSet idClaims =
                     providerClient.validateIdToken(tokens.getIDToken(), Optional.of(new Nonce(attempt.nonce())));
             if (reauthentication != Reauthentication.NO) {
-                requireRecent(idClaims.getDateClaim("auth_time"));
+                requireRecentAuthentication(idClaims.getDateClaim("auth_time"));
             }
-            Map<String, Object> claims = config.claims().hasAllClaims(idClaims.getClaims())
+            Map<String, Object> claims = config.claimMapping().hasAllClaims(idClaims.getClaims())
                     ? idClaims.getClaims()
                     : withUserInfo(idClaims, tokens.getAccessToken());
             return new SignInResult(
-                    config.claims().toPerson(idClaims.getIssuer(), claims),
+                    config.claimMapping().toPerson(idClaims.getIssuer(), claims),
                     tokens.getIDToken().serialize(),
                     idClaims.getClaim(LOGOUT_HINT_CLAIM) != null);
         });
     }
 
-    /** @param signedIn when the user authenticated at the service, or null if the service doesn't report it */
-    private static void requireRecent(Date signedIn) throws Refused {
-        if (signedIn != null && signedIn.toInstant().isBefore(Instant.now().minus(REAUTHENTICATION_AGE_MAX))) {
+    /** @param authTime when the user authenticated at the service, or null if the service doesn't report it */
+    private static void requireRecentAuthentication(Date authTime) throws Refused {
+        if (authTime != null && authTime.toInstant().isBefore(Instant.now().minus(REAUTHENTICATION_AGE_MAX))) {
             throw new Refused("the service was told to ask for the password again, and did not");
         }
     }
@@ -216,12 +216,12 @@ public final class OidcAuthenticator {
      * Adds the claims from the UserInfo endpoint. Many services provide names and groups only there, because an ID
      * token may pass through browsers (OpenID Connect Core, section 5.4).
      */
-    private Map<String, Object> withUserInfo(JWTClaimsSet idClaims, AccessToken access) throws Exception {
+    private Map<String, Object> withUserInfo(JWTClaimsSet idClaims, AccessToken accessToken) throws Exception {
         var claims = new HashMap<String, Object>();
         try {
-            claims.putAll(providerClient.userInfo(access, idClaims.getSubject()));
+            claims.putAll(providerClient.fetchUserInfo(accessToken, idClaims.getSubject()));
         } catch (Refused | GeneralException | BadJOSEException | JOSEException | IOException e) {
-            if (!config.claims().hasStudentId(idClaims.getClaims())) {
+            if (!config.claimMapping().hasStudentId(idClaims.getClaims())) {
                 throw e;
             }
             LOG.warn("event=user-info-missing why=\"{}\"", e.getMessage());
@@ -232,9 +232,9 @@ public final class OidcAuthenticator {
 
     /** Verifies an ID token and returns its owner. The future fails with {@link Refused}. */
     public CompletableFuture<Person> verifyIdToken(String token) {
-        return calls.run(() -> {
+        return callRunner.run(() -> {
             JWTClaimsSet idClaims = providerClient.validateIdToken(JWTParser.parse(token), Optional.empty());
-            return config.claims().toPerson(idClaims.getIssuer(), idClaims.getClaims());
+            return config.claimMapping().toPerson(idClaims.getIssuer(), idClaims.getClaims());
         });
     }
 }

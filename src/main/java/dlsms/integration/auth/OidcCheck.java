@@ -72,17 +72,20 @@ public final class OidcCheck implements SignInCheck {
         if (challenges != null && !challenges.contains(CodeChallengeMethod.S256)) {
             findings.problems().add("the service does not support PKCE with S256");
         }
-        List<JWSAlgorithm> signatures = provider.getIDTokenJWSAlgs();
-        if (signatures != null && signatures.stream().noneMatch(JWSAlgorithm.Family.SIGNATURE::contains)) {
-            findings.problems().add("the service signs ID tokens only with " + signatures + ", choose RS256 there");
+        List<JWSAlgorithm> signingAlgorithms = provider.getIDTokenJWSAlgs();
+        if (signingAlgorithms != null
+                && signingAlgorithms.stream().noneMatch(JWSAlgorithm.Family.SIGNATURE::contains)) {
+            findings.problems()
+                    .add("the service signs ID tokens only with " + signingAlgorithms + ", choose RS256 there");
         }
         if (provider.getClaims() != null) {
-            Set<String> unlisted = new TreeSet<>(config.claims().names());
-            unlisted.removeAll(provider.getClaims());
-            if (!unlisted.isEmpty()) {
+            Set<String> unlistedClaims = new TreeSet<>(config.claimMapping().mappedClaimNames());
+            unlistedClaims.removeAll(provider.getClaims());
+            if (!unlistedClaims.isEmpty()) {
                 findings.notes()
-                        .add("the service does not list " + unlisted + " among its claims. Make sure that it sends"
-                                + " them with the scopes " + config.scopes());
+                        .add("the service does not list " + unlistedClaims
+                                + " among its claims. Make sure that it sends" + " them with the scopes "
+                                + config.scopes());
             }
         }
         if (!providerClient.supportsReauthentication()) {
@@ -113,13 +116,13 @@ public final class OidcCheck implements SignInCheck {
         if (INVALID_CLIENT_CODES.contains(code)
                 || errorResponse.getErrorObject().getHTTPStatusCode() == 401) {
             findings.problems()
-                    .add("the service does not accept the client '" + config.id() + "' "
+                    .add("the service does not accept the client '" + config.clientId() + "' "
                             + (config.secret().isPresent()
                                     ? "with the secret in --oidc-secret-file"
                                     : "without a secret")
                             + " (" + code + "): see --oidc-client and --oidc-secret-file");
         } else {
-            findings.notes().add("the service knows the client '" + config.id() + "'");
+            findings.notes().add("the service knows the client '" + config.clientId() + "'");
         }
     }
 }

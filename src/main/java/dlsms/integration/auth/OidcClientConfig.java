@@ -14,10 +14,10 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public record OidcClientConfig(
         URI issuer,
-        String id,
+        String clientId,
         Optional<String> secret,
         List<String> scopes,
-        ClaimMapping claims,
+        ClaimMapping claimMapping,
         Optional<SSLSocketFactory> socketFactory) {
 
     /** The default scopes. */
@@ -28,7 +28,7 @@ public record OidcClientConfig(
     }
 
     /** @throws IllegalArgumentException if the {@code openid} scope, which is required for an ID token, is missing */
-    public static List<String> scopes(String text) {
+    public static List<String> parseScopes(String text) {
         List<String> scopes = List.of(text.strip().split("[ ,]+"));
         if (!scopes.contains("openid")) {
             throw new IllegalArgumentException("must contain openid, such as '" + DEFAULT_SCOPES + " email'");
@@ -38,6 +38,6 @@ public record OidcClientConfig(
 
     @Override
     public String toString() {
-        return id + " at " + issuer;
+        return clientId + " at " + issuer;
     }
 }

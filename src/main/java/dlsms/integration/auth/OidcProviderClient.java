@@ -63,7 +63,7 @@ final class OidcProviderClient {
     }
 
     ClientID clientId() {
-        return new ClientID(config.id());
+        return new ClientID(config.clientId());
     }
 
     OIDCProviderMetadata metadata() throws GeneralException, IOException {
@@ -75,10 +75,10 @@ final class OidcProviderClient {
      * prompts, so it is special-cased.
      */
     boolean supportsReauthentication() throws GeneralException, IOException {
-        List<Prompt.Type> supported = metadata().getPromptTypes();
-        return supported == null
+        List<Prompt.Type> supportedPrompts = metadata().getPromptTypes();
+        return supportedPrompts == null
                 ? !GOOGLE_ISSUER.equals(metadata().getIssuer().getValue())
-                : supported.contains(Prompt.Type.LOGIN);
+                : supportedPrompts.contains(Prompt.Type.LOGIN);
     }
 
     private Discovery discovery() throws GeneralException, IOException {
@@ -136,10 +136,13 @@ final class OidcProviderClient {
     /** Returns whether the service publishes an asymmetric signing key. */
     boolean hasKeys() throws GeneralException, IOException {
         try {
-            var any = new JWKMatcher.Builder()
+            var asymmetricKeyMatcher = new JWKMatcher.Builder()
                     .keyTypes(KeyType.RSA, KeyType.EC, KeyType.OKP)
                     .build();
-            return !discovery().keys().get(new JWKSelector(any), null).isEmpty();
+            return !discovery()
+                    .keys()
+                    .get(new JWKSelector(asymmetricKeyMatcher), null)
+                    .isEmpty();
         } catch (KeySourceException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -177,33 +180,34 @@ final class OidcProviderClient {
      * @param subject the subject of the ID token. A response about anybody else is refused, because the access token
      *     may have been substituted
      */
-    Map<String, Object> userInfo(AccessToken access, String subject) throws Exception {
+    Map<String, Object> fetchUserInfo(AccessToken accessToken, String subject) throws Exception {
         if (metadata().getUserInfoEndpointURI() == null) {
             return Map.of();
         }
-        var request = new UserInfoRequest(metadata().getUserInfoEndpointURI(), access);
+        var request = new UserInfoRequest(metadata().getUserInfoEndpointURI(), accessToken);
         UserInfoResponse response = UserInfoResponse.parse(send(request.toHTTPRequest()));
         if (!response.indicatesSuccess()) {
             var error = response.toErrorResponse().getErrorObject();
             throw new Refused("the UserInfo endpoint says: " + error.getHTTPStatusCode() + " " + error.getCode());
         }
-        JWT signed = response.toSuccessResponse().getUserInfoJWT();
-        JWTClaimsSet claims =
-                signed == null ? response.toSuccessResponse().getUserInfo().toJWTClaimsSet() : userInfo(signed);
+        JWT signedJwt = response.toSuccessResponse().getUserInfoJWT();
+        JWTClaimsSet claims = signedJwt == null
+                ? response.toSuccessResponse().getUserInfo().toJWTClaimsSet()
+                : verifySignedUserInfo(signedJwt);
         if (!subject.equals(claims.getSubject())) {
             throw new Refused("the UserInfo endpoint describes another person than the ID token");
         }
         return claims.getClaims();
     }
 
-    private JWTClaimsSet userInfo(JWT signed) throws Exception {
+    private JWTClaimsSet verifySignedUserInfo(JWT signedJwt) throws Exception {
         var processor = new DefaultJWTProcessor<>();
-        processor.setJWSKeySelector(keySelector(signed, "the answer of the UserInfo endpoint"));
-        JWTClaimsSet claims = processor.process(signed, null);
+        processor.setJWSKeySelector(keySelector(signedJwt, "the answer of the UserInfo endpoint"));
+        JWTClaimsSet claims = processor.process(signedJwt, null);
         boolean isIssuerValid = claims.getIssuer() == null
                 || claims.getIssuer().equals(metadata().getIssuer().getValue());
         if (!isIssuerValid
-                || !(claims.getAudience().isEmpty() || claims.getAudience().contains(config.id()))) {
+                || !(claims.getAudience().isEmpty() || claims.getAudience().contains(config.clientId()))) {
             throw new Refused("the answer of the UserInfo endpoint was made by or for somebody else");
         }
         return claims;

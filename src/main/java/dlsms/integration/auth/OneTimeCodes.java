@@ -28,10 +28,10 @@ public final class OneTimeCodes {
     /**
      * Creates a code. A repeated request gets the same code.
      *
-     * @param request the request id, or a random string
+     * @param requestId the request id, or a random string
      */
-    public String create(String request, String studentId) {
-        byte[] bytes = mac("one-time code\n" + request, studentId);
+    public String create(String requestId, String studentId) {
+        byte[] bytes = mac("one-time code\n" + requestId, studentId);
         var code = new StringBuilder();
         for (int i = 0; i < CODE_LENGTH; i++) {
             code.append(i > 0 && i % GROUP_LENGTH == 0 ? "-" : "")
@@ -42,8 +42,8 @@ public final class OneTimeCodes {
 
     /** Returns the hash to store for a code. Ignores spaces, dashes and letter case. */
     public String hash(String code, String studentId) {
-        String letters = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
-        return Base64.getEncoder().withoutPadding().encodeToString(mac("code hash\n" + letters, studentId));
+        String normalizedCode = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
+        return Base64.getEncoder().withoutPadding().encodeToString(mac("code hash\n" + normalizedCode, studentId));
     }
 
     /** Returns whether the code matches the hash. Compares in constant time. */
@@ -53,6 +53,6 @@ public final class OneTimeCodes {
     }
 
     private byte[] mac(String purpose, String studentId) {
-        return Hmac.of(secret, purpose + "\n" + TypedText.key(studentId));
+        return Hmac.of(secret, purpose + "\n" + TypedText.comparisonKey(studentId));
     }
 }

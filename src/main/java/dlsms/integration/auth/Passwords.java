@@ -44,10 +44,10 @@ public final class Passwords implements AutoCloseable {
 
     private final SecureRandom secureRandom = new SecureRandom();
     private final ThreadPoolExecutor pool;
-    private final int queuedMax;
+    private final int laneCapacity;
     private final int cost;
     private final AtomicLong taskSequence = new AtomicLong();
-    private final Map<Lane, AtomicInteger> queuedByLane = new EnumMap<>(Map.of(
+    private final Map<Lane, AtomicInteger> queueSizeByLane = new EnumMap<>(Map.of(
             Lane.FIRST, new AtomicInteger(),
             Lane.ANYBODY, new AtomicInteger()));
 
@@ -77,18 +77,18 @@ public final class Passwords implements AutoCloseable {
         }
     }
 
-    /** @param threads the size of the pool, at least one; half the number of cores is enough */
-    public Passwords(int threads) {
-        this(threads, COST);
+    /** @param threadCount the size of the pool, at least one; half the number of cores is enough */
+    public Passwords(int threadCount) {
+        this(threadCount, COST);
     }
 
     /** @param cost a lower work factor, for tests that sign in often */
-    Passwords(int threads, int cost) {
+    Passwords(int threadCount, int cost) {
         this.cost = cost;
-        queuedMax = threads * QUEUED_PER_THREAD_MAX;
+        laneCapacity = threadCount * QUEUED_PER_THREAD_MAX;
         pool = new ThreadPoolExecutor(
-                threads,
-                threads,
+                threadCount,
+                threadCount,
                 0,
                 TimeUnit.SECONDS,
                 new PriorityBlockingQueue<>(),
@@ -151,17 +151,17 @@ public final class Passwords implements AutoCloseable {
         pool.shutdownNow();
     }
 
-    private boolean check(String typed, Optional<String> hash) {
-        byte[] password = typed.getBytes(StandardCharsets.UTF_8);
-        boolean fits = password.length <= PASSWORD_BYTES_MAX;
-        byte[] truncated = fits ? password : Arrays.copyOf(password, PASSWORD_BYTES_MAX);
-        boolean verified = BCrypt.verifyer()
+    private boolean check(String enteredPassword, Optional<String> hash) {
+        byte[] password = enteredPassword.getBytes(StandardCharsets.UTF_8);
+        boolean isWithinLimit = password.length <= PASSWORD_BYTES_MAX;
+        byte[] truncated = isWithinLimit ? password : Arrays.copyOf(password, PASSWORD_BYTES_MAX);
+        boolean isVerified = BCrypt.verifyer()
                 .verify(
                         truncated,
                         hash.orElseGet(() -> String.format(Locale.ROOT, DUMMY_HASH, cost))
                                 .getBytes(StandardCharsets.US_ASCII))
                 .verified;
-        return verified && fits && hash.isPresent();
+        return isVerified && isWithinLimit && hash.isPresent();
     }
 
     private byte[] randomSalt() {
@@ -171,16 +171,16 @@ public final class Passwords implements AutoCloseable {
     }
 
     private <T> Optional<CompletableFuture<T>> submit(Lane lane, Supplier<T> work) {
-        AtomicInteger queued = queuedByLane.get(lane);
-        if (queued.getAndUpdate(count -> count < queuedMax ? count + 1 : count) >= queuedMax) {
+        AtomicInteger queueSize = queueSizeByLane.get(lane);
+        if (queueSize.getAndUpdate(count -> count < laneCapacity ? count + 1 : count) >= laneCapacity) {
             return Optional.empty();
         }
         var result = new CompletableFuture<T>();
         // Priority tasks can overtake other tasks only a bounded number of times, which prevents starvation.
-        long order = taskSequence.getAndIncrement() + (lane == Lane.FIRST ? 0 : queuedMax);
+        long order = taskSequence.getAndIncrement() + (lane == Lane.FIRST ? 0 : laneCapacity);
         try {
             pool.execute(new Task(order, () -> {
-                queued.decrementAndGet();
+                queueSize.decrementAndGet();
                 result.completeAsync(work, Runnable::run);
             }));
             return Optional.of(result);

@@ -27,7 +27,7 @@ public record Person(
     public Person {
         email = email.map(String::strip)
                 .filter(text ->
-                        !text.isEmpty() && ProfileField.EMAIL.problem(text).isEmpty());
+                        !text.isEmpty() && ProfileField.EMAIL.validate(text).isEmpty());
     }
 
     /** Creates a person without a staff role. */
@@ -52,18 +52,18 @@ public record Person(
     }
 
     /**
-     * Returns this person merged with data from a second service. The identity and student ID come from {@code known},
-     * and so do any other values that are missing here.
+     * Returns this person merged with data from a second service. The identity and student ID come from {@code
+     * existingPerson}, and so do any other values that are missing here.
      */
-    public Person mergeWith(Person known) {
+    public Person mergeWith(Person existingPerson) {
         return new Person(
-                known.identity(),
-                known.studentId(),
-                name.equals(studentId) ? known.name() : name,
-                group.or(known::group),
-                role.or(known::role),
-                email.or(known::email),
-                assignment.or(known::assignment));
+                existingPerson.identity(),
+                existingPerson.studentId(),
+                name.equals(studentId) ? existingPerson.name() : name,
+                group.or(existingPerson::group),
+                role.or(existingPerson::role),
+                email.or(existingPerson::email),
+                assignment.or(existingPerson::assignment));
     }
 
     public Person withAssignment(Optional<Assignment> other) {

@@ -28,7 +28,7 @@ public final class PresenceCodes {
     /** The number of time steps during which an expired code is reported as too old rather than wrong. */
     private static final int RECOGNIZED_STEPS = 40;
 
-    private static final int CODE_COUNT = 1_000_000;
+    private static final int CODE_MODULUS = 1_000_000;
 
     private final Supplier<byte[]> secret;
     private final SignedTokenCodec scanCodec;
@@ -55,7 +55,7 @@ public final class PresenceCodes {
         record Wrong() implements CheckResult {}
     }
 
-    private static long step(Instant moment) {
+    private static long timeStepAt(Instant moment) {
         return moment.toEpochMilli() / STEP.toMillis();
     }
 
@@ -66,13 +66,13 @@ public final class PresenceCodes {
 
     /** Returns the six-digit code that users type. */
     public String digits(Scope place, Instant now) {
-        return digits(place, step(now));
+        return digits(place, timeStepAt(now));
     }
 
     private String digits(Scope place, long step) {
         byte[] mac = Hmac.of(secret.get(), String.join("\n", "screen digits", place.branch(), place.area(), "" + step));
         String value =
-                Long.toString(CODE_COUNT + Math.floorMod(ByteBuffer.wrap(mac).getLong(), CODE_COUNT));
+                Long.toString(CODE_MODULUS + Math.floorMod(ByteBuffer.wrap(mac).getLong(), CODE_MODULUS));
         return value.substring(1);
     }
 
@@ -80,28 +80,29 @@ public final class PresenceCodes {
      * Returns the code that users scan. It is too long to guess, so it can be checked before the user has signed in.
      */
     public String scanCode(Scope place, Instant now) {
-        return scanCodec.encode(List.of(place.branch(), place.area(), Long.toString(step(now))), "");
+        return scanCodec.encode(List.of(place.branch(), place.area(), Long.toString(timeStepAt(now))), "");
     }
 
     /** Checks typed digits, a scanned code or a ticket against the area's screens and the branch-wide screens. */
-    public CheckResult check(String code, Scope area, CallerAddress from, Instant now) {
+    public CheckResult check(String code, Scope area, CallerAddress callerAddress, Instant now) {
         if (code.indexOf('.') < 0) {
             return checkDigits(Normalizer.normalize(code, Normalizer.Form.NFKC).replaceAll("[\\s-]", ""), area, now);
         }
         CheckResult scanResult = checkScanned(code, now);
-        CheckResult found = scanResult instanceof CheckResult.Wrong ? checkTicket(code, from, now) : scanResult;
-        return found instanceof CheckResult.Valid valid && !valid.place().encloses(area)
+        CheckResult result =
+                scanResult instanceof CheckResult.Wrong ? checkTicket(code, callerAddress, now) : scanResult;
+        return result instanceof CheckResult.Valid valid && !valid.place().encloses(area)
                 ? new CheckResult.Wrong()
-                : found;
+                : result;
     }
 
-    private CheckResult checkDigits(String typed, Scope area, Instant now) {
+    private CheckResult checkDigits(String enteredDigits, Scope area, Instant now) {
         // The clock of the node that created the code may be slightly ahead.
-        long newest = step(now.plusSeconds(1));
-        for (long step = newest; step > newest - RECOGNIZED_STEPS; step--) {
+        long newestStep = timeStepAt(now.plusSeconds(1));
+        for (long step = newestStep; step > newestStep - RECOGNIZED_STEPS; step--) {
             for (Scope place : List.of(area, new Scope(area.branch(), ""))) {
-                if (digits(place, step).equals(typed)) {
-                    return step > step(now) - VALID_STEPS
+                if (digits(place, step).equals(enteredDigits)) {
+                    return step > timeStepAt(now) - VALID_STEPS
                             ? new CheckResult.Valid(place, now)
                             : new CheckResult.TooOld();
                 }
@@ -115,7 +116,7 @@ public final class PresenceCodes {
             return new CheckResult.Wrong();
         }
         List<String> parts = SignedTokenCodec.decodeUnverified(code);
-        return Long.parseLong(parts.get(2)) > step(now) - VALID_STEPS
+        return Long.parseLong(parts.get(2)) > timeStepAt(now) - VALID_STEPS
                 ? new CheckResult.Valid(new Scope(parts.get(0), parts.get(1)), now)
                 : new CheckResult.TooOld();
     }
@@ -124,14 +125,14 @@ public final class PresenceCodes {
      * Issues a ticket for a scanned code. The ticket is valid only from the scanning IP address, so that it can't be
      * passed to a friend at home.
      */
-    public String issueTicket(CheckResult.Valid scan, CallerAddress from) {
+    public String issueTicket(CheckResult.Valid scan, CallerAddress callerAddress) {
         return ticketCodec.encode(
                 List.of(scan.place().branch(), scan.place().area(), Long.toString(Micros.of(scan.time()))),
-                from.toString());
+                callerAddress.toString());
     }
 
-    public CheckResult checkTicket(String ticket, CallerAddress from, Instant now) {
-        if (!ticketCodec.verify(ticket, from.toString())) {
+    public CheckResult checkTicket(String ticket, CallerAddress callerAddress, Instant now) {
+        if (!ticketCodec.verify(ticket, callerAddress.toString())) {
             return new CheckResult.Wrong();
         }
         List<String> parts = SignedTokenCodec.decodeUnverified(ticket);

@@ -14,14 +14,15 @@ public final class QrCodes {
     private QrCodes() {}
 
     /** Returns the QR code of a URL as an SVG image. */
-    public static String svg(String url) {
+    public static String toSvg(String url) {
         ByteMatrix modules = modules(url);
         int size = modules.getWidth() + 2 * QUIET_ZONE_MODULES;
-        var dark = new StringBuilder();
+        var darkModulesPath = new StringBuilder();
         for (int y = 0; y < modules.getHeight(); y++) {
             for (int x = 0; x < modules.getWidth(); x++) {
                 if (modules.get(x, y) == 1) {
-                    dark.append('M')
+                    darkModulesPath
+                            .append('M')
                             .append(x + QUIET_ZONE_MODULES)
                             .append(' ')
                             .append(y + QUIET_ZONE_MODULES)
@@ -32,7 +33,7 @@ public final class QrCodes {
         return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 " + size + " " + size
                 + "\" shape-rendering=\"crispEdges\"><path fill=\"#fff\" d=\"M0 0h" + size + "v" + size
                 + "H0z\"/><path d=\""
-                + dark + "\"/></svg>";
+                + darkModulesPath + "\"/></svg>";
     }
 
     private static ByteMatrix modules(String url) {

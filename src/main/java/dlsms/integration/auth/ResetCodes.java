@@ -13,10 +13,10 @@ import java.util.stream.LongStream;
  */
 public final class ResetCodes {
 
-    /** The minimum lifetime of a code. The maximum is one {@link #STEP} longer. */
+    /** The minimum lifetime of a code. The maximum is one {@link #TIME_STEP} longer. */
     public static final Duration LIFETIME = Duration.ofMinutes(30);
 
-    private static final Duration STEP = Duration.ofMinutes(5);
+    private static final Duration TIME_STEP = Duration.ofMinutes(5);
 
     /** Longer input is not hashed, because it can't be a code. */
     private static final int INPUT_CHARS_MAX = 64;
@@ -49,22 +49,22 @@ public final class ResetCodes {
                 user.passwordHash(),
                 user.details().profile().get(ProfileField.EMAIL),
                 user.details().signedOutTime().map(Instant::toString).orElse(""),
-                Long.toString(now.getEpochSecond() / STEP.toSeconds()));
+                Long.toString(now.getEpochSecond() / TIME_STEP.toSeconds()));
         AccountAccess access = user.details().access();
         // A demotion to student changes rightsLostAt, so a code from before the promotion stays invalid.
-        String changes = "\n" + access.idChanges() + " " + access.emailChanges() + " "
+        String changeCounters = "\n" + access.idChanges() + " " + access.emailChanges() + " "
                 + user.security().revokedSessions().rightsLostAt();
-        return codes.create(includesChangeCounters ? inputs + changes : inputs, user.studentId());
+        return codes.create(includesChangeCounters ? inputs + changeCounters : inputs, user.studentId());
     }
 
     /** Also accepts the code of the next step, because the clock of the node that sent it may be ahead. */
-    public boolean isValid(User user, String typed, Instant now) {
-        if (typed.length() > INPUT_CHARS_MAX) {
+    public boolean isValid(User user, String enteredCode, Instant now) {
+        if (enteredCode.length() > INPUT_CHARS_MAX) {
             return false;
         }
-        String hash = codes.hash(typed, user.studentId());
-        return LongStream.rangeClosed(-1, LIFETIME.dividedBy(STEP))
-                .mapToObj(age -> create(user, now.minus(STEP.multipliedBy(age))))
+        String hash = codes.hash(enteredCode, user.studentId());
+        return LongStream.rangeClosed(-1, LIFETIME.dividedBy(TIME_STEP))
+                .mapToObj(age -> create(user, now.minus(TIME_STEP.multipliedBy(age))))
                 .anyMatch(code -> codes.matches(code, user.studentId(), hash));
     }
 }

@@ -28,7 +28,7 @@ public record RoleGroups(List<Group> groups) {
             }
             String[] key = sides[0].split("@", 2);
             Optional<String> branch = key.length == 2 ? Optional.of(key[1].strip()) : Optional.empty();
-            return StaffRole.fromField(key[0].strip())
+            return StaffRole.fromExternalName(key[0].strip())
                     .filter(role -> branch.isEmpty()
                             || role != StaffRole.ADMINISTRATOR && !branch.get().isEmpty())
                     .map(role -> new Group(role, branch, sides[1].strip()));
@@ -48,11 +48,13 @@ public record RoleGroups(List<Group> groups) {
                 .map(Group::role)
                 .max(Comparator.naturalOrder())
                 .orElse(StaffRole.MANAGER);
-        List<Group> granting =
+        List<Group> grantingGroups =
                 memberships.stream().filter(group -> group.role() == role).toList();
         return Optional.of(new Assignment(
                 role,
-                granting.stream().flatMap(group -> group.branch().stream()).toList(),
-                granting.stream().anyMatch(group -> group.branch().isEmpty())));
+                grantingGroups.stream()
+                        .flatMap(group -> group.branch().stream())
+                        .toList(),
+                grantingGroups.stream().anyMatch(group -> group.branch().isEmpty())));
     }
 }

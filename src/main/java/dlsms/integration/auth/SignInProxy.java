@@ -74,12 +74,12 @@ public record SignInProxy(
     /**
      * Returns the person whom the proxy has authenticated.
      *
-     * @param from the remote address of the connection
+     * @param remoteAddress the remote address of the connection
      * @param headers returns the values of all headers with a given name, decoded as ISO 8859-1
      */
-    public Person authenticate(InetAddress from, Function<String, List<String>> headers) throws Refused {
-        if (!addresses.contains(from)) {
-            throw new Refused(from.getHostAddress() + " is not in --sso-proxy");
+    public Person authenticate(InetAddress remoteAddress, Function<String, List<String>> headers) throws Refused {
+        if (!addresses.contains(remoteAddress)) {
+            throw new Refused(remoteAddress.getHostAddress() + " is not in --sso-proxy");
         }
         if (!isValidSecret(requireSingleHeader(SECRET_HEADER, headers))) {
             throw new Refused("the header " + SECRET_HEADER + " has another secret than --sso-secret-file");
@@ -112,8 +112,8 @@ public record SignInProxy(
         return found.getFirst();
     }
 
-    private boolean isValidSecret(String presented) {
-        byte[] bytes = presented.getBytes(StandardCharsets.UTF_8);
+    private boolean isValidSecret(String receivedSecret) {
+        byte[] bytes = receivedSecret.getBytes(StandardCharsets.UTF_8);
         boolean matches = false;
         for (String secret : secrets) {
             matches |= MessageDigest.isEqual(secret.getBytes(StandardCharsets.UTF_8), bytes);

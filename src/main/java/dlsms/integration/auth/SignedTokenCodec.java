@@ -28,9 +28,9 @@ final class SignedTokenCodec {
      * @param associatedData extra data that is signed but not included in the token
      */
     String encode(List<String> parts, String associatedData) {
-        String packed = BASE_64.encodeToString(String.join("\n", parts).getBytes(StandardCharsets.UTF_8));
-        byte[] signature = Hmac.of(secret.get(), purpose + "\n" + packed + "\n" + associatedData);
-        return packed + "." + BASE_64.encodeToString(Arrays.copyOf(signature, SIGNATURE_BYTES));
+        String payload = BASE_64.encodeToString(String.join("\n", parts).getBytes(StandardCharsets.UTF_8));
+        byte[] signature = Hmac.of(secret.get(), purpose + "\n" + payload + "\n" + associatedData);
+        return payload + "." + BASE_64.encodeToString(Arrays.copyOf(signature, SIGNATURE_BYTES));
     }
 
     /** Returns the parts of a token without checking its signature, or an empty list if the token is malformed. */

@@ -17,22 +17,24 @@ public final class TokenKeyFingerprints {
     private static final String SEPARATOR = ",";
     private static final int ENCODED_CHARS_MAX = 256;
 
-    private final Supplier<List<String>> local;
-    private final ConcurrentNavigableMap<String, List<String>> byPeer = new ConcurrentSkipListMap<>();
+    private final Supplier<List<String>> localFingerprints;
+    private final ConcurrentNavigableMap<String, List<String>> fingerprintsByPeer = new ConcurrentSkipListMap<>();
 
-    /** @param local supplies this node's current fingerprints, or an empty list if there is no secret yet */
-    TokenKeyFingerprints(Supplier<List<String>> local) {
-        this.local = local;
+    /**
+     * @param localFingerprints supplies this node's current fingerprints, or an empty list if there is no secret yet
+     */
+    TokenKeyFingerprints(Supplier<List<String>> localFingerprints) {
+        this.localFingerprints = localFingerprints;
     }
 
     /** Returns this node's fingerprints, or an empty list if there is no secret yet. */
-    public List<String> local() {
-        return local.get();
+    public List<String> localFingerprints() {
+        return localFingerprints.get();
     }
 
     /** Encodes this node's fingerprints as a string for sending to other nodes. */
     public String encode() {
-        return String.join(SEPARATOR, local());
+        return String.join(SEPARATOR, localFingerprints());
     }
 
     /**
@@ -42,26 +44,27 @@ public final class TokenKeyFingerprints {
      */
     public void recordPeer(String node, String encoded) {
         if (encoded.isEmpty() || encoded.length() > ENCODED_CHARS_MAX) {
-            byPeer.remove(node);
+            fingerprintsByPeer.remove(node);
         } else {
-            byPeer.put(node, Arrays.asList(encoded.split(SEPARATOR)));
+            fingerprintsByPeer.put(node, Arrays.asList(encoded.split(SEPARATOR)));
         }
     }
 
     /** Returns the nodes that reject this node's tokens or whose tokens this node rejects. */
     public SortedSet<String> mismatchedNodes() {
-        SortedSet<String> differing = new TreeSet<>();
-        if (byPeer.isEmpty()) {
-            return differing; // computing the local fingerprints is slow on first use
+        SortedSet<String> mismatchedNodes = new TreeSet<>();
+        if (fingerprintsByPeer.isEmpty()) {
+            return mismatchedNodes; // computing the local fingerprints is slow on first use
         }
-        List<String> ours = local();
-        byPeer.forEach((node, theirs) -> {
-            boolean isCompatible =
-                    ours.isEmpty() || theirs.contains(ours.getFirst()) && ours.contains(theirs.getFirst());
+        List<String> ownFingerprints = localFingerprints();
+        fingerprintsByPeer.forEach((node, peerFingerprints) -> {
+            boolean isCompatible = ownFingerprints.isEmpty()
+                    || peerFingerprints.contains(ownFingerprints.getFirst())
+                            && ownFingerprints.contains(peerFingerprints.getFirst());
             if (!isCompatible) {
-                differing.add(node);
+                mismatchedNodes.add(node);
             }
         });
-        return differing;
+        return mismatchedNodes;
     }
 }

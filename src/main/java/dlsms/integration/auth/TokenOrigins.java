@@ -34,12 +34,12 @@ final class TokenOrigins {
     /** Returns whether the token is authentic and belongs to an account of this cluster. */
     static boolean accepts(TokenKeys keys, SignedJWT token, TokenStatus.Valid content)
             throws JOSEException, ParseException {
-        boolean isSigned = keys.verifySignature(token);
+        boolean hasValidSignature = keys.verifySignature(token);
         if (keys.cluster().isEmpty()) {
-            return isSigned;
+            return hasValidSignature;
         }
         Cluster cluster = keys.cluster().get();
-        if (isSigned) {
+        if (hasValidSignature) {
             return isForSameAccount(cluster, token, content);
         }
         // Secrets from before a restore count only while the cluster's own secret is in use. Replacing it with a
@@ -51,14 +51,14 @@ final class TokenOrigins {
     private static boolean isForSameAccount(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
             throws ParseException {
         UserId user = content.actor().user();
-        String mark = token.getJWTClaimsSet().getStringClaim(CLUSTER_CLAIM);
-        return mark == null
+        String clusterClaim = token.getJWTClaimsSet().getStringClaim(CLUSTER_CLAIM);
+        return clusterClaim == null
                 ? cluster.predecessors().stream()
                         .allMatch(each ->
                                 each.includes(user) || content.signedInAt().isAfter(each.restored()))
                 : cluster.secretsFor(user).stream()
                         .map(TokenKeys.Key::fingerprintOf)
-                        .anyMatch(mark::equals);
+                        .anyMatch(clusterClaim::equals);
     }
 
     // Only API keys are accepted, not sessions. The restore may have lost a session's sign-out, and users can simply

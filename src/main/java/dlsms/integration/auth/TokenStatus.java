@@ -56,14 +56,14 @@ public sealed interface TokenStatus {
      * @param lastSignOut the account's last sign-out on all devices before this sign-in. A later sign-out revokes the
      *     token
      * @param issuer the person who created the API key, or 0
-     * @param byAdministrator whether the API key was created with less than full rights
+     * @param isIssuedByAdministrator whether the API key was created with less than full rights
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use
      */
     record Origin(
             Instant signInTime,
             Optional<Instant> lastSignOut,
             UserId issuer,
-            boolean byAdministrator,
+            boolean isIssuedByAdministrator,
             boolean endsWhenIdle) {
 
         static Origin at(Instant signIn) {

@@ -30,7 +30,7 @@ public final class Tokens {
     public static final Duration LIFETIME = Duration.ofHours(24);
 
     /** How long a persistent ("stay signed in") session lasts without a renewal. */
-    public static final Duration IDLE_TIMEOUT = Duration.ofDays(30);
+    public static final Duration PERSISTENT_IDLE_TIMEOUT = Duration.ofDays(30);
 
     /** The default maximum lifetime of a persistent ("stay signed in") session. */
     public static final int DEFAULT_PERSISTENT_SESSION_DAYS = 90;
@@ -106,12 +106,12 @@ public final class Tokens {
     /**
      * Issues the first token of a session. Returns empty if there is no secret yet.
      *
-     * @param byUniversity whether the user signed in through the university
+     * @param isUniversitySignIn whether the user signed in through the university
      */
-    public Optional<String> issueSession(User user, boolean byUniversity, boolean endsWhenIdle) {
+    public Optional<String> issueSession(User user, boolean isUniversitySignIn, boolean endsWhenIdle) {
         var origin = new TokenStatus.Origin(clock.instant(), lastSignOut(user), new UserId(0), false, endsWhenIdle);
-        return sign(
-                content(user, expiryAfter(endsWhenIdle ? StrictMode.IDLE_TIMEOUT : LIFETIME), byUniversity, origin));
+        return sign(tokenContent(
+                user, expiryAfter(endsWhenIdle ? StrictMode.IDLE_TIMEOUT : LIFETIME), isUniversitySignIn, origin));
     }
 
     /** Issues a token for any actor, even one without an account. Returns empty if there is no secret yet. */
@@ -123,19 +123,28 @@ public final class Tokens {
     public record IssuedToken(String text, Instant expiresAt) {}
 
     /** Issues an API key. Returns empty if there is no secret yet. */
-    public Optional<IssuedToken> issueApiKey(User program, Duration lifetime, UserId issuer, boolean byAdministrator) {
+    public Optional<IssuedToken> issueApiKey(
+            User program, Duration lifetime, UserId issuer, boolean isIssuedByAdministrator) {
         Instant end = expiryAfter(lifetime);
-        var origin = new TokenStatus.Origin(clock.instant(), lastSignOut(program), issuer, byAdministrator, false);
-        return sign(content(program, end, false, origin)).map(text -> new IssuedToken(text, end));
+        var origin =
+                new TokenStatus.Origin(clock.instant(), lastSignOut(program), issuer, isIssuedByAdministrator, false);
+        return sign(tokenContent(program, end, false, origin)).map(text -> new IssuedToken(text, end));
     }
 
     private static Optional<Instant> lastSignOut(User user) {
         return Optional.of(user.details().signedOutTime().orElse(Instant.EPOCH));
     }
 
-    private static TokenStatus.Valid content(User user, Instant end, boolean byUniversity, TokenStatus.Origin origin) {
+    private static TokenStatus.Valid tokenContent(
+            User user, Instant end, boolean isUniversitySignIn, TokenStatus.Origin origin) {
         return new TokenStatus.Valid(
-                Actor.of(user), user.studentId(), origin.signInTime(), end, byUniversity, Optional.empty(), origin);
+                Actor.of(user),
+                user.studentId(),
+                origin.signInTime(),
+                end,
+                isUniversitySignIn,
+                Optional.empty(),
+                origin);
     }
 
     /**
@@ -152,7 +161,7 @@ public final class Tokens {
                                         session.signedInAt().plus(LIFETIME))),
                                 Optional.empty())
                         : session.withExpiry(
-                                capExpiry(expiryAfter(IDLE_TIMEOUT), session.signedInAt()),
+                                capExpiry(expiryAfter(PERSISTENT_IDLE_TIMEOUT), session.signedInAt()),
                                 Optional.of(clock.instant())));
     }
 
@@ -180,7 +189,7 @@ public final class Tokens {
 
     /** Verifies a token. Never throws an exception, even for malformed input. */
     public TokenStatus verify(String token) {
-        return keys().map(current -> verify(current, token)).orElseGet(TokenStatus.NoSecret::new);
+        return keys().map(currentKeys -> verify(currentKeys, token)).orElseGet(TokenStatus.NoSecret::new);
     }
 
     /**
@@ -188,7 +197,8 @@ public final class Tokens {
      * with a newer token.
      */
     public Optional<TokenStatus.Valid> findLiveSession(String token) {
-        return keys().map(current -> authenticate(current, token)).orElse(null) instanceof TokenStatus.Valid valid
+        return keys().map(currentKeys -> authenticate(currentKeys, token)).orElse(null)
+                                instanceof TokenStatus.Valid valid
                         && (valid.isRenewable() || checkExpiry(valid) == valid)
                 ? Optional.of(valid)
                 : Optional.empty();
@@ -210,34 +220,38 @@ public final class Tokens {
     }
 
     private List<String> localFingerprints() {
-        return keys().map(current ->
-                        current.keys().stream().map(TokenKeys.Key::fingerprint).toList())
+        return keys().map(currentKeys -> currentKeys.keys().stream()
+                        .map(TokenKeys.Key::fingerprint)
+                        .toList())
                 .orElse(List.of());
     }
 
     /** Returns the number of verified tokens in the cache. */
     int cachedTokenCount() {
-        return keys.get().map(current -> current.verifiedTokens().size()).orElse(0);
+        return keys.get()
+                .map(currentKeys -> currentKeys.verifiedTokens().size())
+                .orElse(0);
     }
 
     private Optional<TokenKeys> keys() {
-        List<byte[]> now = secrets.get();
+        List<byte[]> currentSecrets = secrets.get();
         Optional<TokenKeys> cachedKeys = keys.get();
         if (cachedKeys.isPresent()
-                && cachedKeys.get().hasSecrets(now)
+                && cachedKeys.get().hasSecrets(currentSecrets)
                 && cachedKeys.get().cluster().equals(cluster.get())) {
             return cachedKeys;
         }
-        Optional<TokenKeys> fresh = now.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(now, cluster.get()));
-        keys.set(fresh);
-        return fresh;
+        Optional<TokenKeys> newKeys =
+                currentSecrets.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(currentSecrets, cluster.get()));
+        keys.set(newKeys);
+        return newKeys;
     }
 
     private Optional<String> sign(TokenStatus.Valid content) {
-        return keys().map(current -> sign(current, content));
+        return keys().map(currentKeys -> sign(currentKeys, content));
     }
 
-    private static String sign(TokenKeys current, TokenStatus.Valid content) {
+    private static String sign(TokenKeys currentKeys, TokenStatus.Valid content) {
         Actor actor = content.actor();
         var claims = new JWTClaimsSet.Builder()
                 .claim("user_id", actor.user().value())
@@ -256,41 +270,42 @@ public final class Tokens {
         if (origin.issuer().value() != 0) {
             claims.claim(ISSUER_CLAIM, origin.issuer().value());
         }
-        if (origin.byAdministrator()) {
+        if (origin.isIssuedByAdministrator()) {
             claims.claim(BY_ADMINISTRATOR_CLAIM, true);
         }
         if (origin.endsWhenIdle()) {
             claims.claim(ENDS_WHEN_IDLE_CLAIM, true);
         }
-        current.cluster()
+        currentKeys
+                .cluster()
                 .flatMap(TokenOrigins::claimValue)
-                .ifPresent(mark -> claims.claim(TokenOrigins.CLUSTER_CLAIM, mark));
+                .ifPresent(clusterClaim -> claims.claim(TokenOrigins.CLUSTER_CLAIM, clusterClaim));
         var token = new SignedJWT(HEADER, claims.build());
         try {
-            token.sign(current.signer());
+            token.sign(currentKeys.signer());
         } catch (JOSEException e) {
             throw new IllegalStateException("HS256 is in every JDK", e);
         }
         return token.serialize();
     }
 
-    private TokenStatus verify(TokenKeys current, String token) {
-        TokenStatus.Valid cached = current.verifiedTokens().get(token);
+    private TokenStatus verify(TokenKeys currentKeys, String token) {
+        TokenStatus.Valid cached = currentKeys.verifiedTokens().get(token);
         if (cached != null) {
             return checkExpiry(cached);
         }
-        TokenStatus authentic = authenticate(current, token);
-        TokenStatus status = authentic instanceof TokenStatus.Valid valid ? checkExpiry(valid) : authentic;
+        TokenStatus signatureStatus = authenticate(currentKeys, token);
+        TokenStatus status = signatureStatus instanceof TokenStatus.Valid valid ? checkExpiry(valid) : signatureStatus;
         if (status instanceof TokenStatus.Valid valid) {
-            if (current.verifiedTokens().size() >= CACHED_TOKENS_MAX) {
-                current.verifiedTokens().clear();
+            if (currentKeys.verifiedTokens().size() >= CACHED_TOKENS_MAX) {
+                currentKeys.verifiedTokens().clear();
             }
-            current.verifiedTokens().put(token, valid);
+            currentKeys.verifiedTokens().put(token, valid);
         }
         return status;
     }
 
-    private TokenStatus authenticate(TokenKeys current, String token) {
+    private TokenStatus authenticate(TokenKeys currentKeys, String token) {
         if (token.length() > TOKEN_CHARS_MAX) {
             return new TokenStatus.Invalid();
         }
@@ -301,7 +316,7 @@ public final class Tokens {
                 return new TokenStatus.Invalid();
             }
             return parseClaims(jwt.getJWTClaimsSet()) instanceof TokenStatus.Valid content
-                            && TokenOrigins.accepts(current, jwt, content)
+                            && TokenOrigins.accepts(currentKeys, jwt, content)
                     ? content
                     : new TokenStatus.Invalid();
         } catch (ParseException | JOSEException | RuntimeException e) {
@@ -323,21 +338,21 @@ public final class Tokens {
         Instant signedInAt = Optional.ofNullable(claims.getIssueTime())
                 .map(Date::toInstant)
                 .orElse(expires.toInstant().minus(LIFETIME));
-        Optional<Instant> renewed =
+        Optional<Instant> renewedAt =
                 Optional.ofNullable(claims.getDateClaim(RENEWED_CLAIM)).map(Date::toInstant);
         // The limit may have been lowered since the token was issued.
-        Instant end = renewed.isPresent() ? capExpiry(expires.toInstant(), signedInAt) : expires.toInstant();
+        Instant end = renewedAt.isPresent() ? capExpiry(expires.toInstant(), signedInAt) : expires.toInstant();
         return new TokenStatus.Valid(
                 actor,
                 student,
                 signedInAt,
                 end,
                 Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY_CLAIM)),
-                renewed,
-                origin(claims, signedInAt));
+                renewedAt,
+                parseOrigin(claims, signedInAt));
     }
 
-    private static TokenStatus.Origin origin(JWTClaimsSet claims, Instant signedInAt) throws ParseException {
+    private static TokenStatus.Origin parseOrigin(JWTClaimsSet claims, Instant signedInAt) throws ParseException {
         return new TokenStatus.Origin(
                 Optional.ofNullable(claims.getStringClaim(SIGN_IN_CLAIM))
                         .map(Long::parseLong)

@@ -18,16 +18,17 @@ import java.util.function.Supplier;
 public final class AnswerCache<T> implements AutoCloseable {
 
     /** How long a caller waits for another caller's computation of the same answer before starting its own. */
-    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration PENDING_LOAD_TIMEOUT = Duration.ofSeconds(1);
 
     /** The memory overhead of a cache entry, in addition to its answer. */
     private static final long ENTRY_OVERHEAD_BYTES = 400;
 
     private final AnswerCodec<T> codec;
     private final CacheCounters counters;
-    private final LocalCache<T> local;
-    private final Optional<SharedCache<T>> shared;
-    private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> inFlight = new ConcurrentHashMap<>();
+    private final LocalCache<T> localCache;
+    private final Optional<SharedCache<T>> sharedCache;
+    private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> pendingLoads =
+            new ConcurrentHashMap<>();
 
     /**
      * @param cluster empty until the cluster is initialized
@@ -37,14 +38,14 @@ public final class AnswerCache<T> implements AutoCloseable {
             Settings config, AnswerCodec<T> codec, Supplier<Optional<Cluster>> cluster, LongConsumer latencyRecorder) {
         this.codec = codec;
         this.counters = new CacheCounters(latencyRecorder);
-        this.local = new LocalCache<>(config.settings().localBytesMax());
-        this.shared = config.redis()
+        this.localCache = new LocalCache<>(config.settings().localBytesMax());
+        this.sharedCache = config.redis()
                 .map(redis -> new SharedCache<>(
                         new SharedCache.RedisSettings(redis, config.settings()),
                         codec,
                         cluster,
                         counters,
-                        local::evictOlderThan));
+                        localCache::evictOlderThan));
     }
 
     /**
@@ -56,7 +57,7 @@ public final class AnswerCache<T> implements AutoCloseable {
 
     /** Starts connecting to Redis in the background. */
     public void start() {
-        shared.ifPresent(SharedCache::start);
+        sharedCache.ifPresent(SharedCache::start);
     }
 
     /**
@@ -72,12 +73,12 @@ public final class AnswerCache<T> implements AutoCloseable {
             return CompletableFuture.completedFuture(cached.get());
         }
         var future = new CompletableFuture<CachedAnswer<T>>();
-        var pending = inFlight.putIfAbsent(key, future);
-        if (pending != null) {
-            return join(pending, now, loader);
+        var pendingLoad = pendingLoads.putIfAbsent(key, future);
+        if (pendingLoad != null) {
+            return awaitPendingLoad(pendingLoad, now, loader);
         }
         fetch(key, now, loader).whenComplete((answer, error) -> {
-            inFlight.remove(key, future);
+            pendingLoads.remove(key, future);
             if (error == null) {
                 future.complete(answer);
             } else {
@@ -88,22 +89,23 @@ public final class AnswerCache<T> implements AutoCloseable {
     }
 
     private Optional<CachedAnswer<T>> findLocal(CacheKey key, Instant now) {
-        Optional<CachedAnswer<T>> cached = local.get(key, now);
+        Optional<CachedAnswer<T>> cached = localCache.get(key, now);
         cached.ifPresent(found -> counters.localHits.increment());
         return cached;
     }
 
     // Waits for another caller's computation of the same key. Recomputes if that answer is not valid at {@code now}.
-    private CompletableFuture<CachedAnswer<T>> join(
-            CompletableFuture<CachedAnswer<T>> pending,
+    private CompletableFuture<CachedAnswer<T>> awaitPendingLoad(
+            CompletableFuture<CachedAnswer<T>> pendingLoad,
             Instant now,
             Supplier<CompletableFuture<CachedAnswer<T>>> loader) {
-        return pending.thenApply(Optional::of)
-                .completeOnTimeout(Optional.empty(), JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return pendingLoad
+                .thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), PENDING_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failed -> Optional.empty())
                 .thenCompose(found -> {
                     var valid = found.filter(answer -> answer.isValidAt(now));
-                    (valid.isPresent() ? counters.joined : counters.misses).increment();
+                    (valid.isPresent() ? counters.coalescedLookups : counters.misses).increment();
                     return valid.map(CompletableFuture::completedFuture).orElseGet(loader);
                 });
     }
@@ -115,7 +117,8 @@ public final class AnswerCache<T> implements AutoCloseable {
         if (cached.isPresent()) {
             return CompletableFuture.completedFuture(cached.get());
         }
-        return shared.filter(redis -> redis.isStable(key))
+        return sharedCache
+                .filter(redis -> redis.isStable(key))
                 .map(redis -> fetch(redis, key, now, loader))
                 .orElseGet(() -> compute(key, loader));
     }
@@ -148,14 +151,15 @@ public final class AnswerCache<T> implements AutoCloseable {
     // Returns the previous instance if the new answer equals it, so that callers can skip re-encoding. This is common,
     // because most changes don't affect a list's contents.
     private CachedAnswer<T> reuseIfUnchanged(CacheKey key, CachedAnswer<T> answer) {
-        return local.lastValue(key)
+        return localCache
+                .lastValue(key)
                 .filter(answer.value()::equals)
                 .map(before -> new CachedAnswer<>(before, answer.version(), answer.validFrom(), answer.validUntil()))
                 .orElse(answer);
     }
 
     private void storeLocally(CacheKey key, CachedAnswer<T> answer) {
-        local.put(
+        localCache.put(
                 key,
                 answer,
                 codec.heapBytes(answer.value())
@@ -168,21 +172,21 @@ public final class AnswerCache<T> implements AutoCloseable {
      * drop older answers. This only saves memory and isn't needed for correct answers. Doesn't wait.
      */
     public void invalidate(SortedMap<String, Long> branches) {
-        shared.ifPresent(redis -> redis.changed(branches));
+        sharedCache.ifPresent(redis -> redis.invalidate(branches));
     }
 
     public CacheStatistics statistics() {
         return new CacheStatistics(
                 counters.localHits.sum(),
                 counters.redisHits.sum(),
-                counters.joined.sum(),
+                counters.coalescedLookups.sum(),
                 counters.misses.sum(),
-                local.bytes(),
-                shared.map(SharedCache::statistics).orElse(CacheStatistics.Redis.NONE));
+                localCache.usedBytes(),
+                sharedCache.map(SharedCache::statistics).orElse(CacheStatistics.Redis.NONE));
     }
 
     @Override
     public void close() {
-        shared.ifPresent(SharedCache::close);
+        sharedCache.ifPresent(SharedCache::close);
     }
 }

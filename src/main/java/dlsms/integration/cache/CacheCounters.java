@@ -8,13 +8,13 @@ final class CacheCounters {
 
     final LongAdder localHits = new LongAdder();
     final LongAdder redisHits = new LongAdder();
-    final LongAdder joined = new LongAdder();
+    final LongAdder coalescedLookups = new LongAdder();
     final LongAdder misses = new LongAdder();
     final LongAdder lookupsSkipped = new LongAdder();
     final LongAdder errors = new LongAdder();
     final LongAdder invalidValues = new LongAdder();
-    final LongAdder stores = new LongAdder();
-    final LongAdder storesDropped = new LongAdder();
+    final LongAdder redisWrites = new LongAdder();
+    final LongAdder redisWritesDropped = new LongAdder();
     final LongAdder keysDeleted = new LongAdder();
     final LongAdder invalidationsReceived = new LongAdder();
 

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param localBytesMax the in-process cache's approximate memory limit. Answers larger than an eighth of it aren't
  *     stored; a list of 20,000 seats still fits
  * @param answerBytesMax the maximum size of an answer written to or read from Redis
- * @param concurrentStoresMax the maximum number of concurrent Redis writes; further writes are skipped
+ * @param concurrentWritesMax the maximum number of concurrent Redis writes; further writes are skipped
  */
 public record CacheSettings(
         Duration timeout,
@@ -19,7 +19,7 @@ public record CacheSettings(
         Duration ttl,
         long localBytesMax,
         int answerBytesMax,
-        int concurrentStoresMax) {
+        int concurrentWritesMax) {
 
     public static final CacheSettings DEFAULT = new CacheSettings(
             Duration.ofMillis(25), Duration.ofMillis(50), Duration.ofSeconds(60), 16L << 20, 1 << 20, 128);

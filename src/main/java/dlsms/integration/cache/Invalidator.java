@@ -41,74 +41,74 @@ final class Invalidator implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final RedisConnections connections;
-    private final Supplier<Optional<String>> cluster;
+    private final Supplier<Optional<String>> clusterId;
     private final CacheCounters counters;
-    private final TreeMap<String, Long> pending = new TreeMap<>();
-    private boolean scheduled;
+    private final TreeMap<String, Long> pendingScopes = new TreeMap<>();
+    private boolean isFlushScheduled;
     private final ScheduledExecutorService executor = BackgroundThreads.newExecutor("redis-invalidator");
 
-    /** @param cluster supplies the cluster's id; empty until the cluster is initialized */
-    Invalidator(RedisConnections connections, Supplier<Optional<String>> cluster, CacheCounters counters) {
+    /** @param clusterId supplies the cluster's id; empty until the cluster is initialized */
+    Invalidator(RedisConnections connections, Supplier<Optional<String>> clusterId, CacheCounters counters) {
         this.connections = connections;
-        this.cluster = cluster;
+        this.clusterId = clusterId;
         this.counters = counters;
     }
 
     /** Reports changed scopes, each with the index of the newest entry that changed it. Thread-safe. */
     synchronized void invalidate(SortedMap<String, Long> scopes) {
         scopes.forEach((scope, index) -> {
-            if (pending.size() < SCOPES_MAX || pending.containsKey(scope)) {
-                pending.merge(scope, index, Math::max);
+            if (pendingScopes.size() < SCOPES_MAX || pendingScopes.containsKey(scope)) {
+                pendingScopes.merge(scope, index, Math::max);
             }
         });
         scheduleFlush(BATCH_DELAY);
     }
 
     private synchronized void scheduleFlush(Duration delay) {
-        if (!scheduled && !pending.isEmpty()) {
-            scheduled = true;
+        if (!isFlushScheduled && !pendingScopes.isEmpty()) {
+            isFlushScheduled = true;
             executor.schedule(this::flush, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
     private void flush() {
         SortedMap<String, Long> batch = drainPending();
-        boolean done = false;
+        boolean isComplete = false;
         try {
-            done = cluster.get().map(id -> clear(id, batch)).orElse(false);
+            isComplete = clusterId.get().map(id -> clear(id, batch)).orElse(false);
         } catch (RuntimeException e) {
             LOG.error("event=invalidation-failed scopes={}", batch.size(), e);
         }
         synchronized (this) {
-            scheduled = false;
+            isFlushScheduled = false;
         }
-        scheduleFlush(done ? BATCH_DELAY : RETRY_DELAY);
+        scheduleFlush(isComplete ? BATCH_DELAY : RETRY_DELAY);
     }
 
     private synchronized SortedMap<String, Long> drainPending() {
-        var batch = new TreeMap<>(pending);
-        pending.clear();
+        var batch = new TreeMap<>(pendingScopes);
+        pendingScopes.clear();
         return batch;
     }
 
     /** @return whether all scopes were cleared; the remaining ones are retried later */
     private boolean clear(String id, SortedMap<String, Long> scopes) {
-        var remaining = new TreeMap<>(scopes);
+        var remainingScopes = new TreeMap<>(scopes);
         try {
             for (var each : scopes.entrySet()) {
                 clear(new Invalidation(id, each.getValue(), each.getKey()));
-                remaining.remove(each.getKey());
+                remainingScopes.remove(each.getKey());
             }
             return true;
         } catch (RedisFailureException e) {
-            LOG.debug("event=invalidation-later scopes={} why={}", remaining.size(), e.getMessage());
-            requeue(remaining);
+            LOG.debug("event=invalidation-later scopes={} why={}", remainingScopes.size(), e.getMessage());
+            requeue(remainingScopes);
             return false;
         }
     }
 
-    private synchronized void requeue(SortedMap<String, Long> remaining) {
-        remaining.forEach((scope, index) -> pending.merge(scope, index, Math::max));
+    private synchronized void requeue(SortedMap<String, Long> remainingScopes) {
+        remainingScopes.forEach((scope, index) -> pendingScopes.merge(scope, index, Math::max));
     }
 
     private void clear(Invalidation invalidation) {
@@ -122,10 +122,10 @@ final class Invalidator implements AutoCloseable {
     @SuppressWarnings("deprecation") // the successor of ZRANGEBYSCORE needs Redis 6.2
     private int deleteBatch(RedisAsyncCommands<String, byte[]> commands, Invalidation invalidation) {
         String index = CacheKey.indexKey(invalidation.cluster(), invalidation.scope());
-        var older = Range.<Long>unbounded().lt(invalidation.index());
+        var olderVersions = Range.<Long>unbounded().lt(invalidation.index());
         List<byte[]> names;
         try {
-            names = await(commands.zrangebyscore(index, older, Limit.create(0, BATCH_KEYS_MAX)));
+            names = await(commands.zrangebyscore(index, olderVersions, Limit.create(0, BATCH_KEYS_MAX)));
         } catch (RedisFailureException e) {
             if (!e.isWrongType()) {
                 throw e;
@@ -138,12 +138,12 @@ final class Invalidator implements AutoCloseable {
         }
         // Other programs may have added their keys to our index. Delete only keys with our prefix.
         String prefix = CacheKey.prefix(invalidation.cluster(), invalidation.scope());
-        String[] ours = names.stream()
+        String[] ownKeys = names.stream()
                 .map(name -> new String(name, StandardCharsets.UTF_8))
                 .filter(name -> name.startsWith(prefix))
                 .toArray(String[]::new);
-        if (ours.length > 0) {
-            counters.keysDeleted.add(await(commands.unlink(ours)));
+        if (ownKeys.length > 0) {
+            counters.keysDeleted.add(await(commands.unlink(ownKeys)));
         }
         await(commands.zrem(index, names.toArray(byte[][]::new)));
         return names.size();

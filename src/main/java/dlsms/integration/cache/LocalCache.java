@@ -16,7 +16,7 @@ final class LocalCache<T> {
 
     private final long bytesMax;
     private final LinkedHashMap<QueryKey, CacheEntry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
-    private long bytes;
+    private long usedBytes;
 
     LocalCache(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -55,10 +55,10 @@ final class LocalCache<T> {
         }
         remove(queryKey);
         entries.put(queryKey, new CacheEntry<>(key.version(), answer, answerBytes));
-        bytes += answerBytes;
+        usedBytes += answerBytes;
         Iterator<CacheEntry<T>> oldest = entries.values().iterator();
-        while (bytes > bytesMax) {
-            bytes -= oldest.next().bytes();
+        while (usedBytes > bytesMax) {
+            usedBytes -= oldest.next().bytes();
             oldest.remove();
         }
     }
@@ -68,14 +68,14 @@ final class LocalCache<T> {
         entries.entrySet().removeIf(entry -> {
             boolean isObsolete =
                     entry.getKey().scope().equals(scope) && entry.getValue().version() < before;
-            bytes -= isObsolete ? entry.getValue().bytes() : 0;
+            usedBytes -= isObsolete ? entry.getValue().bytes() : 0;
             return isObsolete;
         });
     }
 
     /** Returns the approximate heap size of all answers. */
-    synchronized long bytes() {
-        return bytes;
+    synchronized long usedBytes() {
+        return usedBytes;
     }
 
     synchronized int size() {
@@ -83,6 +83,6 @@ final class LocalCache<T> {
     }
 
     private void remove(QueryKey queryKey) {
-        Optional.ofNullable(entries.remove(queryKey)).ifPresent(cached -> bytes -= cached.bytes());
+        Optional.ofNullable(entries.remove(queryKey)).ifPresent(cached -> usedBytes -= cached.bytes());
     }
 }

@@ -36,18 +36,18 @@ public final class RedisAddress {
      * @throws IllegalArgumentException describes the problem without quoting the URL, which may contain a secret
      */
     public static RedisAddress of(String text, Optional<String> password) {
-        URI url = url(text);
+        URI url = parseUrl(text);
         String[] credentials =
                 Optional.ofNullable(url.getRawUserInfo()).orElse("").split(":", 2);
         Optional<String> user = urlDecode(credentials[0]);
-        Optional<String> inUrl = credentials.length == 2 ? urlDecode(credentials[1]) : Optional.empty();
-        if (inUrl.isPresent() && password.isPresent()) {
+        Optional<String> urlPassword = credentials.length == 2 ? urlDecode(credentials[1]) : Optional.empty();
+        if (urlPassword.isPresent() && password.isPresent()) {
             throw new IllegalArgumentException("there are two passwords: one in the URL, one in the file");
         }
-        if (user.isPresent() && inUrl.isEmpty() && password.isEmpty()) {
+        if (user.isPresent() && urlPassword.isEmpty() && password.isEmpty()) {
             throw new IllegalArgumentException("there is a user without a password");
         }
-        return new RedisAddress(url, user, inUrl.or(() -> password), Optional.empty());
+        return new RedisAddress(url, user, urlPassword.or(() -> password), Optional.empty());
     }
 
     /**
@@ -66,14 +66,14 @@ public final class RedisAddress {
         return caFile;
     }
 
-    private static URI url(String text) {
+    private static URI parseUrl(String text) {
         try {
             URI url = new URI(text);
-            boolean scheme = "redis".equals(url.getScheme()) || TLS_SCHEME.equals(url.getScheme());
+            boolean isSchemeValid = "redis".equals(url.getScheme()) || TLS_SCHEME.equals(url.getScheme());
             String path = Optional.ofNullable(url.getRawPath()).orElse("");
-            boolean database = path.matches("/?|/[0-9]{1," + DATABASE_DIGITS_MAX + "}");
-            boolean port = url.getPort() == -1 || (url.getPort() >= 1 && url.getPort() <= 65_535);
-            if (scheme && url.getHost() != null && port && database && url.getQuery() == null) {
+            boolean isDatabaseValid = path.matches("/?|/[0-9]{1," + DATABASE_DIGITS_MAX + "}");
+            boolean isPortValid = url.getPort() == -1 || (url.getPort() >= 1 && url.getPort() <= 65_535);
+            if (isSchemeValid && url.getHost() != null && isPortValid && isDatabaseValid && url.getQuery() == null) {
                 return url;
             }
         } catch (URISyntaxException e) {

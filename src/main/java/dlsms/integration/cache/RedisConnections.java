@@ -56,13 +56,13 @@ final class RedisConnections implements AutoCloseable {
     private final RedisClient client;
     private final ScheduledExecutorService executor = BackgroundThreads.newExecutor("redis-link");
 
-    private volatile Optional<StatefulRedisConnection<String, byte[]>> commands = Optional.empty();
-    private volatile Optional<StatefulRedisPubSubConnection<String, byte[]>> subscription = Optional.empty();
+    private volatile Optional<StatefulRedisConnection<String, byte[]>> commandConnection = Optional.empty();
+    private volatile Optional<StatefulRedisPubSubConnection<String, byte[]>> pubSubConnection = Optional.empty();
     // Whether the current outage has been logged. This field and the next two are confined to the background thread.
     private boolean isOutageLogged;
-    private boolean subscribeFailed;
+    private boolean hasSubscribeFailed;
     // True from the first attempt until both connections exist. No other attempt may begin meanwhile.
-    private boolean connecting;
+    private boolean isConnecting;
 
     /** @param onMessage receives the channel's messages on a thread of the Redis client; must be quick */
     RedisConnections(RedisAddress address, String channel, BiConsumer<String, byte[]> onMessage) {
@@ -109,11 +109,11 @@ final class RedisConnections implements AutoCloseable {
 
     /** Returns the command interface, or empty if Redis is unavailable. */
     Optional<RedisAsyncCommands<String, byte[]>> commands() {
-        return commands.filter(StatefulConnection::isOpen).map(StatefulRedisConnection::async);
+        return commandConnection.filter(StatefulConnection::isOpen).map(StatefulRedisConnection::async);
     }
 
     boolean isConnected() {
-        return commands.filter(StatefulConnection::isOpen).isPresent();
+        return commandConnection.filter(StatefulConnection::isOpen).isPresent();
     }
 
     /**
@@ -122,7 +122,7 @@ final class RedisConnections implements AutoCloseable {
      */
     void reconnect() {
         executor.execute(() -> {
-            if (connecting) {
+            if (isConnecting) {
                 return;
             }
             LOG.info("event=redis-renewed redis={}", address);
@@ -133,11 +133,11 @@ final class RedisConnections implements AutoCloseable {
 
     // Opens the missing connections. The Redis client itself reconnects if an established connection breaks.
     private void connect() {
-        connecting = commands.isEmpty() || subscription.isEmpty();
-        if (commands.isEmpty()) {
+        isConnecting = commandConnection.isEmpty() || pubSubConnection.isEmpty();
+        if (commandConnection.isEmpty()) {
             client.connectAsync(CODEC, uri)
                     .whenCompleteAsync((newConnection, error) -> onConnected(newConnection, error), executor);
-        } else if (subscription.isEmpty()) {
+        } else if (pubSubConnection.isEmpty()) {
             client.connectPubSubAsync(CODEC, uri)
                     .whenCompleteAsync(
                             (newConnection, error) -> onSubscriptionConnected(newConnection, error), executor);
@@ -149,7 +149,7 @@ final class RedisConnections implements AutoCloseable {
             retryConnect(error);
             return;
         }
-        commands = Optional.of(newConnection);
+        commandConnection = Optional.of(newConnection);
         connect();
     }
 
@@ -164,8 +164,8 @@ final class RedisConnections implements AutoCloseable {
                 onMessage.accept(messageChannel, message);
             }
         });
-        subscription = Optional.of(newConnection);
-        connecting = false;
+        pubSubConnection = Optional.of(newConnection);
+        isConnecting = false;
         isOutageLogged = false;
         LOG.info("event=redis-connected redis={}", address);
         subscribe(newConnection);
@@ -183,13 +183,13 @@ final class RedisConnections implements AutoCloseable {
     }
 
     private void onSubscribed(StatefulRedisPubSubConnection<String, byte[]> connection, Optional<Throwable> error) {
-        if (subscription.filter(connection::equals).isEmpty()) {
+        if (pubSubConnection.filter(connection::equals).isEmpty()) {
             return;
         }
-        if (error.isPresent() && !subscribeFailed) {
+        if (error.isPresent() && !hasSubscribeFailed) {
             LOG.warn("event=redis-not-heard redis={} why={}", address, rootCause(error.get()));
         }
-        subscribeFailed = error.isPresent();
+        hasSubscribeFailed = error.isPresent();
         executor.schedule(() -> subscribe(connection), RESUBSCRIBE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -210,10 +210,10 @@ final class RedisConnections implements AutoCloseable {
     }
 
     private void disconnect() {
-        commands.ifPresent(StatefulConnection::closeAsync);
-        subscription.ifPresent(StatefulConnection::closeAsync);
-        commands = Optional.empty();
-        subscription = Optional.empty();
+        commandConnection.ifPresent(StatefulConnection::closeAsync);
+        pubSubConnection.ifPresent(StatefulConnection::closeAsync);
+        commandConnection = Optional.empty();
+        pubSubConnection = Optional.empty();
     }
 
     @Override

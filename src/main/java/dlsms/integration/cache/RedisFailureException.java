@@ -5,12 +5,12 @@ final class RedisFailureException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    RedisFailureException(String why) {
-        super(why);
+    RedisFailureException(String reason) {
+        super(reason);
     }
 
-    RedisFailureException(Throwable why) {
-        super(why.toString(), why);
+    RedisFailureException(Throwable reason) {
+        super(reason.toString(), reason);
     }
 
     boolean isWrongType() {

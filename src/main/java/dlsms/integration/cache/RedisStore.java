@@ -25,7 +25,7 @@ final class RedisStore implements AutoCloseable {
     /**
      * The timeout of a write, as a multiple of the lookup timeout. It can be longer because no caller waits for writes.
      */
-    private static final int STORE_TIMEOUT_FACTOR = 10;
+    private static final int WRITE_TIMEOUT_FACTOR = 10;
 
     /** The connection is replaced each time this many consecutive failures occur. */
     private static final int RECONNECT_AFTER_FAILURES = CircuitBreaker.FAILURES_MAX + 2;
@@ -33,10 +33,10 @@ final class RedisStore implements AutoCloseable {
     private final RedisConnections connections;
     private final CacheSettings settings;
     private final CacheCounters counters;
-    private final CircuitBreaker readsBreaker = new CircuitBreaker(System::nanoTime);
+    private final CircuitBreaker readBreaker = new CircuitBreaker(System::nanoTime);
     // Writes have their own breaker, because a full Redis refuses them but still answers look-ups.
-    private final CircuitBreaker storesBreaker = new CircuitBreaker(System::nanoTime);
-    private final AtomicInteger storesInFlight = new AtomicInteger();
+    private final CircuitBreaker writeBreaker = new CircuitBreaker(System::nanoTime);
+    private final AtomicInteger writesInFlight = new AtomicInteger();
     private final ScheduledExecutorService executor = BackgroundThreads.newExecutor("redis-stores");
 
     RedisStore(RedisConnections connections, CacheSettings settings, CacheCounters counters) {
@@ -48,7 +48,7 @@ final class RedisStore implements AutoCloseable {
     /** Returns the value; empty if there is none, or Redis is unavailable or too slow. */
     CompletableFuture<Optional<byte[]>> get(String key) {
         var commands = connections.commands();
-        if (commands.isEmpty() || !readsBreaker.tryAcquire()) {
+        if (commands.isEmpty() || !readBreaker.tryAcquire()) {
             counters.lookupsSkipped.increment();
             return CompletableFuture.completedFuture(Optional.empty());
         }
@@ -65,7 +65,7 @@ final class RedisStore implements AutoCloseable {
     }
 
     private Optional<byte[]> onReadSuccess(byte[] bytes) {
-        readsBreaker.recordSuccess();
+        readBreaker.recordSuccess();
         if (bytes.length > settings.answerBytesMax()) {
             counters.invalidValues.increment();
             return Optional.empty();
@@ -75,12 +75,12 @@ final class RedisStore implements AutoCloseable {
 
     private Optional<byte[]> onReadFailure(Throwable error) {
         if (isWrongType(error)) {
-            readsBreaker.recordSuccess();
+            readBreaker.recordSuccess();
             counters.invalidValues.increment();
             return Optional.empty();
         }
         counters.errors.increment();
-        if (readsBreaker.recordFailure() % RECONNECT_AFTER_FAILURES == 0) {
+        if (readBreaker.recordFailure() % RECONNECT_AFTER_FAILURES == 0) {
             connections.reconnect();
         }
         return Optional.empty();
@@ -93,24 +93,24 @@ final class RedisStore implements AutoCloseable {
      */
     void put(CacheKey key, Supplier<byte[]> value) {
         var commands = connections.commands();
-        if (commands.isEmpty() || !reserveStore()) {
-            counters.storesDropped.increment();
+        if (commands.isEmpty() || !tryAcquireWritePermit()) {
+            counters.redisWritesDropped.increment();
             return;
         }
         CompletableFuture.supplyAsync(value, executor)
                 .thenCompose(bytes -> store(commands.get(), key, bytes))
-                .orTimeout(STORE_TIMEOUT_FACTOR * settings.timeout().toNanos(), TimeUnit.NANOSECONDS)
+                .orTimeout(WRITE_TIMEOUT_FACTOR * settings.timeout().toNanos(), TimeUnit.NANOSECONDS)
                 .whenComplete((counter, error) -> {
-                    storesInFlight.decrementAndGet();
-                    onStoreComplete(key, Optional.ofNullable(counter), Optional.ofNullable(error));
+                    writesInFlight.decrementAndGet();
+                    onWriteComplete(key, Optional.ofNullable(counter), Optional.ofNullable(error));
                 });
     }
 
-    private boolean reserveStore() {
-        if (storesInFlight.incrementAndGet() <= settings.concurrentStoresMax() && storesBreaker.tryAcquire()) {
+    private boolean tryAcquireWritePermit() {
+        if (writesInFlight.incrementAndGet() <= settings.concurrentWritesMax() && writeBreaker.tryAcquire()) {
             return true;
         }
-        storesInFlight.decrementAndGet();
+        writesInFlight.decrementAndGet();
         return false;
     }
 
@@ -118,36 +118,36 @@ final class RedisStore implements AutoCloseable {
     private CompletableFuture<LongAdder> store(
             RedisAsyncCommands<String, byte[]> commands, CacheKey key, byte[] value) {
         if (value.length > settings.answerBytesMax()) {
-            return CompletableFuture.completedFuture(counters.storesDropped);
+            return CompletableFuture.completedFuture(counters.redisWritesDropped);
         }
         String name = key.redisKey();
-        String index = CacheKey.indexKey(key.cluster(), key.scope());
+        String indexKey = CacheKey.indexKey(key.cluster(), key.scope());
         long ttlMillis = settings.ttl().toMillis();
         // The index has its own lifetime: it must outlive the newest key in it, and may expire afterwards.
         return CompletableFuture.allOf(
                         commands.set(name, value, SetArgs.Builder.px(ttlMillis)).toCompletableFuture(),
-                        commands.zadd(index, key.version(), name.getBytes(StandardCharsets.UTF_8))
+                        commands.zadd(indexKey, key.version(), name.getBytes(StandardCharsets.UTF_8))
                                 .toCompletableFuture(),
-                        commands.zremrangebyrank(index, 0, -INDEXED_KEYS_MAX - 1)
+                        commands.zremrangebyrank(indexKey, 0, -INDEXED_KEYS_MAX - 1)
                                 .toCompletableFuture(),
-                        commands.pexpire(index, 2 * ttlMillis).toCompletableFuture())
-                .thenApply(done -> counters.stores);
+                        commands.pexpire(indexKey, 2 * ttlMillis).toCompletableFuture())
+                .thenApply(done -> counters.redisWrites);
     }
 
-    private void onStoreComplete(CacheKey key, Optional<LongAdder> counter, Optional<Throwable> error) {
+    private void onWriteComplete(CacheKey key, Optional<LongAdder> counter, Optional<Throwable> error) {
         if (error.isEmpty()) {
-            storesBreaker.recordSuccess();
+            writeBreaker.recordSuccess();
             counter.ifPresent(LongAdder::increment);
         } else if (isWrongType(error.get())) {
             // Another program has overwritten our index with a value of another type, so index commands fail while SET
             // still works.
-            storesBreaker.recordSuccess();
+            writeBreaker.recordSuccess();
             counters.invalidValues.increment();
             connections
                     .commands()
                     .ifPresent(commands -> commands.unlink(CacheKey.indexKey(key.cluster(), key.scope())));
         } else {
-            storesBreaker.recordFailure();
+            writeBreaker.recordFailure();
             counters.errors.increment();
         }
     }
@@ -163,11 +163,11 @@ final class RedisStore implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    CircuitBreaker.State readsBreaker() {
-        return readsBreaker.state();
+    CircuitBreaker.State readBreakerState() {
+        return readBreaker.state();
     }
 
-    CircuitBreaker.State storesBreaker() {
-        return storesBreaker.state();
+    CircuitBreaker.State writeBreakerState() {
+        return writeBreaker.state();
     }
 }

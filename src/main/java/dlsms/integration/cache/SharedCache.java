@@ -23,23 +23,23 @@ final class SharedCache<T> implements AutoCloseable {
     private final RedisConnections connections;
     private final RedisStore redis;
     private final Invalidator invalidator;
-    private final BiConsumer<String, Long> changed;
+    private final BiConsumer<String, Long> changeListener;
     private final AtomicReference<Optional<SignedAnswerCodec>> signedCodec = new AtomicReference<>(Optional.empty());
 
     /** The Redis address and the cache limits. */
     record RedisSettings(RedisAddress redis, CacheSettings settings) {}
 
-    /** @param changed receives each changed scope with the index of the change; must be quick */
+    /** @param changeListener receives each changed scope with the index of the change; must be quick */
     SharedCache(
             RedisSettings config,
             AnswerCodec<T> codec,
             Supplier<Optional<Cluster>> cluster,
             CacheCounters counters,
-            BiConsumer<String, Long> changed) {
+            BiConsumer<String, Long> changeListener) {
         this.codec = codec;
         this.cluster = cluster;
         this.counters = counters;
-        this.changed = changed;
+        this.changeListener = changeListener;
         this.stableScopes = new StableScopes(config.settings().settleTime(), System::nanoTime);
         this.connections = new RedisConnections(
                 config.redis(), Invalidation.CHANNEL, (channel, message) -> onInvalidation(message));
@@ -57,11 +57,11 @@ final class SharedCache<T> implements AutoCloseable {
      * could use the stored answer.
      */
     boolean isStable(CacheKey key) {
-        boolean stable = stableScopes.isStable(key);
-        if (!stable) {
+        boolean isStable = stableScopes.isStable(key);
+        if (!isStable) {
             counters.lookupsSkipped.increment();
         }
-        return stable;
+        return isStable;
     }
 
     /** Returns the answer, or empty if no cached answer is valid at {@code now} or Redis times out. */
@@ -82,12 +82,12 @@ final class SharedCache<T> implements AutoCloseable {
     }
 
     private Optional<CachedAnswer<T>> decode(CacheKey key, byte[] bytes) {
-        Optional<CachedAnswer<byte[]>> verified = signedCodec().flatMap(signer -> signer.decode(key, bytes));
-        if (verified.isEmpty()) {
+        Optional<CachedAnswer<byte[]>> verifiedAnswer = signedCodec().flatMap(signer -> signer.decode(key, bytes));
+        if (verifiedAnswer.isEmpty()) {
             counters.invalidValues.increment();
             return Optional.empty();
         }
-        CachedAnswer<byte[]> answer = verified.get();
+        CachedAnswer<byte[]> answer = verifiedAnswer.get();
         try {
             T value = codec.decode(answer.value());
             return Optional.of(new CachedAnswer<>(value, answer.version(), answer.validFrom(), answer.validUntil()));
@@ -111,7 +111,7 @@ final class SharedCache<T> implements AutoCloseable {
      * Reports the branches that have changed, each with the index of the newest change, so that older answers are
      * dropped. Doesn't wait.
      */
-    void changed(SortedMap<String, Long> branches) {
+    void invalidate(SortedMap<String, Long> branches) {
         if (branches.isEmpty()) {
             return;
         }
@@ -131,20 +131,20 @@ final class SharedCache<T> implements AutoCloseable {
                         .isPresent())
                 .ifPresent(invalidation -> {
                     counters.invalidationsReceived.increment();
-                    changed.accept(invalidation.scope(), invalidation.index());
+                    changeListener.accept(invalidation.scope(), invalidation.index());
                 });
     }
 
     CacheStatistics.Redis statistics() {
         return new CacheStatistics.Redis(
                 connections.isConnected(),
-                redis.readsBreaker().ordinal(),
-                redis.storesBreaker().ordinal(),
+                redis.readBreakerState().ordinal(),
+                redis.writeBreakerState().ordinal(),
                 counters.lookupsSkipped.sum(),
                 counters.errors.sum(),
                 counters.invalidValues.sum(),
-                counters.stores.sum(),
-                counters.storesDropped.sum(),
+                counters.redisWrites.sum(),
+                counters.redisWritesDropped.sum(),
                 counters.keysDeleted.sum(),
                 counters.invalidationsReceived.sum());
     }

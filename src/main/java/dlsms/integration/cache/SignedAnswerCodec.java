@@ -26,7 +26,7 @@ final class SignedAnswerCodec {
     private static final int MAC_BYTES = 32;
     private static final int HEADER_BYTES = 1 + 2 * (Long.BYTES + Integer.BYTES) + Integer.BYTES;
 
-    private final SecretKeySpec secret;
+    private final SecretKeySpec macKey;
 
     /**
      * @param clusterSecret the secret from which the MAC key is derived, so that MACs reveal nothing about the token
@@ -34,7 +34,7 @@ final class SignedAnswerCodec {
      */
     SignedAnswerCodec(byte[] clusterSecret) {
         var from = new SecretKeySpec(clusterSecret, ALGORITHM);
-        this.secret = new SecretKeySpec(mac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
+        this.macKey = new SecretKeySpec(newMac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
     }
 
     byte[] encode(CacheKey key, CachedAnswer<byte[]> answer) {
@@ -44,7 +44,7 @@ final class SignedAnswerCodec {
         putInstant(value, answer.validFrom());
         putInstant(value, answer.validUntil());
         value.putInt(query.length).put(query).put(answer.value());
-        return value.put(mac(key, value.array(), value.position())).array();
+        return value.put(computeMac(key, value.array(), value.position())).array();
     }
 
     /** Decodes a value. Returns empty unless a cluster node wrote it for this key. */
@@ -79,23 +79,23 @@ final class SignedAnswerCodec {
     }
 
     private boolean hasValidMac(CacheKey key, byte[] bytes, int length) {
-        var found = new byte[MAC_BYTES];
-        System.arraycopy(bytes, length, found, 0, MAC_BYTES);
-        return MessageDigest.isEqual(found, mac(key, bytes, length));
+        var storedMac = new byte[MAC_BYTES];
+        System.arraycopy(bytes, length, storedMac, 0, MAC_BYTES);
+        return MessageDigest.isEqual(storedMac, computeMac(key, bytes, length));
     }
 
-    private byte[] mac(CacheKey key, byte[] bytes, int length) {
-        Mac mac = mac(secret);
+    private byte[] computeMac(CacheKey key, byte[] bytes, int length) {
+        Mac mac = newMac(macKey);
         mac.update(key.redisKey().getBytes(StandardCharsets.UTF_8));
         mac.update((byte) 0); // separates key and value, because no key contains this byte
         mac.update(bytes, 0, length);
         return mac.doFinal();
     }
 
-    private static Mac mac(SecretKeySpec secret) {
+    private static Mac newMac(SecretKeySpec macKey) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(secret);
+            mac.init(macKey);
             return mac;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(ALGORITHM + " is in every JDK", e);

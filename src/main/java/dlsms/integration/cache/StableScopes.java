@@ -15,7 +15,7 @@ final class StableScopes {
 
     private final long settleNanos;
     private final LongSupplier nanoClock;
-    private final ConcurrentHashMap<String, LastChange> scopes = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<String, LastChange> lastChangeByScope = new ConcurrentHashMap<>();
 
     /** @param settleTime how long a scope must stay unchanged to count as stable */
     StableScopes(Duration settleTime, LongSupplier nanos) {
@@ -31,10 +31,10 @@ final class StableScopes {
      */
     boolean isStable(CacheKey key) {
         long now = nanoClock.getAsLong();
-        if (scopes.size() >= SCOPES_MAX) {
-            scopes.clear();
+        if (lastChangeByScope.size() >= SCOPES_MAX) {
+            lastChangeByScope.clear();
         }
-        LastChange lastChange = scopes.compute(key.scope(), (scope, previous) -> {
+        LastChange lastChange = lastChangeByScope.compute(key.scope(), (scope, previous) -> {
             if (previous == null) {
                 // A scope that is new to this process may have been stable for days.
                 return new LastChange(key.version(), now - settleNanos);

@@ -105,7 +105,7 @@ public final class Language {
     public Optional<String> format(String section, String key, Map<String, String> values) {
         return Optional.ofNullable(texts.get(section + ":" + key))
                 .map(text -> selectForm(text, values))
-                .filter(wording -> values.keySet().containsAll(LocalizedText.placeholders(wording)))
+                .filter(wording -> values.keySet().containsAll(LocalizedText.findPlaceholders(wording)))
                 .map(wording -> LocalizedText.PLACEHOLDER
                         .matcher(wording)
                         .replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1)))));

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** Reads and writes language files, which have the format i18next JSON v4. */
 public final class LanguageFiles {
 
-    private static final String FOLDER = "/dlsms/languages";
+    private static final String RESOURCE_FOLDER = "/dlsms/languages";
     private static final String EXTENSION = ".json";
     private static final int KEY_CHARS_MAX = 100;
 
@@ -33,14 +33,15 @@ public final class LanguageFiles {
 
     /** Reads all files that are part of the program. */
     static Map<String, Map<String, LocalizedText>> readBundled() {
-        URI english = URI.create(
-                LanguageFiles.class.getResource(FOLDER + "/en" + EXTENSION).toString());
+        URI englishFile = URI.create(LanguageFiles.class
+                .getResource(RESOURCE_FOLDER + "/en" + EXTENSION)
+                .toString());
         try {
-            if (english.getScheme().equals("file")) {
-                return readFolder(Path.of(english).getParent());
+            if (englishFile.getScheme().equals("file")) {
+                return readFolder(Path.of(englishFile).getParent());
             }
-            try (FileSystem jar = FileSystems.newFileSystem(english, Map.of())) {
-                return readFolder(jar.getPath(FOLDER));
+            try (FileSystem jar = FileSystems.newFileSystem(englishFile, Map.of())) {
+                return readFolder(jar.getPath(RESOURCE_FOLDER));
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the language files can't be read", e);
@@ -57,7 +58,7 @@ public final class LanguageFiles {
                     Map<String, String> entries = parse(Files.readAllBytes(file));
                     // Translation tools write empty texts for untranslated keys. Empty English texts are intentional.
                     entries.values().removeIf(text -> text.isEmpty() && !tag.equals(Translations.ENGLISH));
-                    languages.put(tag, LocalizedText.group(entries));
+                    languages.put(tag, LocalizedText.groupByBaseKey(entries));
                 } catch (ParseException e) {
                     throw new IOException(file + ": " + e.getMessage(), e);
                 }

@@ -10,23 +10,23 @@ import java.util.stream.Stream;
 public final class LanguageTags {
 
     /** The end of the error message for an invalid tag. */
-    public static final String INVALID_MESSAGE = "must be a language tag, such as cy, pt-BR or zh-Hant";
+    public static final String INVALID_TAG_MESSAGE = "must be a language tag, such as cy, pt-BR or zh-Hant";
 
     /** A language with an optional script, region and variant. Browsers accept every such tag. */
-    private static final Pattern PATTERN =
+    private static final Pattern TAG_PATTERN =
             Pattern.compile("(?i)[a-z]{2,3}(-[a-z]{4})?(-[a-z]{2}|-[0-9]{3})?(-[a-z0-9]{5,8})?");
 
     private LanguageTags() {}
 
     /** Returns the standard spelling, such as {@code pt-BR} for {@code pt_br}, or empty if the text is not a tag. */
-    public static Optional<String> normalize(String typed) {
-        return Optional.of(typed.replace('_', '-').toLowerCase(Locale.ROOT))
+    public static Optional<String> normalize(String input) {
+        return Optional.of(input.replace('_', '-').toLowerCase(Locale.ROOT))
                 .filter(LanguageTags::isValid)
                 .map(tag -> Locale.forLanguageTag(tag).toLanguageTag());
     }
 
     static boolean isValid(String tag) {
-        return PATTERN.matcher(tag).matches();
+        return TAG_PATTERN.matcher(tag).matches();
     }
 
     /** Returns a tag followed by its shorter forms: {@code zh-Hant-TW}, {@code zh-Hant}, {@code zh}. */

@@ -24,7 +24,7 @@ public record LocalizedText(String key, Map<String, String> forms) {
     private static final List<String> PLURAL_FORMS = List.of("zero", "one", "two", "few", "many", "other");
 
     /** Groups the entries of a file by their key without the plural suffix, keeping their order. */
-    public static Map<String, LocalizedText> group(Map<String, String> entries) {
+    public static Map<String, LocalizedText> groupByBaseKey(Map<String, String> entries) {
         var texts = new LinkedHashMap<String, LocalizedText>();
         entries.forEach((key, wording) -> texts.computeIfAbsent(
                         baseKey(key), stem -> new LocalizedText(stem, new LinkedHashMap<>()))
@@ -54,7 +54,7 @@ public record LocalizedText(String key, Map<String, String> forms) {
     }
 
     /** Returns the full keys that this text has in a language. */
-    public List<String> keysIn(String tag) {
+    public List<String> keysForLanguage(String tag) {
         return isPlural()
                 ? PLURAL_FORMS.stream()
                         .filter(pluralRules(tag).getKeywords()::contains)
@@ -75,7 +75,7 @@ public record LocalizedText(String key, Map<String, String> forms) {
         return PluralRules.forLocale(Locale.forLanguageTag(tag));
     }
 
-    static Set<String> placeholders(String wording) {
+    static Set<String> findPlaceholders(String wording) {
         return PLACEHOLDER
                 .matcher(wording)
                 .results()

@@ -20,7 +20,7 @@ public final class TranslationValidator {
      * A text needs the plural forms for the integers from 0 to this number. Other forms, such as the French form for
      * millions, are optional.
      */
-    private static final int CHECKED_COUNT_MAX = 200;
+    private static final int PLURAL_COUNT_MAX = 200;
 
     private static final String PARAGRAPH_KEY = "email:paragraph";
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}]");
@@ -48,7 +48,7 @@ public final class TranslationValidator {
      *
      * @param names the names of the existing languages by tag
      */
-    static List<String> validateDescription(String tag, Map<String, LocalizedText> file, Map<String, String> names) {
+    static List<String> validateMetadata(String tag, Map<String, LocalizedText> file, Map<String, String> names) {
         var problems = new ArrayList<String>();
         Stream.of(Language.NAME_KEY, Language.DIRECTION_KEY, Language.FORMATS_KEY)
                 .filter(key -> !file.containsKey(key))
@@ -56,27 +56,28 @@ public final class TranslationValidator {
         String name = file.containsKey(Language.NAME_KEY)
                 ? file.get(Language.NAME_KEY).defaultForm()
                 : "";
-        names.forEach((other, otherName) -> {
-            if (!other.equals(tag) && otherName.equalsIgnoreCase(name)) {
-                problems.add(Language.NAME_KEY + " is " + name + ", which is the name of " + other + ", not of " + tag);
+        names.forEach((otherTag, otherName) -> {
+            if (!otherTag.equals(tag) && otherName.equalsIgnoreCase(name)) {
+                problems.add(
+                        Language.NAME_KEY + " is " + name + ", which is the name of " + otherTag + ", not of " + tag);
             }
         });
         return problems;
     }
 
     private static Optional<String> validatePlurals(String tag, LocalizedText text, LocalizedText english) {
-        Set<String> given = text.forms().keySet();
-        if (given.equals(Set.of(text.key()))) {
+        Set<String> providedKeys = text.forms().keySet();
+        if (providedKeys.equals(Set.of(text.key()))) {
             return Optional.empty(); // one wording for all numbers
         }
         if (!english.isPlural()) {
             return Optional.of(text.key() + " has no plural forms");
         }
         PluralRules rules = LocalizedText.pluralRules(tag);
-        List<String> missing = IntStream.rangeClosed(0, CHECKED_COUNT_MAX)
+        List<String> missing = IntStream.rangeClosed(0, PLURAL_COUNT_MAX)
                 .mapToObj(count -> "_" + rules.select(count))
                 .distinct()
-                .filter(suffix -> !given.contains(text.key() + suffix))
+                .filter(suffix -> !providedKeys.contains(text.key() + suffix))
                 .toList();
         // Extra forms are allowed. They come from a copy of the English file, or from a tool with older rules.
         return problemUnless(
@@ -91,10 +92,10 @@ public final class TranslationValidator {
         if (wording.isBlank() && english.hasWords()) {
             return Optional.of("has only spaces");
         }
-        boolean allowsLines =
+        boolean allowsLineBreaks =
                 english.key().equals(PARAGRAPH_KEY) || english.defaultForm().contains("\n");
         if (CONTROL_CHARACTER
-                .matcher(allowsLines ? wording.replace("\n", "") : wording)
+                .matcher(allowsLineBreaks ? wording.replace("\n", "") : wording)
                 .find()) {
             return Optional.of("contains a line break or a control character");
         }
@@ -103,7 +104,7 @@ public final class TranslationValidator {
                 problemUnless(wording.length() <= NAME_CHARS_MAX, "is longer than " + NAME_CHARS_MAX + " characters");
             case Language.DIRECTION_KEY ->
                 problemUnless(wording.equals("ltr") || wording.equals("rtl"), "must be ltr or rtl");
-            case Language.FORMATS_KEY -> problemUnless(LanguageTags.isValid(wording), LanguageTags.INVALID_MESSAGE);
+            case Language.FORMATS_KEY -> problemUnless(LanguageTags.isValid(wording), LanguageTags.INVALID_TAG_MESSAGE);
             default -> validatePlaceholders(wording, english);
         };
     }
@@ -113,21 +114,21 @@ public final class TranslationValidator {
                 .find()) {
             return Optional.of("has a brace that is not part of a placeholder such as {{name}}");
         }
-        Set<String> known =
-                LocalizedText.placeholders(String.join(" ", english.forms().values()));
+        Set<String> knownPlaceholders =
+                LocalizedText.findPlaceholders(String.join(" ", english.forms().values()));
         // Email texts must use all placeholders, because the placeholders decide whether a line is shown.
         Set<String> missing =
-                LocalizedText.placeholders(english.key().startsWith("email:") ? english.defaultForm() : "");
+                LocalizedText.findPlaceholders(english.key().startsWith("email:") ? english.defaultForm() : "");
         if (english.isPlural()) {
-            known.add("count");
+            knownPlaceholders.add("count");
             missing.remove("count");
         }
-        Set<String> used = LocalizedText.placeholders(wording);
-        missing.removeAll(used);
-        used.removeAll(known);
-        if (!used.isEmpty()) {
-            return Optional.of("has the unknown placeholder " + formatPlaceholders(used) + "; it can have "
-                    + formatPlaceholders(known));
+        Set<String> usedPlaceholders = LocalizedText.findPlaceholders(wording);
+        missing.removeAll(usedPlaceholders);
+        usedPlaceholders.removeAll(knownPlaceholders);
+        if (!usedPlaceholders.isEmpty()) {
+            return Optional.of("has the unknown placeholder " + formatPlaceholders(usedPlaceholders) + "; it can have "
+                    + formatPlaceholders(knownPlaceholders));
         }
         return problemUnless(missing.isEmpty(), "must contain " + formatPlaceholders(missing));
     }

@@ -36,7 +36,7 @@ public final class Translations {
     }
 
     private final Map<String, Map<String, LocalizedText>> customTexts = new TreeMap<>();
-    private final NavigableMap<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final NavigableMap<String, String> namesByTag = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Language> mergedLanguages = new ConcurrentHashMap<>();
 
     private final LocaleMatcher matcher;
@@ -44,18 +44,19 @@ public final class Translations {
     private final String customTextsHash;
 
     private Translations(Map<String, Map<String, String>> entries, String preferredDefault) {
-        var sorted = new TreeMap<String, Map<String, String>>();
-        entries.forEach((tag, texts) -> sorted.put(tag, new TreeMap<>(texts)));
-        customTextsHash = Sha256.hex(sorted + preferredDefault);
-        entries.forEach((tag, texts) -> customTexts.put(tag, LocalizedText.group(texts)));
+        var sortedEntries = new TreeMap<String, Map<String, String>>();
+        entries.forEach((tag, texts) -> sortedEntries.put(tag, new TreeMap<>(texts)));
+        customTextsHash = Sha256.hex(sortedEntries + preferredDefault);
+        entries.forEach((tag, texts) -> customTexts.put(tag, LocalizedText.groupByBaseKey(texts)));
         Stream.concat(Bundled.FILES.keySet().stream(), customTexts.keySet().stream())
-                .forEach(tag -> names.put(tag, name(tag)));
+                .forEach(tag -> namesByTag.put(tag, resolveName(tag)));
         matcher = LocaleMatcher.builder()
-                .setSupportedULocales(
-                        names.keySet().stream().map(ULocale::forLanguageTag).toList())
+                .setSupportedULocales(namesByTag.keySet().stream()
+                        .map(ULocale::forLanguageTag)
+                        .toList())
                 .setNoDefaultLocale()
                 .build();
-        defaultLanguage = match(preferredDefault).orElse(ENGLISH);
+        defaultLanguage = findClosestTag(preferredDefault).orElse(ENGLISH);
     }
 
     public static Translations bundled() {
@@ -97,65 +98,65 @@ public final class Translations {
 
     /** Returns each language's name for itself, by tag. */
     public SortedMap<String, String> names() {
-        return Collections.unmodifiableSortedMap(names);
+        return Collections.unmodifiableSortedMap(namesByTag);
     }
 
     public List<Language> all() {
-        return names.keySet().stream().map(this::language).toList();
+        return namesByTag.keySet().stream().map(this::language).toList();
     }
 
     /** Returns a language's native name, and its name in each available language. */
     public Stream<String> displayNames(String tag) {
-        return Stream.concat(names.keySet().stream(), Stream.of(tag))
+        return Stream.concat(namesByTag.keySet().stream(), Stream.of(tag))
                 .map(ULocale::forLanguageTag)
                 .map(ULocale.forLanguageTag(tag)::getDisplayLanguage);
     }
 
     /** Returns the available language that suits the preferred ones best, or else the default language. */
-    public Language choose(String... preferred) {
-        return language(match(preferred).orElse(defaultLanguage));
+    public Language choose(String... preferredTags) {
+        return language(findClosestTag(preferredTags).orElse(defaultLanguage));
     }
 
     /** Returns a language as it would be without the library's own file for it. The language need not exist. */
     public Language defaults(String tag) {
-        return merge(tag, false);
+        return mergeTexts(tag, false);
     }
 
     /** Checks the name, direction and formats that a language would have with these texts. Returns the problems. */
     public List<String> validateDescription(String tag, Map<String, LocalizedText> proposedTexts) {
         var file = new LinkedHashMap<>(bundledFile(tag));
         file.putAll(proposedTexts);
-        return TranslationValidator.validateDescription(tag, file, names);
+        return TranslationValidator.validateMetadata(tag, file, namesByTag);
     }
 
     /** Finds the closest language: {@code de} for {@code de-AT}, {@code zh-TW} for {@code zh-HK}, and so on. */
-    private Optional<String> match(String... preferred) {
-        List<String> candidates = Stream.of(preferred)
+    private Optional<String> findClosestTag(String... preferredTags) {
+        List<String> candidates = Stream.of(preferredTags)
                 .filter(tag -> tag.length() <= TAG_CHARS_MAX
                         && ACCEPTED_TAG.matcher(tag).matches())
                 .toList();
-        if (!candidates.isEmpty() && names.containsKey(candidates.getFirst())) {
-            return Optional.of(names.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
+        if (!candidates.isEmpty() && namesByTag.containsKey(candidates.getFirst())) {
+            return Optional.of(namesByTag.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
         }
         // ICU never matches a tag with a different script. Add each tag's variants, because a different script is still
         // better than a different language.
         List<ULocale> locales = candidates.stream()
-                .flatMap(tag -> Stream.concat(Stream.of(tag), variants(tag)))
+                .flatMap(tag -> Stream.concat(Stream.of(tag), findVariants(tag)))
                 .map(ULocale::forLanguageTag)
                 .toList();
         int index = matcher.getBestMatchResult(locales).getSupportedIndex();
         return index < 0
                 ? Optional.empty()
-                : names.keySet().stream().skip(index).findFirst();
+                : namesByTag.keySet().stream().skip(index).findFirst();
     }
 
     /** Returns the available tags that have the same base language. */
-    private Stream<String> variants(String tag) {
+    private Stream<String> findVariants(String tag) {
         String base = tag.split("-", 2)[0];
-        return names.subMap(base, base + ".").keySet().stream();
+        return namesByTag.subMap(base, base + ".").keySet().stream();
     }
 
-    private String name(String tag) {
+    private String resolveName(String tag) {
         return Optional.ofNullable(customFile(tag).get(Language.NAME_KEY))
                 .filter(text -> isUsable(tag, text))
                 .or(() -> Optional.ofNullable(bundledFile(tag).get(Language.NAME_KEY)))
@@ -166,25 +167,25 @@ public final class Translations {
     private Language language(String tag) {
         // Unlike computeIfAbsent, this never makes the main loop wait for another thread.
         if (!mergedLanguages.containsKey(tag)) {
-            mergedLanguages.putIfAbsent(tag, merge(tag, true));
+            mergedLanguages.putIfAbsent(tag, mergeTexts(tag, true));
         }
         return mergedLanguages.get(tag);
     }
 
-    private Language merge(String tag, boolean includeCustom) {
-        List<String> bases = LanguageTags.fallbackChain(tag);
+    private Language mergeTexts(String tag, boolean includeCustom) {
+        List<String> fallbackTags = LanguageTags.fallbackChain(tag);
         var texts = new LinkedHashMap<>(english());
         var fallbackKeys = new HashSet<>(texts.keySet());
-        for (String layer : Stream.concat(Stream.of(ENGLISH), bases.reversed().stream())
+        for (String layer : Stream.concat(Stream.of(ENGLISH), fallbackTags.reversed().stream())
                 .distinct()
                 .toList()) {
-            Stream<LocalizedText> bundled =
+            Stream<LocalizedText> bundledTexts =
                     bundledFile(layer).values().stream().filter(text -> texts.containsKey(text.key()));
             Stream<LocalizedText> overrides = customFile(layer).values().stream()
                     .filter(text -> (includeCustom || !layer.equals(tag)) && isUsable(layer, text));
-            Stream.concat(bundled, overrides).forEach(text -> {
+            Stream.concat(bundledTexts, overrides).forEach(text -> {
                 texts.put(text.key(), text);
-                if (bases.contains(layer)) {
+                if (fallbackTags.contains(layer)) {
                     fallbackKeys.remove(text.key());
                 }
             });

@@ -64,8 +64,8 @@ final class BindFailures {
     }
 
     private static Optional<AccountProblem> fromWindowsCode(String text) {
-        Matcher number = WINDOWS_ERROR_CODE.matcher(text);
-        return switch (number.find() ? number.group(1) : "") {
+        Matcher errorCode = WINDOWS_ERROR_CODE.matcher(text);
+        return switch (errorCode.find() ? errorCode.group(1) : "") {
             case "775" -> Optional.of(AccountProblem.LOCKED);
             case "530", "531", "533", "701" -> Optional.of(AccountProblem.CLOSED);
             case "532", "773" -> Optional.of(AccountProblem.PASSWORD_EXPIRED);

@@ -32,17 +32,17 @@ public final class DirectoryCheck implements SignInCheck {
     @Override
     public Findings run() {
         var findings = new Findings();
-        try (var opened = connections.open()) {
-            if (opened.unencryptedReason().isEmpty()) {
+        try (var session = connections.open()) {
+            if (session.unencryptedReason().isEmpty()) {
                 findings.notes().add("the connection is encrypted");
-            } else if (!opened.isLoopback()) {
+            } else if (!session.isLoopback()) {
                 findings.problems()
-                        .add("passwords travel unencrypted, because " + opened.unencryptedReason()
+                        .add("passwords travel unencrypted, because " + session.unencryptedReason()
                                 + ". Use ldaps://, or --ldap-ca"
                                 + " if the directory's certificate is of the university's own authority");
             }
             if (settings.lookup() instanceof DirectorySettings.BySearch bySearch) {
-                checkSearch(bySearch, opened.connection(), findings);
+                checkSearch(bySearch, session.connection(), findings);
             } else {
                 findings.notes().add("whether people find their entry can only be seen when somebody signs in");
             }
@@ -63,10 +63,12 @@ public final class DirectoryCheck implements SignInCheck {
         if (!settings.servers().baseDn().isNullDN()
                 && findEntry(connection, settings.servers().baseDn().toString()).isEmpty()) {
             RootDSE root = connection.getRootDSE();
-            String[] names = root == null ? null : root.getNamingContextDNs();
+            String[] namingContexts = root == null ? null : root.getNamingContextDNs();
             findings.problems()
                     .add("the base DN '" + settings.servers().baseDn() + "' doesn't exist, or may not be read"
-                            + (names == null ? "" : ". The directory has " + String.join(" and ", names)));
+                            + (namingContexts == null
+                                    ? ""
+                                    : ". The directory has " + String.join(" and ", namingContexts)));
         } else if (matchesNoEntry(bySearch, connection)) {
             findings.problems()
                     .add("no name can be found: below '" + settings.servers().baseDn() + "' the search account sees no"

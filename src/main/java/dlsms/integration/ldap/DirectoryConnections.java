@@ -69,14 +69,14 @@ final class DirectoryConnections {
     }
 
     private OpenConnection open(LDAPURL server, InetAddress address) throws LDAPException {
-        SSLContext tls = createTlsContext();
+        SSLContext tlsContext = createTlsContext();
         if (server.getScheme().equals("ldaps")) {
-            return new OpenConnection(connect(server, address, tls.getSocketFactory()), "");
+            return new OpenConnection(connect(server, address, tlsContext.getSocketFactory()), "");
         }
         LDAPConnection connection = connect(server, address, SocketFactory.getDefault());
         String unencryptedReason;
         try {
-            ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
+            ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tlsContext));
             if (result.getResultCode() == ResultCode.SUCCESS) {
                 return new OpenConnection(connection, "");
             }
@@ -91,7 +91,7 @@ final class DirectoryConnections {
         return new OpenConnection(connect(server, address, SocketFactory.getDefault()), unencryptedReason);
     }
 
-    private static LDAPConnection connect(LDAPURL server, InetAddress address, SocketFactory sockets)
+    private static LDAPConnection connect(LDAPURL server, InetAddress address, SocketFactory socketFactory)
             throws LDAPException {
         var options = new LDAPConnectionOptions();
         options.setUseSynchronousMode(true); // avoids a reader thread per connection
@@ -99,7 +99,7 @@ final class DirectoryConnections {
         options.setResponseTimeoutMillis(TIMEOUT_MILLIS);
         options.setMaxMessageSize(RESPONSE_BYTES_MAX);
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
-        var connection = new LDAPConnection(sockets, options);
+        var connection = new LDAPConnection(socketFactory, options);
         try {
             connection.connect(server.getHost(), address, server.getPort(), TIMEOUT_MILLIS);
             return connection;

@@ -49,7 +49,7 @@ final class DirectoryRoleResolver {
      *
      * @param connection a connection that may read the groups
      */
-    Optional<Role> role(LDAPConnection connection, SearchResultEntry entry) {
+    Optional<Role> resolveRole(LDAPConnection connection, SearchResultEntry entry) {
         if (mapping.staffGroup().isEmpty() && mapping.operatorGroup().isEmpty()) {
             return Optional.empty();
         }
@@ -64,7 +64,7 @@ final class DirectoryRoleResolver {
     }
 
     /** Returns the person's staff role, or empty if none is configured or the directory gives no clear answer. */
-    Optional<Assignment> assignment(LDAPConnection connection, SearchResultEntry entry) {
+    Optional<Assignment> resolveAssignment(LDAPConnection connection, SearchResultEntry entry) {
         List<RoleGroups.Group> memberships = new ArrayList<>();
         try {
             for (RoleGroups.Group group : mapping.roles().groups()) {
@@ -84,23 +84,23 @@ final class DirectoryRoleResolver {
         if (group.isEmpty()) {
             return false;
         }
-        var name = new DN(group.get());
+        var groupDn = new DN(group.get());
         String[] groups = entry.getAttributeValues(MEMBER_OF);
-        if (groups != null && Stream.of(groups).anyMatch(each -> isSameDn(name, each))) {
+        if (groups != null && Stream.of(groups).anyMatch(each -> isSameDn(groupDn, each))) {
             return true;
         }
-        var request =
-                new SearchRequest(name.toString(), SearchScope.BASE, memberFilter(entry), SearchRequest.NO_ATTRIBUTES);
+        var request = new SearchRequest(
+                groupDn.toString(), SearchScope.BASE, memberFilter(entry), SearchRequest.NO_ATTRIBUTES);
         if (connection.searchForEntry(request) != null) {
             return true;
         }
-        requireVisibleMembers(connection, name);
+        requireVisibleMembers(connection, groupDn);
         return false;
     }
 
-    private static boolean isSameDn(DN name, String other) {
+    private static boolean isSameDn(DN groupDn, String other) {
         try {
-            return name.equals(new DN(other));
+            return groupDn.equals(new DN(other));
         } catch (LDAPException e) {
             return false;
         }
@@ -131,10 +131,10 @@ final class DirectoryRoleResolver {
                 MEMBER_ATTRIBUTES.getLast(),
                 MEMBER_UID);
         request.setTypesOnly(true);
-        SearchResultEntry found = connection.searchForEntry(request);
-        if (found == null || found.getAttributes().isEmpty()) {
+        SearchResultEntry groupEntry = connection.searchForEntry(request);
+        if (groupEntry == null || groupEntry.getAttributes().isEmpty()) {
             throw new AmbiguousIdentityException("the group " + group + " "
-                    + (found == null ? "doesn't exist, or may not be read" : "shows no members"));
+                    + (groupEntry == null ? "doesn't exist, or may not be read" : "shows no members"));
         }
     }
 }

@@ -77,9 +77,9 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
             requirePlaceholder("the name to log in with", template);
         }
 
-        String bindName(String typed) {
+        String bindName(String enteredId) {
             boolean isDn = DN.isValidDN(template.replace(ID_PLACEHOLDER, "x"));
-            return template.replace(ID_PLACEHOLDER, isDn ? Rdn.escapeValue(typed) : typed);
+            return template.replace(ID_PLACEHOLDER, isDn ? Rdn.escapeValue(enteredId) : enteredId);
         }
     }
 
@@ -97,8 +97,8 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
         }
 
         /** Creates the search filter for a typed ID. The ID is escaped to prevent LDAP injection. */
-        Filter filter(String typed) {
-            return filter(filter, typed);
+        Filter createFilter(String enteredId) {
+            return filter(filter, enteredId);
         }
 
         void bind(LDAPConnection connection) throws LDAPException {
@@ -119,9 +119,9 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
             return Filter.create(filter.replace(ID_PLACEHOLDER, "*"));
         }
 
-        private static Filter filter(String pattern, String typed) {
+        private static Filter filter(String pattern, String enteredId) {
             try {
-                return Filter.create(pattern.replace(ID_PLACEHOLDER, Filter.encodeValue(typed)));
+                return Filter.create(pattern.replace(ID_PLACEHOLDER, Filter.encodeValue(enteredId)));
             } catch (LDAPException e) {
                 throw new IllegalArgumentException("the filter '" + pattern + "' can't be read: " + e.getMessage(), e);
             }

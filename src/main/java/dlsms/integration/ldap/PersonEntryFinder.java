@@ -24,7 +24,7 @@ final class PersonEntryFinder {
     private static final String USER_PREFIX = "u:";
 
     /** The size limit of a search. Two entries are enough to detect an ambiguous name. */
-    private static final int ENTRIES_MAX = 2;
+    private static final int SEARCH_RESULTS_MAX = 2;
 
     private final LDAPConnection connection;
     private final DN baseDn;
@@ -39,7 +39,7 @@ final class PersonEntryFinder {
     /** Returns the entry that matches the filter, or empty if none does. */
     Optional<SearchResultEntry> findMatching(Filter filter) throws LDAPException, AmbiguousIdentityException {
         var request = new SearchRequest(baseDn.toString(), SearchScope.SUB, filter, attributes);
-        request.setSizeLimit(ENTRIES_MAX);
+        request.setSizeLimit(SEARCH_RESULTS_MAX);
         List<SearchResultEntry> found;
         try {
             found = connection.search(request).getSearchEntries();
@@ -63,22 +63,22 @@ final class PersonEntryFinder {
      * @param loginName the name used for the bind
      */
     SearchResultEntry findBoundEntry(String loginName) throws LDAPException, AmbiguousIdentityException {
-        String identity = whoAmI(loginName);
+        String identity = queryBoundIdentity(loginName);
         if (identity.startsWith(DN_PREFIX)) {
             return findByDn(identity.substring(DN_PREFIX.length()).strip());
         }
         if (identity.startsWith(USER_PREFIX)) {
             return findByAccount(identity.substring(USER_PREFIX.length()));
         }
-        throw new AmbiguousIdentityException("the directory accepted the password, but answers to 'Who am I?': '" + identity
-                + "'; name a search account with --ldap-search-login");
+        throw new AmbiguousIdentityException("the directory accepted the password, but answers to 'Who am I?': '"
+                + identity + "'; name a search account with --ldap-search-login");
     }
 
     /**
      * Returns the connection's authorization identity. If the directory doesn't support "Who am I?" and the bind name
      * is a DN, returns that DN.
      */
-    private String whoAmI(String loginName) throws LDAPException {
+    private String queryBoundIdentity(String loginName) throws LDAPException {
         String error;
         try {
             var result = (WhoAmIExtendedResult) connection.processExtendedOperation(new WhoAmIExtendedRequest());
@@ -114,7 +114,8 @@ final class PersonEntryFinder {
                         domainEnd < 0
                                 ? Filter.createEqualityFilter("objectSid", name)
                                 : Filter.createEqualityFilter("sAMAccountName", name.substring(domainEnd + 1)))
-                .orElseThrow(() -> new AmbiguousIdentityException(name + " signed in, but has no entry below '" + baseDn + "'"));
+                .orElseThrow(() ->
+                        new AmbiguousIdentityException(name + " signed in, but has no entry below '" + baseDn + "'"));
         String principal = found.getAttributeValue(PRINCIPAL_ATTRIBUTE);
         // Account names are unique within a domain, but not across a forest.
         if (domainEnd >= 0 && principal != null && !principal.equalsIgnoreCase(name)) {

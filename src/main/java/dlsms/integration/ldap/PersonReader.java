@@ -24,7 +24,7 @@ final class PersonReader {
 
     private static final List<String> NAME_ATTRIBUTES = List.of("displayName", "cn");
 
-    private static final String MAIL = "mail";
+    private static final String MAIL_ATTRIBUTE = "mail";
 
     private static final String OBJECT_GUID = "objectGUID";
 
@@ -32,7 +32,7 @@ final class PersonReader {
      * The permanent id attributes, in order of preference. FreeIPA has the last three and 389 Directory Server the last
      * two, some only after an upgrade. The fixed order keeps a person's id stable.
      */
-    private static final List<String> SUBJECT_ATTRIBUTES =
+    private static final List<String> PERMANENT_ID_ATTRIBUTES =
             List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
 
     /** The DN components that name the directory itself. Other components locate an entry within it. */
@@ -49,32 +49,32 @@ final class PersonReader {
     /**
      * Returns the attributes to request. Most directories return the permanent ids only if they are requested by name.
      */
-    List<String> attributes() {
-        List<String> all =
-                new ArrayList<>(List.of(PersonEntryFinder.PRINCIPAL_ATTRIBUTE, DirectoryRoleResolver.MEMBER_OF, MAIL));
-        Stream.of(ID_ATTRIBUTES, NAME_ATTRIBUTES, SUBJECT_ATTRIBUTES).forEach(all::addAll);
+    List<String> requestedAttributes() {
+        List<String> attributeNames = new ArrayList<>(
+                List.of(PersonEntryFinder.PRINCIPAL_ATTRIBUTE, DirectoryRoleResolver.MEMBER_OF, MAIL_ATTRIBUTE));
+        Stream.of(ID_ATTRIBUTES, NAME_ATTRIBUTES, PERMANENT_ID_ATTRIBUTES).forEach(attributeNames::addAll);
         Stream.of(mapping.idAttribute(), mapping.groupAttribute())
                 .flatMap(Optional::stream)
-                .forEach(all::add);
-        return all;
+                .forEach(attributeNames::add);
+        return attributeNames;
     }
 
     Person read(SearchResultEntry entry, Optional<Role> role) throws LDAPException, AmbiguousIdentityException {
-        String id = studentId(entry);
+        String id = readStudentId(entry);
         return new Person(
-                subject(entry).map(subject -> new ExternalIdentity(issuer(entry), subject)),
+                readPermanentId(entry).map(subject -> new ExternalIdentity(buildIssuerUrl(entry), subject)),
                 id,
                 firstAttribute(entry, NAME_ATTRIBUTES).map(Attribute::getValue).orElse(id),
-                group(entry),
+                readGroup(entry),
                 role,
-                firstAttribute(entry, List.of(MAIL)).map(Attribute::getValue));
+                firstAttribute(entry, List.of(MAIL_ATTRIBUTE)).map(Attribute::getValue));
     }
 
     /**
      * Returns the student ID. If the attribute has several values, which are unordered, uses the value in the entry's
      * RDN.
      */
-    private String studentId(SearchResultEntry entry) throws LDAPException, AmbiguousIdentityException {
+    private String readStudentId(SearchResultEntry entry) throws LDAPException, AmbiguousIdentityException {
         List<String> names = mapping.idAttribute().map(List::of).orElse(ID_ATTRIBUTES);
         Attribute id = firstAttribute(entry, names)
                 .orElseThrow(() -> new AmbiguousIdentityException("the entry " + entry.getDN() + " has no "
@@ -92,7 +92,7 @@ final class PersonReader {
     }
 
     /** Returns the person's group. Returns empty if the attribute has several values, because they are unordered. */
-    private Optional<String> group(SearchResultEntry entry) {
+    private Optional<String> readGroup(SearchResultEntry entry) {
         return mapping.groupAttribute()
                 .flatMap(name -> firstAttribute(entry, List.of(name)))
                 .filter(value -> value.size() == 1)
@@ -107,8 +107,8 @@ final class PersonReader {
                 .findFirst();
     }
 
-    private static Optional<String> subject(SearchResultEntry entry) {
-        return firstAttribute(entry, SUBJECT_ATTRIBUTES)
+    private static Optional<String> readPermanentId(SearchResultEntry entry) {
+        return firstAttribute(entry, PERMANENT_ID_ATTRIBUTES)
                 .map(each -> each.getName().equalsIgnoreCase(OBJECT_GUID)
                         ? HexFormat.of().formatHex(each.getValueByteArray())
                         : each.getValue());
@@ -118,7 +118,7 @@ final class PersonReader {
      * Returns the directory's base DN as an LDAP URL without a host. Omits subtree components such as {@code ou}, so
      * that people keep their identity when the configured subtree changes.
      */
-    private String issuer(SearchResultEntry entry) {
+    private String buildIssuerUrl(SearchResultEntry entry) {
         try {
             DN name = baseDn.isNullDN() ? entry.getParsedDN() : baseDn;
             while (name.getParent() != null && !isRootRdn(name.getRDN())) {

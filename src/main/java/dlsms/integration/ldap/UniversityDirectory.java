@@ -23,18 +23,18 @@ public final class UniversityDirectory {
     private static final int CONCURRENT_REQUESTS_MAX = 64;
 
     private final DirectorySettings settings;
-    private final WrongPasswordCounter wrongPasswords;
+    private final WrongPasswordCounter wrongPasswordCounter;
     private final DirectoryConnections connections;
     private final PersonReader personReader;
-    private final DirectoryRoleResolver roles;
-    private final Semaphore permits = new Semaphore(CONCURRENT_REQUESTS_MAX);
+    private final DirectoryRoleResolver roleResolver;
+    private final Semaphore requestPermits = new Semaphore(CONCURRENT_REQUESTS_MAX);
 
-    public UniversityDirectory(DirectorySettings settings, WrongPasswordCounter wrongPasswords) {
+    public UniversityDirectory(DirectorySettings settings, WrongPasswordCounter wrongPasswordCounter) {
         this.settings = settings;
-        this.wrongPasswords = wrongPasswords;
+        this.wrongPasswordCounter = wrongPasswordCounter;
         this.connections = new DirectoryConnections(settings.servers());
         this.personReader = new PersonReader(settings);
-        this.roles = new DirectoryRoleResolver(settings.mapping());
+        this.roleResolver = new DirectoryRoleResolver(settings.mapping());
     }
 
     /**
@@ -84,7 +84,7 @@ public final class UniversityDirectory {
     }
 
     private CompletableFuture<DirectoryResult> runAsync(DirectoryCall call) {
-        if (!permits.tryAcquire()) {
+        if (!requestPermits.tryAcquire()) {
             return CompletableFuture.completedFuture(new DirectoryResult.Busy());
         }
         var result = new CompletableFuture<DirectoryResult>();
@@ -98,7 +98,7 @@ public final class UniversityDirectory {
             } catch (RuntimeException | Error e) {
                 result.completeExceptionally(e);
             } finally {
-                permits.release();
+                requestPermits.release();
             }
         });
         return result;
@@ -109,13 +109,13 @@ public final class UniversityDirectory {
         String name = lookup.bindName(attempt.username());
         try (var userSession = connections.open()) {
             Optional<DirectoryResult> refusal =
-                    tryBind(userSession.connection(), name, TypedText.key(attempt.username()), attempt);
+                    tryBind(userSession.connection(), name, TypedText.comparisonKey(attempt.username()), attempt);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
-            var entries = new PersonEntryFinder(
-                    userSession.connection(), settings.servers().baseDn(), personReader.attributes());
-            return authenticated(userSession.connection(), entries.findBoundEntry(name));
+            var entryFinder = new PersonEntryFinder(
+                    userSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
+            return readAuthenticatedPerson(userSession.connection(), entryFinder.findBoundEntry(name));
         }
     }
 
@@ -123,16 +123,18 @@ public final class UniversityDirectory {
             throws LDAPException, AmbiguousIdentityException {
         try (var searchSession = connections.open()) {
             lookup.bind(searchSession.connection());
-            var entries = new PersonEntryFinder(
-                    searchSession.connection(), settings.servers().baseDn(), personReader.attributes());
-            Optional<SearchResultEntry> found = entries.findMatching(lookup.filter(attempt.username()));
+            var entryFinder = new PersonEntryFinder(
+                    searchSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
+            Optional<SearchResultEntry> found = entryFinder.findMatching(lookup.createFilter(attempt.username()));
             if (found.isEmpty()) {
                 return new DirectoryResult.InvalidCredentials();
             }
             String name = found.get().getDN();
             try (var userSession = connections.open()) {
                 Optional<DirectoryResult> refusal = tryBind(userSession.connection(), name, name, attempt);
-                return refusal.isPresent() ? refusal.get() : authenticated(searchSession.connection(), found.get());
+                return refusal.isPresent()
+                        ? refusal.get()
+                        : readAuthenticatedPerson(searchSession.connection(), found.get());
             }
         }
     }
@@ -141,12 +143,12 @@ public final class UniversityDirectory {
             throws LDAPException, AmbiguousIdentityException {
         try (var searchSession = connections.open()) {
             lookup.bind(searchSession.connection());
-            var entries = new PersonEntryFinder(
-                    searchSession.connection(), settings.servers().baseDn(), personReader.attributes());
-            Optional<SearchResultEntry> found = entries.findMatching(lookup.filter(name));
+            var entryFinder = new PersonEntryFinder(
+                    searchSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
+            Optional<SearchResultEntry> found = entryFinder.findMatching(lookup.createFilter(name));
             return found.isEmpty()
                     ? new DirectoryResult.InvalidCredentials()
-                    : authenticated(searchSession.connection(), found.get());
+                    : readAuthenticatedPerson(searchSession.connection(), found.get());
         }
     }
 
@@ -155,28 +157,30 @@ public final class UniversityDirectory {
             throws LDAPException {
         DirectorySettings.FailureLimit limit = settings.failureLimit();
         // Reserve the last attempt for addresses that the owner has used, so that strangers can't lock the owner out.
-        int max = attempt.isKnownAddress() ? limit.failuresMax() : Math.max(1, limit.failuresMax() - 1);
-        Duration retryDelay =
-                wrongPasswords.countAttempt(account, max, limit.resetAfter()).join();
+        int attemptsMax = attempt.isKnownAddress() ? limit.failuresMax() : Math.max(1, limit.failuresMax() - 1);
+        Duration retryDelay = wrongPasswordCounter
+                .countAttempt(account, attemptsMax, limit.resetAfter())
+                .join();
         if (retryDelay.isPositive()) {
             return Optional.of(new DirectoryResult.TooManyFailures(retryDelay));
         }
         try {
             BindResult result = connection.bind(
                     new SimpleBindRequest(name, attempt.password(), new PasswordPolicyRequestControl()));
-            wrongPasswords.reset(account);
+            wrongPasswordCounter.reset(account);
             return BindFailures.fromPolicyControl(result)
-                    .map(fault -> new DirectoryResult.AccountUnusable(fault, "it must be changed first"));
+                    .map(problem -> new DirectoryResult.AccountUnusable(problem, "it must be changed first"));
         } catch (LDAPException e) {
             return Optional.of(BindFailures.classify(e.toLDAPResult()));
         }
     }
 
     /** @param reader a connection that may read the groups */
-    private DirectoryResult authenticated(LDAPConnection reader, SearchResultEntry entry)
+    private DirectoryResult readAuthenticatedPerson(LDAPConnection reader, SearchResultEntry entry)
             throws LDAPException, AmbiguousIdentityException {
-        return new DirectoryResult.Authenticated(
-                personReader.read(entry, roles.role(reader, entry)).withAssignment(roles.assignment(reader, entry)));
+        return new DirectoryResult.Authenticated(personReader
+                .read(entry, roleResolver.resolveRole(reader, entry))
+                .withAssignment(roleResolver.resolveAssignment(reader, entry)));
     }
 
     @Override

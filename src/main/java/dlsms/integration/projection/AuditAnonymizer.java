@@ -41,7 +41,7 @@ final class AuditAnonymizer {
             AND (jsonb_exists(coalesce(after, before), 'user_id')
                 OR jsonb_exists(coalesce(after, before), 'staff')))""";
 
-    private static final String SELECT_SEALED = "SELECT number, seal, " + AuditSealer.COLUMNS
+    private static final String SELECT_SEALED_ROWS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS
             + " FROM projection.audit_log WHERE number IS NOT NULL AND" + PERSONAL_ROWS_CONDITION;
     /** Removes the personal data. Account records, recognized by their "staff" field, are emptied completely. */
     private static final String ANONYMIZE_ROWS = """
@@ -56,18 +56,19 @@ final class AuditAnonymizer {
 
     private final Handle handle;
     private final int ownCluster;
-    private final Optional<AuditSealer> seal;
+    private final Optional<AuditSealer> auditSealer;
 
     /**
-     * @param seal computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never checked
+     * @param auditSealer computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never
+     *     checked
      */
-    AuditAnonymizer(Handle handle, int ownCluster, Optional<AuditSealer> seal) {
+    AuditAnonymizer(Handle handle, int ownCluster, Optional<AuditSealer> auditSealer) {
         this.handle = handle;
         this.ownCluster = ownCluster;
-        this.seal = seal;
+        this.auditSealer = auditSealer;
     }
 
-    private record Progress(int cluster, long after) {}
+    private record Progress(int cluster, long afterIndex) {}
 
     private record Row(long index, boolean isExpired) {}
 
@@ -81,15 +82,15 @@ final class AuditAnonymizer {
                 .max(Comparator.naturalOrder());
     }
 
-    /** Records that rows older than {@code before} must be anonymized. */
-    static void advanceCutoff(Handle handle, Instant before) {
+    /** Records that rows older than {@code cutoff} must be anonymized. */
+    static void advanceCutoff(Handle handle, Instant cutoff) {
         handle.createUpdate(ADVANCE_CUTOFF)
-                .bind("before", SqlValues.toTimestamp(before))
+                .bind("before", SqlValues.toTimestamp(cutoff))
                 .execute();
     }
 
     /** Returns the log index up to which a cluster's rows have been anonymized. */
-    static long anonymizedIndex(Handle handle, int cluster) {
+    static long readAnonymizedIndex(Handle handle, int cluster) {
         return handle.createQuery("SELECT nameless_index FROM projection.clusters WHERE number = :cluster")
                 .bind("cluster", cluster)
                 .mapTo(Long.class)
@@ -102,20 +103,20 @@ final class AuditAnonymizer {
                 .map((row, context) -> new Progress(row.getInt(1), row.getLong(2)))
                 .list();
         for (Progress progress : clusters) {
-            Optional<Long> through = lastExpiredIndex(progress);
-            if (through.isPresent()) {
-                anonymize(progress, through.get());
+            Optional<Long> throughIndex = findLastExpiredIndex(progress);
+            if (throughIndex.isPresent()) {
+                anonymize(progress, throughIndex.get());
                 return true;
             }
         }
         return false;
     }
 
-    private Optional<Long> lastExpiredIndex(Progress progress) {
+    private Optional<Long> findLastExpiredIndex(Progress progress) {
         return handle
                 .createQuery(SELECT_NEXT_BATCH)
                 .bind("cluster", progress.cluster())
-                .bind("after", progress.after())
+                .bind("after", progress.afterIndex())
                 .bind("rows", BATCH_ROWS_MAX)
                 .map((row, context) -> new Row(row.getLong(1), row.getBoolean(2)))
                 .list()
@@ -126,18 +127,19 @@ final class AuditAnonymizer {
     }
 
     // Anonymizes a range of rows. A row that was tampered with gets no new seal, so the tampering stays detectable.
-    private void anonymize(Progress progress, long through) {
+    private void anonymize(Progress progress, long throughIndex) {
         Map<String, Number> range =
-                Map.of("cluster", progress.cluster(), "after", progress.after(), "through", through);
-        Optional<AuditSealWriter> seals = progress.cluster() == ownCluster
-                ? seal.map(sealer -> new AuditSealWriter(handle, ownCluster, sealer))
+                Map.of("cluster", progress.cluster(), "after", progress.afterIndex(), "through", throughIndex);
+        Optional<AuditSealWriter> sealWriter = progress.cluster() == ownCluster
+                ? auditSealer.map(sealer -> new AuditSealWriter(handle, ownCluster, sealer))
                 : Optional.empty();
-        List<Long> intact = seals.map(sealer ->
-                        sealer.intactRows(handle.createQuery(SELECT_SEALED).bindMap(range)))
+        List<Long> intactRowNumbers = sealWriter
+                .map(sealer -> sealer.findIntactRows(
+                        handle.createQuery(SELECT_SEALED_ROWS).bindMap(range)))
                 .orElse(List.of());
         for (String sql : List.of(ANONYMIZE_ROWS, DELETE_NOTIFICATIONS, UPDATE_PROGRESS)) {
             handle.createUpdate(sql).bindMap(range).execute();
         }
-        seals.ifPresent(sealer -> sealer.reseal(intact));
+        sealWriter.ifPresent(sealer -> sealer.reseal(intactRowNumbers));
     }
 }

@@ -48,7 +48,7 @@ public record AuditEntry(
     }
 
     /** Returns the number of the user whose record has changed. */
-    public Optional<Integer> affectedUser() {
+    public Optional<Integer> affectedUserId() {
         JsonObject record = latestRecord();
         return intField(record, isAccount(record) ? "id" : "user_id");
     }
@@ -61,7 +61,7 @@ public record AuditEntry(
         JsonObject record = latestRecord();
         return intField(record, record.has("has_power") ? "id" : "freed_seat_id")
                 .or(() -> intField(record, "offered_seat_id"))
-                .or(() -> before.flatMap(old -> intField(parseJson(old), "offered_seat_id")))
+                .or(() -> before.flatMap(oldRecord -> intField(parseJson(oldRecord), "offered_seat_id")))
                 .or(() -> intField(record, "seat_id"));
     }
 
@@ -69,8 +69,8 @@ public record AuditEntry(
     public Optional<Integer> loanPlace() {
         JsonObject record = latestRecord();
         return intField(record, record.has("out_of_order") ? "id" : "place_id")
-                .or(() -> before.flatMap(old -> intField(parseJson(old), "place_id")))
-                .or(() -> event.equals(Cause.ALLOCATION_CHANGED.label())
+                .or(() -> before.flatMap(oldRecord -> intField(parseJson(oldRecord), "place_id")))
+                .or(() -> event.equals(Cause.ALLOCATION_CHANGED.auditName())
                         ? Optional.ofNullable(record.get("last_change"))
                                 .filter(JsonElement::isJsonPrimitive)
                                 .map(change ->
@@ -93,18 +93,18 @@ public record AuditEntry(
     }
 
     /** Removes erased users' personal data. The result equals the row in PostgreSQL after the erasure. */
-    public AuditEntry withoutErasedUsers(Predicate<Integer> erased) {
-        boolean isAboutErased = affectedUser().filter(erased).isPresent();
-        UnaryOperator<String> scrub = isAboutErased ? AuditEntry::removePersonalFields : UnaryOperator.identity();
+    public AuditEntry withoutErasedUsers(Predicate<Integer> isErased) {
+        boolean isAboutErasedUser = affectedUserId().filter(isErased).isPresent();
+        UnaryOperator<String> scrub = isAboutErasedUser ? AuditEntry::removePersonalFields : UnaryOperator.identity();
         return new AuditEntry(
                 position,
                 time,
                 actorId,
-                erased.test(actorId) ? "" : actorName,
+                isErased.test(actorId) ? "" : actorName,
                 event,
                 before.map(scrub),
                 after.map(scrub),
-                isAboutErased ? "" : reason,
+                isAboutErasedUser ? "" : reason,
                 otherSeat);
     }
 
@@ -131,18 +131,18 @@ public record AuditEntry(
 
     /** Returns a string that lists the changed fields, or all fields of a new record. */
     public String describeChanges() {
-        JsonObject old = before.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
-        JsonObject current = after.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
-        String changes = current.entrySet().stream()
+        JsonObject oldRecord = before.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
+        JsonObject newRecord = after.map(AuditEntry::parseJson).orElseGet(JsonObject::new);
+        String changes = newRecord.entrySet().stream()
                 .filter(each -> !each.getKey().equals("id"))
-                .filter(each -> !each.getValue().equals(old.get(each.getKey())))
+                .filter(each -> !each.getValue().equals(oldRecord.get(each.getKey())))
                 .filter(each -> before.isPresent() || !isBlank(each.getValue()))
                 .map(each -> each.getKey() + ": "
-                        + (old.has(each.getKey()) ? formatValue(old.get(each.getKey())) + " → " : "")
+                        + (oldRecord.has(each.getKey()) ? formatValue(oldRecord.get(each.getKey())) + " → " : "")
                         + formatValue(each.getValue()))
                 .collect(Collectors.joining(", "));
-        return current.has("id")
-                ? "id " + formatValue(current.get("id")) + (changes.isEmpty() ? "" : ", " + changes)
+        return newRecord.has("id")
+                ? "id " + formatValue(newRecord.get("id")) + (changes.isEmpty() ? "" : ", " + changes)
                 : changes;
     }
 

@@ -19,20 +19,27 @@ record AuditEvent(String name, Optional<String> before, Optional<String> after) 
         return switch (event) {
             case LibraryEvent.Changed(Cause cause, Optional<StateRecord> before, Optional<StateRecord> after) ->
                 new AuditEvent(
-                        cause.label(),
+                        cause.auditName(),
                         before.map(RecordTable::toJson).map(JsonObject::toString),
                         after.map(RecordTable::toJson).map(JsonObject::toString));
             case LibraryEvent.WaiterNotified notified -> ofWaiterNotified(notified);
             case LibraryEvent.ClusterInitialized(Cluster cluster) ->
-                new AuditEvent("Founded", Optional.empty(), json("cluster_id", cluster.id()));
+                new AuditEvent("Founded", Optional.empty(), singleFieldJson("cluster_id", cluster.id()));
             case LibraryEvent.RetentionSet(int before, int days) ->
-                new AuditEvent("RetentionSet", json("days", before), json("days", days));
+                new AuditEvent("RetentionSet", singleFieldJson("days", before), singleFieldJson("days", days));
             case LibraryEvent.LevelRaised(Level before, Level level) ->
-                new AuditEvent("LevelRaised", json("level", before.number()), json("level", level.number()));
+                new AuditEvent(
+                        "LevelRaised",
+                        singleFieldJson("level", before.number()),
+                        singleFieldJson("level", level.number()));
             case LibraryEvent.TimeSetBack(Instant before, Instant now) ->
-                new AuditEvent("TimeSetBack", json("time", before.toString()), json("time", now.toString()));
-            case LibraryEvent.HistoryDropped(List<Reservation> dropped, int next) ->
-                new AuditEvent("HistoryDropped", Optional.empty(), json("next_kept_reservation_id", next));
+                new AuditEvent(
+                        "TimeSetBack",
+                        singleFieldJson("time", before.toString()),
+                        singleFieldJson("time", now.toString()));
+            case LibraryEvent.HistoryDropped(List<Reservation> dropped, int firstKeptId) ->
+                new AuditEvent(
+                        "HistoryDropped", Optional.empty(), singleFieldJson("next_kept_reservation_id", firstKeptId));
             case LibraryEvent.OperationExecuted(String text, String sourceId) -> {
                 var json = new JsonObject();
                 json.addProperty("text", SqlValues.sanitize(text));
@@ -40,7 +47,7 @@ record AuditEvent(String name, Optional<String> before, Optional<String> after) 
                 yield new AuditEvent("OperationExecuted", Optional.empty(), Optional.of(json.toString()));
             }
             case NameRetentionEvent.NamesKept(int before, int days) ->
-                new AuditEvent("NamesKept", json("days", before), json("days", days));
+                new AuditEvent("NamesKept", singleFieldJson("days", before), singleFieldJson("days", days));
             case NameRetentionEvent.NamesDropped dropped -> ofNamesDropped(dropped);
             case NameRetentionEvent.TotalsAdded added -> throw new IllegalArgumentException("the outbox has no totals");
             case LibraryEvent.MessagesChanged changed ->
@@ -63,13 +70,13 @@ record AuditEvent(String name, Optional<String> before, Optional<String> after) 
         return new AuditEvent(change.name(), change.before(), Optional.of(after.toString()));
     }
 
-    private static Optional<String> json(String name, Number value) {
+    private static Optional<String> singleFieldJson(String name, Number value) {
         var json = new JsonObject();
         json.addProperty(name, value);
         return Optional.of(json.toString());
     }
 
-    private static Optional<String> json(String name, String value) {
+    private static Optional<String> singleFieldJson(String name, String value) {
         var json = new JsonObject();
         json.addProperty(name, value);
         return Optional.of(json.toString());

@@ -14,7 +14,7 @@ import org.jdbi.v3.core.statement.Query;
  */
 final class AuditSealWriter {
 
-    private static final String SELECT_EXISTING = """
+    private static final String SELECT_EXISTING_KEYS = """
             SELECT log_index, ordinal FROM projection.audit_log
             WHERE cluster = :cluster AND log_index BETWEEN :first AND :last""";
 
@@ -22,14 +22,14 @@ final class AuditSealWriter {
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
     /** Selects all rows caused by the given users, and all rows from log entries that concern them. */
-    private static final String SELECT_BY_USERS = "SELECT number, seal, " + AuditSealer.COLUMNS + """
+    private static final String SELECT_BY_USERS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
                 actor_user_id = ANY(:users) OR log_index IN (
                     SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND (
                         (after->>'user_id')::integer = ANY(:users)
                         OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id'))))""";
 
-    private static final String SELECT_BY_NUMBERS = "SELECT number, " + AuditSealer.COLUMNS
+    private static final String SELECT_BY_NUMBERS = "SELECT number, " + AuditSealer.SEALED_COLUMNS
             + " FROM projection.audit_log WHERE cluster = :cluster AND number = ANY(:numbers)";
 
     private static final String UPDATE_SEAL =
@@ -38,8 +38,8 @@ final class AuditSealWriter {
     private final Handle handle;
     private final int cluster;
     private final AuditSealer sealer;
-    private Set<RowKey> existing = Set.of();
-    private long lastNumber;
+    private Set<RowKey> existingRowKeys = Set.of();
+    private long lastRowNumber;
 
     AuditSealWriter(Handle handle, int cluster, AuditSealer seal) {
         this.handle = handle;
@@ -55,17 +55,17 @@ final class AuditSealWriter {
      * Prepares to write these rows. Some may already exist, because the other tables can be older than the audit log.
      */
     void prepare(List<AuditRow> rows) {
-        existing = new HashSet<>(handle.createQuery(SELECT_EXISTING)
+        existingRowKeys = new HashSet<>(handle.createQuery(SELECT_EXISTING_KEYS)
                 .bind("cluster", cluster)
                 .bind("first", rows.getFirst().position().index())
                 .bind("last", rows.getLast().position().index())
                 .map((row, context) -> new RowKey(row.getLong(1), row.getInt(2)))
                 .list());
-        lastNumber = readLastNumber(handle, cluster);
+        lastRowNumber = readLastRowNumber(handle, cluster);
     }
 
     /** Returns the highest row number, or 0 if no row is numbered. */
-    static long readLastNumber(Handle handle, int cluster) {
+    static long readLastRowNumber(Handle handle, int cluster) {
         return handle.createQuery(SELECT_LAST_NUMBER)
                 .bind("cluster", cluster)
                 .mapTo(Long.class)
@@ -73,22 +73,24 @@ final class AuditSealWriter {
     }
 
     /** Returns the number and the seal for a new row, or empty if the row already exists. */
-    Optional<NumberedSeal> sealNext(AuditRow row) {
-        if (existing.contains(new RowKey(row.position().index(), row.ordinal()))) {
+    Optional<NumberedSeal> sealNewRow(AuditRow row) {
+        if (existingRowKeys.contains(new RowKey(row.position().index(), row.ordinal()))) {
             return Optional.empty();
         }
-        lastNumber++;
-        return Optional.of(new NumberedSeal(lastNumber, sealer.compute(lastNumber, AuditSealer.sealedValues(row))));
+        lastRowNumber++;
+        return Optional.of(
+                new NumberedSeal(lastRowNumber, sealer.computeHmac(lastRowNumber, AuditSealer.sealedValues(row))));
     }
 
     /** Returns the row numbers of these users' rows that have intact seals. */
-    List<Long> intactRowsOf(List<Integer> users) {
-        return intactRows(
-                handle.createQuery(SELECT_BY_USERS).bind("cluster", cluster).bindArray("users", Integer.class, users));
+    List<Long> findIntactRowsOfUsers(List<Integer> userIds) {
+        return findIntactRows(handle.createQuery(SELECT_BY_USERS)
+                .bind("cluster", cluster)
+                .bindArray("users", Integer.class, userIds));
     }
 
     /** Returns the row numbers of the selected rows that have intact seals. */
-    List<Long> intactRows(Query rows) {
+    List<Long> findIntactRows(Query rows) {
         return rows
                 .map((row, context) ->
                         sealer.isIntact(row) ? Optional.of(row.getLong("number")) : Optional.<Long>empty())
@@ -98,17 +100,17 @@ final class AuditSealWriter {
     }
 
     /** Recomputes the seals of these rows after personal data was removed from them. */
-    void reseal(List<Long> numbers) {
-        if (numbers.isEmpty()) {
+    void reseal(List<Long> rowNumbers) {
+        if (rowNumbers.isEmpty()) {
             return;
         }
-        List<NumberedSeal> resealed = handle.createQuery(SELECT_BY_NUMBERS)
+        List<NumberedSeal> newSeals = handle.createQuery(SELECT_BY_NUMBERS)
                 .bind("cluster", cluster)
-                .bindArray("numbers", Long.class, numbers)
-                .map((row, context) -> new NumberedSeal(row.getLong("number"), sealer.compute(row)))
+                .bindArray("numbers", Long.class, rowNumbers)
+                .map((row, context) -> new NumberedSeal(row.getLong("number"), sealer.computeHmac(row)))
                 .list();
         try (PreparedBatch batch = handle.prepareBatch(UPDATE_SEAL)) {
-            for (NumberedSeal each : resealed) {
+            for (NumberedSeal each : newSeals) {
                 batch.bind("cluster", cluster)
                         .bind("number", each.number())
                         .bind("seal", each.seal())

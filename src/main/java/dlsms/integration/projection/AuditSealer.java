@@ -21,21 +21,22 @@ import javax.crypto.spec.SecretKeySpec;
 final class AuditSealer {
 
     /** The columns that the seal covers; see {@link #sealedValues(ResultSet)}. */
-    static final String COLUMNS =
+    static final String SEALED_COLUMNS =
             "log_index, ordinal, term, at, actor_user_id, actor_staff, actor, event, before, after, reason\n";
 
     private static final String ALGORITHM = "HmacSHA256";
 
     /** The label for deriving the HMAC key from the cluster's secret. The secret itself also has other uses. */
-    private static final byte[] KEY_PURPOSE = "audit log".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] KEY_DERIVATION_LABEL = "audit log".getBytes(StandardCharsets.US_ASCII);
 
     private final SecretKeySpec key;
 
     AuditSealer(byte[] secret) {
-        key = new SecretKeySpec(mac(new SecretKeySpec(secret, ALGORITHM)).doFinal(KEY_PURPOSE), ALGORITHM);
+        key = new SecretKeySpec(
+                createMac(new SecretKeySpec(secret, ALGORITHM)).doFinal(KEY_DERIVATION_LABEL), ALGORITHM);
     }
 
-    private static Mac mac(SecretKeySpec key) {
+    private static Mac createMac(SecretKeySpec key) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
@@ -45,10 +46,10 @@ final class AuditSealer {
         }
     }
 
-    /** @param number the row's sequence number, which is sealed too so that moved or deleted rows are detected */
-    byte[] compute(long number, List<String> values) {
-        Mac mac = mac(key);
-        mac.update(Long.toString(number).getBytes(StandardCharsets.US_ASCII));
+    /** @param rowNumber the row's sequence number, which is sealed too so that moved or deleted rows are detected */
+    byte[] computeHmac(long rowNumber, List<String> values) {
+        Mac mac = createMac(key);
+        mac.update(Long.toString(rowNumber).getBytes(StandardCharsets.US_ASCII));
         for (String text : values) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             mac.update((":" + bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
@@ -58,13 +59,13 @@ final class AuditSealer {
     }
 
     /** Computes the seal of a row read from PostgreSQL. */
-    byte[] compute(ResultSet row) throws SQLException {
-        return compute(row.getLong("number"), sealedValues(row));
+    byte[] computeHmac(ResultSet row) throws SQLException {
+        return computeHmac(row.getLong("number"), sealedValues(row));
     }
 
     /** Returns whether a row read from PostgreSQL still matches its seal. */
     boolean isIntact(ResultSet row) throws SQLException {
-        return Arrays.equals(row.getBytes("seal"), compute(row));
+        return Arrays.equals(row.getBytes("seal"), computeHmac(row));
     }
 
     /** Returns the values to seal for a row that is about to be written. */

@@ -41,7 +41,7 @@ final class AuditSearch {
                 .bindArray(
                         "words",
                         String.class,
-                        query.words().stream().map(AuditSearch::containsPattern).toList())
+                        query.words().stream().map(AuditSearch::toLikePattern).toList())
                 .bind("rows", query.rowsMax())
                 .map((row, context) -> new AuditEntry(
                         new AuditQuery.RowPosition(row.getLong("log_index"), row.getInt("ordinal")),
@@ -57,7 +57,7 @@ final class AuditSearch {
     }
 
     /** Returns a LIKE pattern that matches the word anywhere, with its wildcard characters escaped. */
-    private static String containsPattern(String word) {
+    private static String toLikePattern(String word) {
         return "%" + SqlValues.sanitize(word).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 }

@@ -36,24 +36,24 @@ final class Database implements AutoCloseable {
     private final HikariDataSource pool;
     private final Jdbi jdbi;
     private final SchemaMigrator migrator;
-    private volatile boolean migrated;
+    private volatile boolean isMigrated;
 
-    Database(PostgresUrl url, String node) {
-        this(url, node, SchemaMigrator.MIGRATION_LOCATIONS);
+    Database(PostgresUrl url, String nodeName) {
+        this(url, nodeName, SchemaMigrator.MIGRATION_LOCATIONS);
     }
 
-    /** @param migrations the locations of the migration scripts */
-    Database(PostgresUrl url, String node, List<String> migrations) {
-        pool = pool(url, node, STATEMENT_TIMEOUT, SOCKET_TIMEOUT);
+    /** @param migrationLocations the locations of the migration scripts */
+    Database(PostgresUrl url, String nodeName, List<String> migrationLocations) {
+        pool = createPool(url, nodeName, STATEMENT_TIMEOUT, SOCKET_TIMEOUT);
         jdbi = Jdbi.create(pool);
         migrator = new SchemaMigrator(
-                migrations,
+                migrationLocations,
                 pool,
-                () -> pool(url, node, SchemaMigrator.MIGRATION_TIMEOUT, SchemaMigrator.MIGRATION_TIMEOUT));
+                () -> createPool(url, nodeName, SchemaMigrator.MIGRATION_TIMEOUT, SchemaMigrator.MIGRATION_TIMEOUT));
     }
 
-    private static HikariDataSource pool(
-            PostgresUrl url, String node, Duration statementTimeout, Duration socketTimeout) {
+    private static HikariDataSource createPool(
+            PostgresUrl url, String nodeName, Duration statementTimeout, Duration socketTimeout) {
         var config = new HikariConfig();
         config.setPoolName("postgres");
         config.setJdbcUrl(url.jdbcUrl());
@@ -66,14 +66,14 @@ final class Database implements AutoCloseable {
         config.setInitializationFailTimeout(-1); // PostgreSQL need not be reachable yet
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(SESSION_INIT_SQL + statementTimeout.toMillis());
-        setDefaultParameters(config, url, node);
+        setDefaultParameters(config, url, nodeName);
         config.addDataSourceProperty("socketTimeout", Long.toString(socketTimeout.toSeconds()));
         return new HikariDataSource(config);
     }
 
     // Sets the default connection parameters. Parameters in the URL override them.
-    private static void setDefaultParameters(HikariConfig config, PostgresUrl url, String node) {
-        config.addDataSourceProperty("ApplicationName", "dlsms-" + node);
+    private static void setDefaultParameters(HikariConfig config, PostgresUrl url, String nodeName) {
+        config.addDataSourceProperty("ApplicationName", "dlsms-" + nodeName);
         config.addDataSourceProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));
         config.addDataSourceProperty("tcpKeepAlive", "true");
         config.addDataSourceProperty("reWriteBatchedInserts", "true");
@@ -96,15 +96,15 @@ final class Database implements AutoCloseable {
     }
 
     private synchronized void migrate() {
-        if (!migrated) {
+        if (!isMigrated) {
             migrator.migrate();
-            migrated = true;
+            isMigrated = true;
         }
     }
 
     /** Resets the connections and rechecks the schema after a failure, as the server or the schema may have changed. */
     void reset() {
-        migrated = false;
+        isMigrated = false;
         pool.getHikariPoolMXBean().softEvictConnections();
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Defines the columns of the daily draw's tables. */
 final class DrawColumns {
 
-    static final List<RecordColumn<DrawEntry>> ENTRY = List.of(
+    static final List<RecordColumn<DrawEntry>> ENTRY_COLUMNS = List.of(
             number("user_id", entry -> entry.user().value()),
             text("branch", entry -> entry.area().branch()),
             time("starts_at", entry -> entry.criteria().slot().start()),
@@ -34,10 +34,10 @@ final class DrawColumns {
                             entry -> entry.requested().map(times -> times.end().toString()))
                     .auditedOnlyIfSet());
 
-    static final List<RecordColumn<DrawResult>> RESULT = List.of(
+    static final List<RecordColumn<DrawResult>> RESULT_COLUMNS = List.of(
             text("branch", DrawResult::branch),
             text("day", result -> result.day().toString()),
-            number("entries", DrawResult::entries),
+            number("entries", DrawResult::entryCount),
             text("winners", result -> join(result.winners().stream())),
             number("without_seat", DrawResult::withoutSeat));
 

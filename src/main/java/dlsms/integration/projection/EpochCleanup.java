@@ -18,22 +18,22 @@ final class EpochCleanup {
     private EpochCleanup() {}
 
     /**
-     * Deletes at most {@code max} rows of the epochs strictly between {@code after} and {@code before}.
+     * Deletes at most {@code rowsMax} rows of the epochs strictly between {@code afterEpoch} and {@code beforeEpoch}.
      *
      * @return false if no such rows were left
      */
-    static boolean deleteBatch(Handle handle, long after, long before, int max) {
-        int remaining = max;
+    static boolean deleteBatch(Handle handle, long afterEpoch, long beforeEpoch, int rowsMax) {
+        int remainingRows = rowsMax;
         for (String table : TABLES) {
-            remaining -= handle.createUpdate(DELETE.formatted(table))
-                    .bind("after", after)
-                    .bind("before", before)
-                    .bind("max", remaining)
+            remainingRows -= handle.createUpdate(DELETE.formatted(table))
+                    .bind("after", afterEpoch)
+                    .bind("before", beforeEpoch)
+                    .bind("max", remainingRows)
                     .execute();
-            if (remaining <= 0) {
+            if (remainingRows <= 0) {
                 return true;
             }
         }
-        return remaining < max;
+        return remainingRows < rowsMax;
     }
 }

@@ -16,7 +16,7 @@ final class ErasedAccountCleanup {
                 AND NOT jsonb_exists(after, 'student_id')
             ORDER BY cluster, log_index, ordinal LIMIT :rows FOR NO KEY UPDATE""";
 
-    private static final String SELECT_SEALED = "SELECT number, seal, " + AuditSealer.COLUMNS + """
+    private static final String SELECT_SEALED_ROWS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS + """
              FROM projection.audit_log
             WHERE ctid = ANY(CAST(:rows AS tid[])) AND cluster = :cluster AND number IS NOT NULL""";
 
@@ -29,24 +29,28 @@ final class ErasedAccountCleanup {
     /**
      * Cleans the next batch of rows, and returns whether there were any. A row that was tampered with gets no new seal.
      *
-     * @param seal computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never checked
+     * @param auditSealer computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never
+     *     checked
      */
-    static boolean cleanBatch(Handle handle, int cluster, Optional<AuditSealer> seal) {
+    static boolean cleanBatch(Handle handle, int cluster, Optional<AuditSealer> auditSealer) {
         // The rows are locked, so their physical addresses stay valid until the update.
-        List<String> rows = handle.createQuery(SELECT_NEXT_BATCH)
+        List<String> rowAddresses = handle.createQuery(SELECT_NEXT_BATCH)
                 .bind("rows", BATCH_ROWS_MAX)
                 .mapTo(String.class)
                 .list();
-        if (rows.isEmpty()) {
+        if (rowAddresses.isEmpty()) {
             return false;
         }
-        Optional<AuditSealWriter> seals = seal.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
-        List<Long> intact = seals.map(sealer -> sealer.intactRows(handle.createQuery(SELECT_SEALED)
+        Optional<AuditSealWriter> sealWriter = auditSealer.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
+        List<Long> intactRowNumbers = sealWriter
+                .map(sealer -> sealer.findIntactRows(handle.createQuery(SELECT_SEALED_ROWS)
                         .bind("cluster", cluster)
-                        .bindArray("rows", String.class, rows)))
+                        .bindArray("rows", String.class, rowAddresses)))
                 .orElse(List.of());
-        handle.createUpdate(REMOVE_GROUP).bindArray("rows", String.class, rows).execute();
-        seals.ifPresent(sealer -> sealer.reseal(intact));
+        handle.createUpdate(REMOVE_GROUP)
+                .bindArray("rows", String.class, rowAddresses)
+                .execute();
+        sealWriter.ifPresent(sealer -> sealer.reseal(intactRowNumbers));
         return true;
     }
 }

@@ -16,14 +16,14 @@ import java.util.TreeSet;
  */
 final class ExpectedRows {
 
-    private static final int CHUNK_RECORDS = 1_000;
+    private static final int RECORDS_PER_CHUNK = 1_000;
 
     private final Map<RecordTable, RowFingerprints> fingerprints = new HashMap<>();
     private final TreeSet<RowWriter.AreaKey> areas = new TreeSet<>();
 
     ExpectedRows(ConsistentView snapshot) {
         RecordTable.ALL.forEach(table -> fingerprints.put(table, new RowFingerprints()));
-        snapshot.forEachChunk(CHUNK_RECORDS, this::put);
+        snapshot.forEachChunk(RECORDS_PER_CHUNK, this::put);
     }
 
     RowFingerprints forTable(RecordTable table) {
@@ -37,13 +37,13 @@ final class ExpectedRows {
 
     /** Applies the changes of the entries whose index is greater than {@code afterIndex}. */
     void apply(List<OutboxEntry> entries, long afterIndex) {
-        RowChanges delta = RowChanges.of(entries, afterIndex);
-        if (delta.firstKeptReservation() > 0) {
-            forTable(RecordTable.RESERVATIONS).removeBefore(delta.firstKeptReservation());
+        RowChanges changes = RowChanges.of(entries, afterIndex);
+        if (changes.firstKeptReservationId() > 0) {
+            forTable(RecordTable.RESERVATIONS).removeBefore(changes.firstKeptReservationId());
         }
         for (RecordTable table : RecordTable.ALL) {
-            delta.deletions(table).forEach(forTable(table)::remove);
-            put(delta.upserts(table).values());
+            changes.deletions(table).forEach(forTable(table)::remove);
+            put(changes.upserts(table).values());
         }
     }
 

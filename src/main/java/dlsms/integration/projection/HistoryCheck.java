@@ -45,54 +45,54 @@ final class HistoryCheck {
         this.position = position;
         this.onDifference = onDifference;
         this.gaps = handle.createQuery(SELECT_GAPS)
-                .bind("cluster", position.cluster())
+                .bind("cluster", position.clusterNumber())
                 .map((row, context) -> new Gap(row.getLong(1), row.getLong(2)))
                 .list();
     }
 
     /** @return the number of rows checked */
     long run(Outbox outbox) {
-        long checkedIndex = AuditAnonymizer.anonymizedIndex(handle, position.cluster());
+        long checkedIndex = AuditAnonymizer.readAnonymizedIndex(handle, position.clusterNumber());
         while (checkedIndex < position.appliedIndex()) {
             Outbox.Batch batch = outbox.after(checkedIndex, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
-            long through = Math.min(batch.through(), position.appliedIndex());
-            if (through <= batch.after()) {
+            long throughIndex = Math.min(batch.through(), position.appliedIndex());
+            if (throughIndex <= batch.after()) {
                 return rowsChecked;
             }
             check(
                     batch.entries().stream()
-                            .filter(entry -> entry.position().index() <= through)
-                            .filter(this::isExpected)
+                            .filter(entry -> entry.position().index() <= throughIndex)
+                            .filter(this::isOutsideGaps)
                             .toList(),
                     batch.after(),
-                    through);
-            checkedIndex = through;
+                    throughIndex);
+            checkedIndex = throughIndex;
         }
         return rowsChecked;
     }
 
-    private boolean isExpected(OutboxEntry entry) {
+    private boolean isOutsideGaps(OutboxEntry entry) {
         long index = entry.position().index();
         return gaps.stream().noneMatch(gap -> gap.from() <= index && index <= gap.to());
     }
 
-    private void check(List<OutboxEntry> entries, long after, long through) {
-        Set<String> audit = new HashSet<>();
+    private void check(List<OutboxEntry> entries, long afterIndex, long throughIndex) {
+        Set<String> auditRows = new HashSet<>();
         Set<String> notifications = new HashSet<>();
         for (AuditRow row : AuditRow.of(entries)) {
-            audit.add(format(row));
+            auditRows.add(format(row));
         }
         entries.forEach(entry -> collectNotifications(entry, notifications));
-        compare("audit_log", SELECT_AUDIT_ROWS, audit, after, through);
-        compare("notifications", SELECT_NOTIFICATIONS, notifications, after, through);
+        compare("audit_log", SELECT_AUDIT_ROWS, auditRows, afterIndex, throughIndex);
+        compare("notifications", SELECT_NOTIFICATIONS, notifications, afterIndex, throughIndex);
     }
 
-    private void compare(String table, String sql, Set<String> expected, long after, long through) {
-        List<String> found = new ArrayList<>();
+    private void compare(String table, String sql, Set<String> expectedRows, long afterIndex, long throughIndex) {
+        List<String> actualRows = new ArrayList<>();
         handle.createQuery(sql)
-                .bind("cluster", position.cluster())
-                .bind("after", after)
-                .bind("through", through)
+                .bind("cluster", position.clusterNumber())
+                .bind("after", afterIndex)
+                .bind("through", throughIndex)
                 .map((row, context) -> {
                     var cells = new ArrayList<String>();
                     for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
@@ -106,14 +106,14 @@ final class HistoryCheck {
                     }
                     return String.join("|", cells);
                 })
-                .forEach(found::add);
-        rowsChecked += found.size();
-        for (String row : found) {
-            if (!expected.remove(row)) {
+                .forEach(actualRows::add);
+        rowsChecked += actualRows.size();
+        for (String row : actualRows) {
+            if (!expectedRows.remove(row)) {
                 onDifference.accept(table + ": not as in the outbox: " + row);
             }
         }
-        expected.stream().sorted().forEach(row -> onDifference.accept(table + ": missing: " + row));
+        expectedRows.stream().sorted().forEach(row -> onDifference.accept(table + ": missing: " + row));
     }
 
     private static String format(AuditRow row) {

@@ -48,13 +48,13 @@ final class HistoryWriter {
 
     private final Handle handle;
     private final int cluster;
-    private final Optional<AuditSealWriter> seals;
+    private final Optional<AuditSealWriter> sealWriter;
 
-    /** @param seal empty while an older release, which doesn't seal rows, may still write to the audit log */
-    HistoryWriter(Handle handle, int cluster, Optional<AuditSealer> seal) {
+    /** @param auditSealer empty while an older release, which doesn't seal rows, may still write to the audit log */
+    HistoryWriter(Handle handle, int cluster, Optional<AuditSealer> auditSealer) {
         this.handle = handle;
         this.cluster = cluster;
-        this.seals = seal.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
+        this.sealWriter = auditSealer.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
     }
 
     /** @return the number of audit log rows for these entries */
@@ -65,7 +65,7 @@ final class HistoryWriter {
         AuditAnonymizer.latestCutoff(entries).ifPresent(before -> AuditAnonymizer.advanceCutoff(handle, before));
         erase(entries.stream()
                 .flatMap(entry -> entry.events().stream())
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == Cause.USER_ERASED)
                 .map(changed -> changed.record().number())
                 .toList());
@@ -75,32 +75,36 @@ final class HistoryWriter {
     /**
      * Removes the users' personal data but keeps the events. Each statement scans the whole log, so users are batched.
      */
-    private void erase(List<Integer> users) {
-        if (users.isEmpty()) {
+    private void erase(List<Integer> userIds) {
+        if (userIds.isEmpty()) {
             return;
         }
-        List<Long> intact = seals.map(sealer -> sealer.intactRowsOf(users)).orElse(List.of());
+        List<Long> intactRowNumbers =
+                sealWriter.map(sealer -> sealer.findIntactRowsOfUsers(userIds)).orElse(List.of());
         for (String sql : List.of(ERASE_REASONS, ERASE_PERSONAL_FIELDS, ERASE_ACTOR)) {
             handle.createUpdate(sql)
                     .bind("cluster", cluster)
-                    .bindArray("users", Integer.class, users)
+                    .bindArray("users", Integer.class, userIds)
                     .execute();
         }
-        seals.ifPresent(sealer -> sealer.reseal(intact));
+        sealWriter.ifPresent(sealer -> sealer.reseal(intactRowNumbers));
     }
 
     void writeAuditRows(List<AuditRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
-        seals.ifPresent(sealer -> sealer.prepare(rows));
+        sealWriter.ifPresent(sealer -> sealer.prepare(rows));
         try (PreparedBatch batch = handle.prepareBatch(INSERT_AUDIT_ROW)) {
             for (AuditRow row : rows) {
-                Optional<AuditSealWriter.NumberedSeal> sealed = seals.flatMap(sealer -> sealer.sealNext(row));
-                batch.bind("number", sealed.map(AuditSealWriter.NumberedSeal::number))
+                Optional<AuditSealWriter.NumberedSeal> numberedSeal =
+                        sealWriter.flatMap(sealer -> sealer.sealNewRow(row));
+                batch.bind("number", numberedSeal.map(AuditSealWriter.NumberedSeal::number))
                         .bind(
                                 "seal",
-                                sealed.map(AuditSealWriter.NumberedSeal::seal).orElse(null))
+                                numberedSeal
+                                        .map(AuditSealWriter.NumberedSeal::seal)
+                                        .orElse(null))
                         .bind("cluster", cluster)
                         .bind("index", row.position().index())
                         .bind("ordinal", row.ordinal())
@@ -145,11 +149,11 @@ final class HistoryWriter {
         }
     }
 
-    private void bind(PreparedBatch batch, OutboxEntry entry, WaitlistEntry waiter) {
+    private void bind(PreparedBatch batch, OutboxEntry entry, WaitlistEntry waitlistEntry) {
         batch.bind("cluster", cluster)
                 .bind("index", entry.position().index())
                 .bind("at", SqlValues.toTimestamp(entry.stamp()))
-                .bind("entry", waiter.id().value())
-                .bind("user", waiter.user().value());
+                .bind("entry", waitlistEntry.id().value())
+                .bind("user", waitlistEntry.user().value());
     }
 }

@@ -48,7 +48,7 @@ final class LoanColumns {
             optionalTime("drawn_at", each -> each.draw().drawn().map(DrawProgress.Drawn::time)),
             new RecordColumn<>("public_number", each -> each.draw().drawn().map(DrawProgress.Drawn::number)),
             number("rounds", each -> each.draw().rounds()),
-            new RecordColumn<>("last_change", LoanColumns::lastChange),
+            new RecordColumn<>("last_change", LoanColumns::formatLastChange),
             optionalTime("cancelled_at", each -> each.cancelled().map(Allocation.Cancellation::time)),
             flag("archived", Allocation::archived));
 
@@ -85,7 +85,7 @@ final class LoanColumns {
         return Optional.of(number).filter(known -> known != 0);
     }
 
-    private static Optional<String> lastChange(Allocation allocation) {
+    private static Optional<String> formatLastChange(Allocation allocation) {
         return allocation.changes().reversed().stream().findFirst().map(change -> change.kind() + " " + change.place());
     }
 

@@ -29,7 +29,9 @@ final class OpeningHoursFormat {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    private static String formatSpans(List<OpenSpan> open) {
-        return open.isEmpty() ? "closed" : open.stream().map(OpenSpan::toString).collect(Collectors.joining(" "));
+    private static String formatSpans(List<OpenSpan> spans) {
+        return spans.isEmpty()
+                ? "closed"
+                : spans.stream().map(OpenSpan::toString).collect(Collectors.joining(" "));
     }
 }

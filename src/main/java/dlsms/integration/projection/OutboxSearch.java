@@ -40,42 +40,44 @@ public final class OutboxSearch {
 
     /** Returns the time of the oldest retained event, or empty if no event has been deleted yet. */
     public Optional<Instant> oldestRetainedTime() {
-        long dropped = outbox.completeAfter();
-        return dropped == 0 ? Optional.empty() : firstEntryAfter(dropped).map(OutboxEntry::stamp);
+        long lastDroppedIndex = outbox.completeAfter();
+        return lastDroppedIndex == 0
+                ? Optional.empty()
+                : firstEntryAfter(lastDroppedIndex).map(OutboxEntry::stamp);
     }
 
     /**
      * Returns the matching events, newest first.
      *
-     * @param applied the node's last applied log index
-     * @param erased the users whose names are neither searched nor returned
+     * @param appliedIndex the node's last applied log index
+     * @param isErased the users whose names are neither searched nor returned
      */
-    public List<AuditEntry> find(AuditQuery query, long applied, Predicate<Integer> erased) {
-        long dropped = outbox.completeAfter();
-        long newest = Math.min(
-                applied, query.before().map(AuditQuery.RowPosition::index).orElse(applied));
-        return newestFirst(dropped, lastIndexBefore(query.until(), dropped, newest))
+    public List<AuditEntry> find(AuditQuery query, long appliedIndex, Predicate<Integer> isErased) {
+        long lastDroppedIndex = outbox.completeAfter();
+        long newestIndex = Math.min(
+                appliedIndex, query.before().map(AuditQuery.RowPosition::index).orElse(appliedIndex));
+        return readNewestFirst(lastDroppedIndex, lastIndexBefore(query.until(), lastDroppedIndex, newestIndex))
                 .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
-                .flatMap(entry -> matchingRows(entry, query, erased).reversed().stream())
+                .flatMap(entry -> matchingRows(entry, query, isErased).reversed().stream())
                 .limit(query.rowsMax())
                 .toList();
     }
 
     /** Returns the audit rows about a user, from the newest {@code entriesMax} log entries. */
-    public PersonalAuditRow.Rows findByUser(UserId user, long applied, int entriesMax, int rowsMax) {
-        long dropped = outbox.completeAfter();
-        long oldest = Math.max(dropped, applied - entriesMax);
-        List<PersonalAuditRow> found = newestFirst(oldest, applied)
+    public PersonalAuditRow.Rows findByUser(UserId user, long appliedIndex, int entriesMax, int rowsMax) {
+        long lastDroppedIndex = outbox.completeAfter();
+        long oldestIndex = Math.max(lastDroppedIndex, appliedIndex - entriesMax);
+        List<PersonalAuditRow> rows = readNewestFirst(oldestIndex, appliedIndex)
                 .flatMap(entry -> PersonalAuditRow.of(entry, user).reversed().stream())
                 .limit(rowsMax + 1L)
                 .toList();
-        return PersonalAuditRow.Rows.of(found, rowsMax, oldest == dropped);
+        return PersonalAuditRow.Rows.of(rows, rowsMax, oldestIndex == lastDroppedIndex);
     }
 
     /** Finds the last index before a time by binary search, which works because time stamps increase with the index. */
-    private long lastIndexBefore(Instant time, long oldest, long newest) {
-        long low = oldest;
-        long high = newest;
+    private long lastIndexBefore(Instant time, long oldestIndex, long newestIndex) {
+        long low = oldestIndex;
+        long high = newestIndex;
         while (low < high) {
             long middle = low + (high - low) / 2;
             if (firstEntryAfter(middle)
@@ -89,35 +91,35 @@ public final class OutboxSearch {
         return high;
     }
 
-    private Optional<OutboxEntry> firstEntryAfter(long after) {
-        return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
+    private Optional<OutboxEntry> firstEntryAfter(long afterIndex) {
+        return outbox.after(afterIndex, 1, Long.MAX_VALUE).entries().stream().findFirst();
     }
 
-    /** Returns the entries from {@code last} down to {@code after + 1}. Chunks are read lazily. */
-    private Stream<OutboxEntry> newestFirst(long after, long last) {
-        if (last <= after) {
+    /** Returns the entries from {@code lastIndex} down to {@code after + 1}. Chunks are read lazily. */
+    private Stream<OutboxEntry> readNewestFirst(long afterIndex, long lastIndex) {
+        if (lastIndex <= afterIndex) {
             return Stream.empty();
         }
         return Stream.iterate(
-                        outbox.backwardsFrom(last, CHUNK_BYTES),
+                        outbox.backwardsFrom(lastIndex, CHUNK_BYTES),
                         chunk -> !chunk.isEmpty(),
                         chunk -> outbox.backwardsFrom(chunk.getLast().position().index() - 1, CHUNK_BYTES))
                 .flatMap(List::stream)
-                .takeWhile(entry -> entry.position().index() > after);
+                .takeWhile(entry -> entry.position().index() > afterIndex);
     }
 
-    private static List<AuditEntry> matchingRows(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
+    private static List<AuditEntry> matchingRows(OutboxEntry entry, AuditQuery query, Predicate<Integer> isErased) {
         // The reason may identify an erased user, and it applies to all events of the entry.
-        boolean isAboutErased =
-                entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased);
-        String reason = isAboutErased ? "" : entry.actor().reason();
+        boolean isAboutErasedUser =
+                entry.events().stream().flatMap(OutboxSearch::affectedUserIds).anyMatch(isErased);
+        String reason = isAboutErasedUser ? "" : entry.actor().reason();
         int end = query.before()
                 .filter(place -> place.index() == entry.position().index())
                 .map(place -> Math.min(place.ordinal(), entry.events().size()))
                 .orElse(entry.events().size());
         return IntStream.range(0, end)
                 .filter(ordinal -> matchesFilters(entry, entry.events().get(ordinal), query))
-                .mapToObj(ordinal -> toAuditEntry(entry, ordinal, reason).withoutErasedUsers(erased))
+                .mapToObj(ordinal -> toAuditEntry(entry, ordinal, reason).withoutErasedUsers(isErased))
                 .filter(row -> containsAllWords(row, query.words()))
                 .toList();
     }
@@ -126,30 +128,30 @@ public final class OutboxSearch {
         int actor = entry.actor().user().value();
         return entry.stamp().isBefore(query.until())
                 && query.user()
-                        .map(user -> user == actor || users(event).anyMatch(user::equals))
+                        .map(user -> user == actor || affectedUserIds(event).anyMatch(user::equals))
                         .orElse(true)
                 && query.seat()
-                        .map(seat -> seats(event).anyMatch(each -> each.value() == seat))
+                        .map(seat -> affectedSeats(event).anyMatch(each -> each.value() == seat))
                         .orElse(true);
     }
 
-    static Stream<Integer> users(LibraryEvent event) {
-        return event.changed().stream().flatMap(changed -> switch (changed.record()) {
+    static Stream<Integer> affectedUserIds(LibraryEvent event) {
+        return event.recordChange().stream().flatMap(changed -> switch (changed.record()) {
             case User user -> Stream.of(user.number());
             case Reservation reservation -> Stream.of(reservation.user().value());
             case WaitlistEntry entry -> Stream.of(entry.user().value());
-            case LoanRecord lending -> lending.owner().stream().map(UserId::value);
+            case LoanRecord loanRecord -> loanRecord.owner().stream().map(UserId::value);
             case DrawEntry entry -> Stream.of(entry.user().value());
             case Seat _, DrawResult _, CustomTexts _ -> Stream.empty();
             case PlaceRecord place -> Stream.empty();
         });
     }
 
-    private static Stream<SeatId> seats(LibraryEvent event) {
+    private static Stream<SeatId> affectedSeats(LibraryEvent event) {
         if (event instanceof LibraryEvent.WaiterNotified notified) {
             return Stream.of(notified.seat());
         }
-        return event.changed().stream()
+        return event.recordChange().stream()
                 .flatMap(changed -> Stream.concat(changed.before().stream(), changed.after().stream()))
                 .flatMap(record -> switch (record) {
                     case Seat seat -> Stream.of(seat.id());
@@ -174,17 +176,17 @@ public final class OutboxSearch {
                 text.before(),
                 text.after(),
                 reason,
-                otherSeat(entry.events(), ordinal));
+                findOtherSeatOfMove(entry.events(), ordinal));
     }
 
     /** A move consists of two consecutive events: the old reservation ends, and the new reservation is added. */
-    private static int otherSeat(List<LibraryEvent> events, int ordinal) {
+    private static int findOtherSeatOfMove(List<LibraryEvent> events, int ordinal) {
         return events.get(ordinal)
-                .changed()
+                .recordChange()
                 .filter(changed -> changed.cause() == Cause.MOVED)
                 .map(changed -> ordinal + (changed.before().isPresent() ? 1 : -1))
                 .filter(other -> other >= 0 && other < events.size())
-                .flatMap(other -> seats(events.get(other)).findFirst())
+                .flatMap(other -> affectedSeats(events.get(other)).findFirst())
                 .map(SeatId::value)
                 .orElse(0);
     }

@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param epoch the existing rows' epoch
  * @param rebuildEpoch the epoch being rebuilt, or empty if no rebuild was running
- * @param written the reservations that were being written
+ * @param batchReservations the reservations that were being written
  */
-record OverlapDiagnosis(long epoch, Optional<Long> rebuildEpoch, Collection<Reservation> written) {
+record OverlapDiagnosis(long epoch, Optional<Long> rebuildEpoch, Collection<Reservation> batchReservations) {
 
     private static final String SELECT_OVERLAPPING = """
             SELECT id FROM projection.reservations
@@ -26,14 +26,14 @@ record OverlapDiagnosis(long epoch, Optional<Long> rebuildEpoch, Collection<Rese
 
     /** Describes the first reservation in the batch that overlaps another in the batch or an existing row. */
     String describe(Database database) {
-        List<Reservation> blocking = written.stream()
+        List<Reservation> occupyingReservations = batchReservations.stream()
                 .filter(reservation -> reservation.status().occupiesSeat())
                 .toList();
         try {
-            return findWithinBatch(blocking)
-                    .or(() -> blocking.stream()
+            return findWithinBatch(occupyingReservations)
+                    .or(() -> occupyingReservations.stream()
                             .flatMap(reservation -> findStoredOverlap(database, reservation).stream()
-                                    .map(other -> describePair(reservation, other.toString())))
+                                    .map(otherId -> describePair(reservation, otherId.toString())))
                             .findFirst())
                     .orElseGet(this::describeCandidates);
         } catch (RuntimeException e) {
@@ -42,29 +42,34 @@ record OverlapDiagnosis(long epoch, Optional<Long> rebuildEpoch, Collection<Rese
     }
 
     // Finds an overlap within the list. Once it is sorted by seat and start, comparing neighbours is enough.
-    private static Optional<String> findWithinBatch(List<Reservation> blocking) {
-        List<Reservation> ordered = blocking.stream()
+    private static Optional<String> findWithinBatch(List<Reservation> occupyingReservations) {
+        List<Reservation> sortedReservations = occupyingReservations.stream()
                 .sorted(Comparator.comparing(Reservation::seat)
                         .thenComparing(reservation -> reservation.slot().start()))
                 .toList();
-        for (int i = 1; i < ordered.size(); i++) {
-            Reservation one = ordered.get(i - 1);
-            Reservation two = ordered.get(i);
-            if (one.seat().equals(two.seat()) && one.slot().overlaps(two.slot())) {
-                return Optional.of(describePair(one, two.id().toString()));
+        for (int i = 1; i < sortedReservations.size(); i++) {
+            Reservation first = sortedReservations.get(i - 1);
+            Reservation second = sortedReservations.get(i);
+            if (first.seat().equals(second.seat()) && first.slot().overlaps(second.slot())) {
+                return Optional.of(describePair(first, second.id().toString()));
             }
         }
         return Optional.empty();
     }
 
-    private static String describePair(Reservation one, String other) {
-        return "reservations " + one.id() + " and " + other + " of seat " + one.seat();
+    private static String describePair(Reservation first, String otherId) {
+        return "reservations " + first.id() + " and " + otherId + " of seat " + first.seat();
     }
 
     private String describeCandidates() {
-        String more = written.size() > LISTED_IDS_MAX ? " and " + (written.size() - LISTED_IDS_MAX) + " more" : "";
+        String suffix = batchReservations.size() > LISTED_IDS_MAX
+                ? " and " + (batchReservations.size() - LISTED_IDS_MAX) + " more"
+                : "";
         return "among reservations "
-                + written.stream().map(Reservation::id).limit(LISTED_IDS_MAX).toList() + more;
+                + batchReservations.stream()
+                        .map(Reservation::id)
+                        .limit(LISTED_IDS_MAX)
+                        .toList() + suffix;
     }
 
     private Optional<Integer> findStoredOverlap(Database database, Reservation reservation) {

@@ -65,7 +65,7 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
                     Cause.KEY_LOST,
                     Cause.PLACE_LOST,
                     Cause.APPLICATION_LEFT)
-            .map(Cause::label)
+            .map(Cause::auditName)
             .collect(Collectors.toUnmodifiableSet());
 
     /** The kind of actor that caused an event. Names are withheld, so users don't learn who reported their seat. */
@@ -82,22 +82,23 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
      */
     public record Rows(List<PersonalAuditRow> rows, boolean isComplete) {
 
-        /** @param found the matching rows, of which only the first {@code rowsMax} are kept */
-        static Rows of(List<PersonalAuditRow> found, int rowsMax, boolean isScanComplete) {
-            return new Rows(found.stream().limit(rowsMax).toList(), isScanComplete && found.size() <= rowsMax);
+        /** @param matchingRows the matching rows, of which only the first {@code rowsMax} are kept */
+        static Rows of(List<PersonalAuditRow> matchingRows, int rowsMax, boolean isScanComplete) {
+            return new Rows(
+                    matchingRows.stream().limit(rowsMax).toList(), isScanComplete && matchingRows.size() <= rowsMax);
         }
     }
 
     /** Finds the newest rows that the user caused, or that are about their records or their invitations. */
     static Rows find(Handle handle, UserId user, int rowsMax) {
-        List<PersonalAuditRow> found = handle.createQuery(SELECT_ROWS)
+        List<PersonalAuditRow> matchingRows = handle.createQuery(SELECT_ROWS)
                 .bind("user", user.value())
                 .bind("guest", "\"" + user + "\":")
-                .bind("notified", Cause.WAITER_NOTIFIED.label())
+                .bind("notified", Cause.WAITER_NOTIFIED.auditName())
                 .bind("rows", rowsMax + 1)
                 .map((row, context) -> of(row, user))
                 .list();
-        return Rows.of(found, rowsMax, true);
+        return Rows.of(matchingRows, rowsMax, true);
     }
 
     private static PersonalAuditRow of(ResultSet row, UserId user) throws SQLException {
@@ -117,18 +118,18 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
     /** Returns the rows {@link #find} would return from PostgreSQL for this outbox entry. */
     static List<PersonalAuditRow> of(OutboxEntry entry, UserId user) {
         return entry.events().stream()
-                .filter(event -> entry.actor().user().equals(user) || concerns(event, user))
-                .map(event -> of(user, entry.stamp(), entry.actor(), AuditEvent.of(event), message(event)))
+                .filter(event -> entry.actor().user().equals(user) || isAboutUser(event, user))
+                .map(event -> of(user, entry.stamp(), entry.actor(), AuditEvent.of(event), waitlistMessage(event)))
                 .toList();
     }
 
-    private static boolean concerns(LibraryEvent event, UserId user) {
-        return OutboxSearch.users(event).anyMatch(number -> number == user.value())
-                || event.changed().map(LibraryEvent.Changed::record).orElse(null) instanceof Reservation room
-                        && room.party().guest(user).isPresent();
+    private static boolean isAboutUser(LibraryEvent event, UserId user) {
+        return OutboxSearch.affectedUserIds(event).anyMatch(number -> number == user.value())
+                || event.recordChange().map(LibraryEvent.Changed::record).orElse(null) instanceof Reservation room
+                        && room.party().findGuest(user).isPresent();
     }
 
-    private static Optional<String> message(LibraryEvent event) {
+    private static Optional<String> waitlistMessage(LibraryEvent event) {
         return event instanceof LibraryEvent.WaiterNotified notified
                 ? Optional.of(notified.message())
                 : Optional.empty();
@@ -143,7 +144,7 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
         Optional<String> before = event.after().flatMap(any -> event.before()).map(PersonalAuditRow::withoutParty);
         Optional<String> after = event.after().or(event::before).map(PersonalAuditRow::withoutParty);
         var change = new AuditEntry(new AuditQuery.RowPosition(0, 0), at, 0, "", event.name(), before, after, "", 0);
-        if (!change.affectedUser().equals(Optional.of(user.value()))) {
+        if (!change.affectedUserId().equals(Optional.of(user.value()))) {
             return new PersonalAuditRow(at, event.name(), by, "", "");
         }
         String reason = EVENTS_WITH_VISIBLE_REASON.contains(event.name()) ? actor.reason() : "";

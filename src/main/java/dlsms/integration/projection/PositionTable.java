@@ -24,7 +24,7 @@ final class PositionTable {
             SELECT number, 0, 0, nextval('projection.epochs') FROM projection.clusters WHERE cluster_id = :id
             ON CONFLICT (one) DO NOTHING""";
 
-    private static final String ADVANCE = """
+    private static final String ADVANCE_POSITION = """
             UPDATE projection.position
             SET applied_index = :to, audited_index = :to, applied_at = coalesce(:at, applied_at), updated_at = now()
             WHERE cluster = :cluster AND epoch = :epoch AND applied_index = :from AND audited_index = :from
@@ -38,7 +38,7 @@ final class PositionTable {
 
     // Switches the position to this cluster. audited_index is set to include the cluster's existing audit log rows, so
     // that they are not reported as a gap.
-    private static final String ADOPT = """
+    private static final String ADOPT_DATABASE = """
             UPDATE projection.position
             SET cluster = c.number, applied_index = 0, rebuild_wanted = true, rebuilding = NULL, updated_at = now(),
                 audited_index = (SELECT coalesce(max(a.log_index), 0) FROM projection.audit_log a
@@ -96,11 +96,11 @@ final class PositionTable {
     /** @return false if another writer has changed the position */
     static boolean advance(Handle handle, ProjectionPosition from, ProjectionPosition to) {
         return 1
-                == handle.createUpdate(ADVANCE)
+                == handle.createUpdate(ADVANCE_POSITION)
                         .bind("to", to.appliedIndex())
                         .bindByType(
                                 "at", to.appliedAt().map(SqlValues::toTimestamp).orElse(null), OffsetDateTime.class)
-                        .bind("cluster", from.cluster())
+                        .bind("cluster", from.clusterNumber())
                         .bind("epoch", from.epoch())
                         .bind("from", from.appliedIndex())
                         .execute();
@@ -119,7 +119,7 @@ final class PositionTable {
     static boolean requestRebuild(Handle handle, ProjectionPosition from) {
         return 1
                 == handle.createUpdate(REQUEST_REBUILD_IF_UNCHANGED)
-                        .bind("cluster", from.cluster())
+                        .bind("cluster", from.clusterNumber())
                         .bind("epoch", from.epoch())
                         .bind("applied", from.appliedIndex())
                         .execute();
@@ -128,17 +128,17 @@ final class PositionTable {
     /**
      * Takes the database over for this cluster and requests a rebuild. Readers see the old rows until it finishes.
      *
-     * @param applied the state's applied index; audit log rows beyond it are ignored
+     * @param appliedIndex the state's applied index; audit log rows beyond it are ignored
      */
-    static void adopt(Handle handle, String clusterId, long applied) {
+    static void adoptDatabase(Handle handle, String clusterId, long appliedIndex) {
         handle.createUpdate(INSERT_CLUSTER).bind("id", clusterId).execute();
-        handle.createUpdate(ADOPT)
+        handle.createUpdate(ADOPT_DATABASE)
                 .bind("id", clusterId)
-                .bind("applied", applied)
+                .bind("applied", appliedIndex)
                 .execute();
     }
 
-    static long nextEpoch(Handle handle) {
+    static long allocateEpoch(Handle handle) {
         return handle.createQuery("SELECT nextval('projection.epochs')")
                 .mapTo(Long.class)
                 .one();
@@ -149,7 +149,7 @@ final class PositionTable {
         return 1
                 == handle.createUpdate(BEGIN_REBUILD)
                         .bind("building", rebuildEpoch)
-                        .bind("cluster", from.cluster())
+                        .bind("cluster", from.clusterNumber())
                         .bind("epoch", from.epoch())
                         .bind("applied", from.appliedIndex())
                         .bind("audited", from.auditedIndex())
@@ -180,12 +180,12 @@ final class PositionTable {
      *
      * @return false if this rebuild has been superseded
      */
-    static boolean finishRebuild(Handle handle, long rebuildEpoch, long audited, Instant at) {
+    static boolean finishRebuild(Handle handle, long rebuildEpoch, long auditedIndex, Instant appliedAt) {
         return 1
                 == handle.createUpdate(FINISH_REBUILD)
                         .bind("building", rebuildEpoch)
-                        .bind("audited", audited)
-                        .bind("at", SqlValues.toTimestamp(at))
+                        .bind("audited", auditedIndex)
+                        .bind("at", SqlValues.toTimestamp(appliedAt))
                         .execute();
     }
 }

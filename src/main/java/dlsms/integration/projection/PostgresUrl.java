@@ -33,14 +33,14 @@ public record PostgresUrl(String jdbcUrl, Optional<String> user, Optional<String
     public static PostgresUrl parse(String text) {
         PostgresUrl url =
                 text.startsWith(JDBC_PREFIX) ? new PostgresUrl(text, Optional.empty(), Optional.empty()) : ofUri(text);
-        Properties parsed = Driver.parseURL(url.jdbcUrl, new Properties());
-        if (parsed == null) {
+        Properties properties = Driver.parseURL(url.jdbcUrl, new Properties());
+        if (properties == null) {
             throw new IllegalArgumentException("hosts, ports, database or parameters can't be read");
         }
-        if (parsed.getProperty("PGDBNAME", "").isEmpty()) {
+        if (properties.getProperty("PGDBNAME", "").isEmpty()) {
             throw new IllegalArgumentException("it names no database");
         }
-        PostgresParameters.requireKnown(parsed.stringPropertyNames());
+        PostgresParameters.requireKnown(properties.stringPropertyNames());
         return url;
     }
 
@@ -50,17 +50,17 @@ public record PostgresUrl(String jdbcUrl, Optional<String> user, Optional<String
             throw new IllegalArgumentException("postgresql://user:password@host:port/database or " + JDBC_PREFIX
                     + "//host:port/database expected");
         }
-        String[] credentials = group(matcher, 1).split(":", 2);
-        String hosts = group(matcher, 2).isEmpty() ? "localhost" : group(matcher, 2);
-        String database = URLEncoder.encode(urlDecode(group(matcher, 3)), StandardCharsets.UTF_8);
+        String[] credentials = groupOrEmpty(matcher, 1).split(":", 2);
+        String hosts = groupOrEmpty(matcher, 2).isEmpty() ? "localhost" : groupOrEmpty(matcher, 2);
+        String database = URLEncoder.encode(urlDecode(groupOrEmpty(matcher, 3)), StandardCharsets.UTF_8);
         return new PostgresUrl(
-                JDBC_PREFIX + "//" + hosts + "/" + database + translateParameters(group(matcher, 4)),
+                JDBC_PREFIX + "//" + hosts + "/" + database + translateParameters(groupOrEmpty(matcher, 4)),
                 Optional.of(urlDecode(credentials[0])).filter(user -> !user.isEmpty()),
                 Optional.of(credentials.length > 1 ? urlDecode(credentials[1]) : "")
                         .filter(password -> !password.isEmpty()));
     }
 
-    private static String group(Matcher matcher, int number) {
+    private static String groupOrEmpty(Matcher matcher, int number) {
         return Optional.ofNullable(matcher.group(number)).orElse("");
     }
 
@@ -85,8 +85,8 @@ public record PostgresUrl(String jdbcUrl, Optional<String> user, Optional<String
         }
     }
 
-    public PostgresUrl withPassword(String other) {
-        return new PostgresUrl(jdbcUrl, user, Optional.of(other));
+    public PostgresUrl withPassword(String newPassword) {
+        return new PostgresUrl(jdbcUrl, user, Optional.of(newPassword));
     }
 
     /** Returns whether the URL lists several hosts, in which case the driver must find the primary. */

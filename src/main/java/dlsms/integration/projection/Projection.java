@@ -18,7 +18,7 @@ public final class Projection implements AutoCloseable {
     private final ProjectionSource source;
     private final PostgresUrl url;
     private final Database database;
-    private final ProjectionCounters statistics = new ProjectionCounters();
+    private final ProjectionCounters counters = new ProjectionCounters();
     private final Projector projector;
 
     /**
@@ -34,8 +34,8 @@ public final class Projection implements AutoCloseable {
             Consumer<SortedMap<String, Long>> afterCommit) {
         this.source = source;
         this.url = url;
-        this.database = new Database(url, source.node());
-        this.projector = new Projector(new ProjectorContext(source, database, limits, statistics, afterCommit));
+        this.database = new Database(url, source.nodeName());
+        this.projector = new Projector(new ProjectorContext(source, database, limits, counters, afterCommit));
     }
 
     public void start() {
@@ -55,38 +55,40 @@ public final class Projection implements AutoCloseable {
     public ProjectionStatus status(InstantSource clock) {
         Projector.StatusSnapshot status = projector.status();
         Optional<Long> index = status.position().map(ProjectionPosition::appliedIndex);
-        long lag = index.map(at -> Math.max(0, source.appliedIndex().getAsLong() - at))
+        long lagEntries = index.map(at -> Math.max(0, source.appliedIndex().getAsLong() - at))
                 .orElse(0L);
-        Duration lagTime = index.isPresent() && lag == 0 ? Duration.ZERO : lagTime(status, clock.instant());
+        Duration lagTime =
+                index.isPresent() && lagEntries == 0 ? Duration.ZERO : computeLagTime(status, clock.instant());
         return new ProjectionStatus(
                 status.state(),
                 url.toString(),
                 index,
-                lag,
+                lagEntries,
                 lagTime,
                 status.position().map(ProjectionPosition::epoch).orElse(0L),
-                statistics.rowsRebuilt.get(),
+                counters.rowsRebuilt.get(),
                 status.problem());
     }
 
     // Returns the lag. If the oldest pending entry is unknown, the time since the first failure is a lower bound.
-    private static Duration lagTime(Projector.StatusSnapshot status, Instant now) {
-        Optional<Instant> since = status.oldestPendingTime();
-        if (since.isEmpty() && status.state() == ProjectionState.AWAY) {
+    private static Duration computeLagTime(Projector.StatusSnapshot status, Instant now) {
+        Optional<Instant> pendingSince = status.oldestPendingTime();
+        if (pendingSince.isEmpty() && status.state() == ProjectionState.AWAY) {
             return status.failingSinceNanos()
                     .map(nanos -> Duration.ofNanos(System.nanoTime() - nanos))
                     .orElse(Duration.ZERO);
         }
-        if (since.isEmpty() && status.state() != ProjectionState.PROJECTING) {
-            since = status.position().flatMap(ProjectionPosition::appliedAt);
+        if (pendingSince.isEmpty() && status.state() != ProjectionState.PROJECTING) {
+            pendingSince = status.position().flatMap(ProjectionPosition::appliedAt);
         }
-        return since.map(from -> Duration.between(from, now))
+        return pendingSince
+                .map(from -> Duration.between(from, now))
                 .filter(length -> !length.isNegative())
                 .orElse(Duration.ZERO);
     }
 
     public ProjectionStatistics statistics() {
-        return statistics.snapshot();
+        return counters.snapshot();
     }
 
     /**
@@ -95,18 +97,19 @@ public final class Projection implements AutoCloseable {
      * @param adopt true to rebuild even if the database has another cluster's rows or is ahead of this node's state
      */
     public void rebuild(boolean adopt) {
-        String cluster = source.clusterId().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));
+        String clusterId = source.clusterId().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));
         database.inTransaction(handle -> {
             ProjectionPosition position = PositionTable.read(handle).orElseGet(() -> {
-                PositionTable.initialize(handle, cluster);
+                PositionTable.initialize(handle, clusterId);
                 return PositionTable.read(handle).orElseThrow();
             });
-            boolean isOwnCluster = position.clusterId().equals(cluster);
-            long applied = source.appliedIndex().getAsLong();
-            if (isOwnCluster && (!adopt || Math.max(position.appliedIndex(), position.auditedIndex()) <= applied)) {
+            boolean isOwnCluster = position.clusterId().equals(clusterId);
+            long appliedIndex = source.appliedIndex().getAsLong();
+            if (isOwnCluster
+                    && (!adopt || Math.max(position.appliedIndex(), position.auditedIndex()) <= appliedIndex)) {
                 PositionTable.requestRebuild(handle);
             } else if (adopt) {
-                PositionTable.adopt(handle, cluster, applied);
+                PositionTable.adoptDatabase(handle, clusterId, appliedIndex);
             } else {
                 throw new IllegalArgumentException(
                         "the database holds the rows of cluster " + position.clusterId() + ": --adopt gives them up");
@@ -120,11 +123,11 @@ public final class Projection implements AutoCloseable {
      * Compares PostgreSQL with this node's state, row by row, without pausing either. Takes seconds per million rows.
      *
      * @param timeout how long to wait for both to reach the same log index
-     * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
+     * @param checkWholeHistory true to check the seals of the whole audit log, false for its newest rows only
      * @throws IllegalStateException if no comparison is possible; the message says why
      */
-    public VerificationReport verify(Duration timeout, boolean wholeHistory) {
-        return new Verification(source, database, timeout, wholeHistory).run();
+    public VerificationReport verify(Duration timeout, boolean checkWholeHistory) {
+        return new Verification(source, database, timeout, checkWholeHistory).run();
     }
 
     /** Compares PostgreSQL with this node's state, checking the seals of only the newest audit log rows. */
@@ -138,7 +141,7 @@ public final class Projection implements AutoCloseable {
     }
 
     /** Returns the newest audit log rows about one user. Scans the whole log. */
-    public PersonalAuditRow.Rows auditOfUser(UserId user, int rowsMax) {
+    public PersonalAuditRow.Rows findAuditRowsOfUser(UserId user, int rowsMax) {
         return database.inTransaction(handle -> PersonalAuditRow.find(handle, user, rowsMax));
     }
 

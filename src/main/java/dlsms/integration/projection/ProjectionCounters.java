@@ -5,13 +5,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The projector's counters since the process started. Thread-safe. */
 final class ProjectionCounters {
 
-    final AtomicLong batches = new AtomicLong();
-    final AtomicLong events = new AtomicLong();
-    final AtomicLong failures = new AtomicLong();
-    final AtomicLong rebuilds = new AtomicLong();
+    final AtomicLong batchCount = new AtomicLong();
+    final AtomicLong eventCount = new AtomicLong();
+    final AtomicLong failureCount = new AtomicLong();
+    final AtomicLong rebuildCount = new AtomicLong();
     final AtomicLong rowsRebuilt = new AtomicLong();
 
     ProjectionStatistics snapshot() {
-        return new ProjectionStatistics(batches.get(), events.get(), failures.get(), rebuilds.get(), rowsRebuilt.get());
+        return new ProjectionStatistics(
+                batchCount.get(), eventCount.get(), failureCount.get(), rebuildCount.get(), rowsRebuilt.get());
     }
 }

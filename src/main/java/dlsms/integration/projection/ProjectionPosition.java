@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * The row that records the projection's progress.
  *
- * @param cluster the number that stands for {@code clusterId} in the history tables
+ * @param clusterNumber the number that stands for {@code clusterId} in the history tables
  * @param appliedIndex the log index up to which the tables are current
  * @param appliedAt the time stamp of the newest projected entry that had events
  * @param auditedIndex the log index up to which the history tables are current; ahead of {@code appliedIndex} only
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 record ProjectionPosition(
         String clusterId,
-        int cluster,
+        int clusterNumber,
         long appliedIndex,
         Optional<Instant> appliedAt,
         long auditedIndex,
@@ -25,14 +25,14 @@ record ProjectionPosition(
         boolean isRebuildRequested,
         Optional<Long> rebuildEpoch) {
 
-    /** Returns the position after all entries up to {@code through} have been projected. */
-    ProjectionPosition advancedTo(long through, Optional<Instant> stamp) {
+    /** Returns the position after all entries up to {@code throughIndex} have been projected. */
+    ProjectionPosition advancedTo(long throughIndex, Optional<Instant> timestamp) {
         return new ProjectionPosition(
                 clusterId,
-                cluster,
-                through,
-                stamp.or(() -> appliedAt),
-                through,
+                clusterNumber,
+                throughIndex,
+                timestamp.or(() -> appliedAt),
+                throughIndex,
                 epoch,
                 isRebuildRequested,
                 rebuildEpoch);

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * The projection's view of its node. All suppliers are thread-safe.
  *
- * @param node the node's name
+ * @param nodeName the node's name
  * @param clusterId the cluster's id, or empty before the cluster is initialized
  * @param isLeader whether the node considers itself the leader. A stale value is harmless, because every write does a
  *     compare-and-set on the position
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * @param auditSecret the secret that seals audit log rows; empty while an older release may still write rows
  */
 public record ProjectionSource(
-        String node,
+        String nodeName,
         Supplier<Optional<String>> clusterId,
         BooleanSupplier isLeader,
         LongSupplier appliedIndex,
@@ -27,7 +27,7 @@ public record ProjectionSource(
         Supplier<ConsistentView> snapshots,
         Supplier<Optional<byte[]>> auditSecret) {
 
-    Optional<AuditSealer> sealer() {
+    Optional<AuditSealer> createSealer() {
         return auditSecret.get().map(AuditSealer::new);
     }
 }

@@ -33,14 +33,14 @@ final class Projector implements AutoCloseable {
 
     private final ProjectorContext context;
     private final Thread thread;
-    private final Semaphore wake = new Semaphore(0);
-    private final CountDownLatch closing = new CountDownLatch(1);
+    private final Semaphore wakeSignal = new Semaphore(0);
+    private final CountDownLatch closeSignal = new CountDownLatch(1);
 
     // This field and the non-volatile ones below are confined to the projector's thread.
     private Optional<ProjectionPosition> cachedPosition = Optional.empty();
     private long cachedAtNanos;
     private long lastCommitNanos;
-    private Optional<OverlapStop> stop = Optional.empty();
+    private Optional<OverlapStop> overlapStop = Optional.empty();
     private Optional<Long> failingSinceNanos = Optional.empty();
     private boolean isCleanupDone;
     private int batches;
@@ -93,8 +93,8 @@ final class Projector implements AutoCloseable {
 
     /** Wakes the projector to check for work. Thread-safe and non-blocking. */
     void wake() {
-        if (wake.availablePermits() == 0) {
-            wake.release();
+        if (wakeSignal.availablePermits() == 0) {
+            wakeSignal.release();
         }
     }
 
@@ -106,19 +106,19 @@ final class Projector implements AutoCloseable {
     private void run() {
         try {
             while (!isClosing()) {
-                attempt();
+                runOnceOrBackOff();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void attempt() throws InterruptedException {
+    private void runOnceOrBackOff() throws InterruptedException {
         try {
             if (!runOnce() && !isClosing()) {
-                wake.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
+                wakeSignal.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
             }
-            wake.drainPermits();
+            wakeSignal.drainPermits();
         } catch (SupersededException e) {
             LOG.info("event=projection-superseded why=\"{}\"", e.getMessage());
             cachedPosition = Optional.empty();
@@ -141,26 +141,26 @@ final class Projector implements AutoCloseable {
             setState(ProjectionState.STANDBY, "");
             return false;
         }
-        ProjectionPosition position = position(cluster.get());
+        ProjectionPosition position = loadPosition(cluster.get());
         backoff = BACKOFF_MIN;
         failingSinceNanos = Optional.empty();
         if (!position.clusterId().equals(cluster.get())) {
-            refuse(position, cluster.get());
+            refuseForeignDatabase(position, cluster.get());
             return false;
         }
-        stop = stop.filter(found -> found.stillApplies(position));
-        if (stop.isPresent()) {
-            setState(ProjectionState.STOPPED, stop.get().problem());
+        overlapStop = overlapStop.filter(found -> found.stillApplies(position));
+        if (overlapStop.isPresent()) {
+            setState(ProjectionState.STOPPED, overlapStop.get().problem());
             return false;
         }
         if (context.source().appliedIndex().getAsLong() < Math.max(position.appliedIndex(), position.auditedIndex())) {
             setState(ProjectionState.WAITING, "");
             return false;
         }
-        return position.isRebuildRequested() ? rebuild(position) : project(position);
+        return position.isRebuildRequested() ? rebuild(position) : projectNextBatch(position);
     }
 
-    private ProjectionPosition position(String clusterId) {
+    private ProjectionPosition loadPosition(String clusterId) {
         if (cachedPosition.isEmpty()
                 || System.nanoTime() - cachedAtNanos
                         > context.limits().pollInterval().toNanos()) {
@@ -182,7 +182,7 @@ final class Projector implements AutoCloseable {
         cachedAtNanos = System.nanoTime();
     }
 
-    private void refuse(ProjectionPosition position, String ownClusterId) {
+    private void refuseForeignDatabase(ProjectionPosition position, String ownClusterId) {
         String problem =
                 "the database holds the rows of cluster " + position.clusterId() + ", this is cluster " + ownClusterId;
         if (status.state() != ProjectionState.REFUSED || isLogDue()) {
@@ -205,9 +205,9 @@ final class Projector implements AutoCloseable {
         return true;
     }
 
-    private boolean project(ProjectionPosition position) throws InterruptedException {
+    private boolean projectNextBatch(ProjectionPosition position) throws InterruptedException {
         var limits = context.limits();
-        long applied = context.source().appliedIndex().getAsLong();
+        long appliedIndex = context.source().appliedIndex().getAsLong();
         Outbox.Batch batch =
                 context.source().outbox().after(position.appliedIndex(), limits.entriesMax(), limits.bytesMax());
         if (batch.through() < position.appliedIndex()) {
@@ -229,8 +229,8 @@ final class Projector implements AutoCloseable {
             if (++batches % BATCHES_PER_CLEANUP == 0) {
                 cleanUp(position);
             }
-            boolean full = batch.through() < applied;
-            sleep(full ? Duration.ZERO : limits.batchDelay());
+            boolean isBatchFull = batch.through() < appliedIndex;
+            sleep(isBatchFull ? Duration.ZERO : limits.batchDelay());
             return true;
         }
         return cleanUp(position);
@@ -247,26 +247,30 @@ final class Projector implements AutoCloseable {
     }
 
     private void commit(ProjectionPosition position, Outbox.Batch batch) {
-        RowChanges delta = RowChanges.of(batch.entries(), position.appliedIndex());
-        Optional<Instant> stamp = batch.entries().isEmpty()
+        RowChanges changes = RowChanges.of(batch.entries(), position.appliedIndex());
+        Optional<Instant> lastEntryTime = batch.entries().isEmpty()
                 ? Optional.empty()
                 : Optional.of(batch.entries().getLast().stamp());
-        ProjectionPosition next = position.advancedTo(batch.through(), stamp);
+        ProjectionPosition nextPosition = position.advancedTo(batch.through(), lastEntryTime);
         try {
             SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
-                if (!PositionTable.advance(handle, position, next)) {
+                if (!PositionTable.advance(handle, position, nextPosition)) {
                     throw new SupersededException("the position is no longer " + position.appliedIndex());
                 }
-                new RowWriter(handle, position.epoch()).write(delta);
-                new HistoryWriter(handle, position.cluster(), context.source().sealer()).write(batch.entries());
-                return ProjectorContext.changedBranches(handle, position.epoch(), delta);
+                new RowWriter(handle, position.epoch()).write(changes);
+                new HistoryWriter(
+                                handle,
+                                position.clusterNumber(),
+                                context.source().createSealer())
+                        .write(batch.entries());
+                return ProjectorContext.findChangedBranches(handle, position.epoch(), changes);
             });
-            cachePosition(next);
+            cachePosition(nextPosition);
             isCleanupDone &= AuditAnonymizer.latestCutoff(batch.entries()).isEmpty();
             lastCommitNanos = System.nanoTime();
-            context.counters().batches.incrementAndGet();
+            context.counters().batchCount.incrementAndGet();
             context.counters()
-                    .events
+                    .eventCount
                     .addAndGet(batch.entries().stream()
                             .mapToLong(entry -> entry.events().size())
                             .sum());
@@ -274,31 +278,33 @@ final class Projector implements AutoCloseable {
             context.notifyCommitted(branches);
         } catch (RuntimeException e) {
             stopIfOverlap(
-                    e, position, () -> new OverlapDiagnosis(position.epoch(), Optional.empty(), delta.reservations()));
+                    e,
+                    position,
+                    () -> new OverlapDiagnosis(position.epoch(), Optional.empty(), changes.reservations()));
             throw e;
         }
     }
 
     private void stopIfOverlap(
-            RuntimeException error, ProjectionPosition position, Supplier<OverlapDiagnosis> overlap) {
+            RuntimeException error, ProjectionPosition position, Supplier<OverlapDiagnosis> diagnosis) {
         SqlError.of(error).filter(SqlError::isOverlap).ifPresent(sqlError -> {
-            OverlapDiagnosis found = overlap.get();
+            OverlapDiagnosis found = diagnosis.get();
             String problem = "a seat is held twice: " + found.describe(context.database())
                     + sqlError.detail().map(d -> "; " + d).orElse("");
             LOG.error("event=projection-stopped index={} {}", position.appliedIndex(), problem);
-            stop = Optional.of(new OverlapStop(position.epoch(), found.rebuildEpoch(), problem));
+            overlapStop = Optional.of(new OverlapStop(position.epoch(), found.rebuildEpoch(), problem));
             setState(ProjectionState.STOPPED, problem);
         });
     }
 
     private boolean cleanUp(ProjectionPosition position) {
         if (!isCleanupDone) {
-            Optional<AuditSealer> sealer = context.source().sealer();
+            Optional<AuditSealer> sealer = context.source().createSealer();
             int rowsMax = context.limits().rowsMax();
             isCleanupDone = !context.database()
                     .inTransaction(handle -> EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
-                            || new AuditAnonymizer(handle, position.cluster(), sealer).anonymizeBatch()
-                            || ErasedAccountCleanup.cleanBatch(handle, position.cluster(), sealer));
+                            || new AuditAnonymizer(handle, position.clusterNumber(), sealer).anonymizeBatch()
+                            || ErasedAccountCleanup.cleanBatch(handle, position.clusterNumber(), sealer));
         }
         return !isCleanupDone;
     }
@@ -306,11 +312,11 @@ final class Projector implements AutoCloseable {
     private void onFailure(Throwable error) {
         cachedPosition = Optional.empty();
         failingSinceNanos = failingSinceNanos.or(() -> Optional.of(System.nanoTime()));
-        context.counters().failures.incrementAndGet();
+        context.counters().failureCount.incrementAndGet();
         if (error instanceof Error) {
             LOG.error("event=projection-failed", error);
         }
-        if (stop.isPresent()) {
+        if (overlapStop.isPresent()) {
             return;
         }
         String problem = SqlError.of(error).map(SqlError::toString).orElseGet(error::toString);
@@ -337,14 +343,14 @@ final class Projector implements AutoCloseable {
                 problem);
     }
 
-    private void sleep(Duration length) throws InterruptedException {
-        if (closing.await(length.toMillis(), TimeUnit.MILLISECONDS)) {
-            wake.drainPermits();
+    private void sleep(Duration duration) throws InterruptedException {
+        if (closeSignal.await(duration.toMillis(), TimeUnit.MILLISECONDS)) {
+            wakeSignal.drainPermits();
         }
     }
 
     private boolean isClosing() {
-        return closing.getCount() == 0;
+        return closeSignal.getCount() == 0;
     }
 
     private static Duration min(Duration a, Duration b) {
@@ -354,7 +360,7 @@ final class Projector implements AutoCloseable {
     /** Waits briefly for the current transaction, then aborts it. Its events are projected later. */
     @Override
     public void close() {
-        closing.countDown();
+        closeSignal.countDown();
         wake();
         try {
             if (!thread.join(CLOSE_TIMEOUT)) {

@@ -21,19 +21,20 @@ record ProjectorContext(
     private static final String SELECT_BRANCHES = """
             SELECT id, branch FROM projection.seats WHERE epoch = :epoch AND id IN (%s)""";
 
-    /** Returns the branches that {@code delta} changes, each with the index of its last change. */
-    static SortedMap<String, Long> changedBranches(Handle handle, long epoch, RowChanges delta) {
-        SortedMap<String, Long> newest = new TreeMap<>();
-        if (!delta.changedSeats().isEmpty()) {
-            String ids =
-                    delta.changedSeats().keySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    /** Returns the branches that {@code changes} changes, each with the index of its last change. */
+    static SortedMap<String, Long> findChangedBranches(Handle handle, long epoch, RowChanges changes) {
+        SortedMap<String, Long> lastChangeByBranch = new TreeMap<>();
+        if (!changes.changedSeats().isEmpty()) {
+            String ids = changes.changedSeats().keySet().stream()
+                    .map(Object::toString)
+                    .collect(Collectors.joining(","));
             handle.createQuery(SELECT_BRANCHES.formatted(ids))
                     .bind("epoch", epoch)
-                    .map((row, context) -> newest.merge(
-                            row.getString("branch"), delta.changedSeats().get(row.getInt("id")), Long::max))
+                    .map((row, context) -> lastChangeByBranch.merge(
+                            row.getString("branch"), changes.changedSeats().get(row.getInt("id")), Long::max))
                     .list();
         }
-        return newest;
+        return lastChangeByBranch;
     }
 
     /** Calls the after-commit callback. Its failure is only logged, because the transaction is already committed. */

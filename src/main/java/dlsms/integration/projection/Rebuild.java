@@ -38,7 +38,7 @@ final class Rebuild {
     // The snapshot's rows that later events have changed or deleted. Rows added after the snapshot are tracked only if
     // deleted.
     private final Map<RecordTable, Set<Integer>> changedIds = new HashMap<>();
-    private int firstKeptReservation;
+    private int firstKeptReservationId;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
 
     private Collection<Reservation> pendingReservations = List.of();
@@ -76,16 +76,16 @@ final class Rebuild {
 
     private void begin() {
         rebuildEpoch = context.database().inTransaction(handle -> {
-            long epoch = PositionTable.nextEpoch(handle);
+            long epoch = PositionTable.allocateEpoch(handle);
             requireCurrent(PositionTable.beginRebuild(handle, startPosition, epoch));
             return epoch;
         });
-        context.counters().rebuilds.incrementAndGet();
+        context.counters().rebuildCount.incrementAndGet();
         context.counters().rowsRebuilt.set(0);
         LOG.info("event=projection-rebuild-begins epoch={} from={}", rebuildEpoch, startPosition.appliedIndex());
-        boolean more = true;
-        while (more) {
-            more = context.database().inTransaction(handle -> {
+        boolean hasMoreRows = true;
+        while (hasMoreRows) {
+            hasMoreRows = context.database().inTransaction(handle -> {
                 requireCurrent(PositionTable.lockRebuild(handle, rebuildEpoch));
                 return EpochCleanup.deleteBatch(
                         handle,
@@ -98,18 +98,18 @@ final class Rebuild {
 
     private void write(ConsistentView snapshot) {
         snapshot.forEachChunk(context.limits().rowsMax(), records -> {
-            List<StateRecord> unchanged = records.stream()
+            List<StateRecord> unchangedRecords = records.stream()
                     .filter(this::isUnchanged)
                     .sorted(Comparator.comparing(StateRecord::number))
                     .toList();
-            pendingReservations = RowChanges.reservations(unchanged);
-            writeChunk(unchanged);
+            pendingReservations = RowChanges.filterReservations(unchangedRecords);
+            writeChunk(unchangedRecords);
         });
     }
 
     private boolean isUnchanged(StateRecord record) {
-        boolean dropped = record instanceof Reservation && record.number() < firstKeptReservation;
-        return !dropped && !changedIds.get(RecordTable.of(record)).contains(record.number());
+        boolean isDropped = record instanceof Reservation && record.number() < firstKeptReservationId;
+        return !isDropped && !changedIds.get(RecordTable.of(record)).contains(record.number());
     }
 
     private void writeChunk(List<StateRecord> rows) {
@@ -126,8 +126,9 @@ final class Rebuild {
     }
 
     private void catchUp() {
-        long target = Math.max(snapshotIndex, context.source().appliedIndex().getAsLong());
-        while (auditedIndex < target) {
+        long targetIndex =
+                Math.max(snapshotIndex, context.source().appliedIndex().getAsLong());
+        while (auditedIndex < targetIndex) {
             var limits = context.limits();
             Outbox.Batch batch = context.source().outbox().after(auditedIndex, limits.entriesMax(), limits.bytesMax());
             if (batch.through() <= auditedIndex) {
@@ -141,18 +142,18 @@ final class Rebuild {
     }
 
     private void write(Outbox.Batch batch) {
-        RowChanges delta = RowChanges.of(batch.entries(), snapshotIndex);
-        pendingReservations = delta.reservations();
+        RowChanges changes = RowChanges.of(batch.entries(), snapshotIndex);
+        pendingReservations = changes.reservations();
         SortedMap<String, Long> branches = context.database().inTransaction(handle -> {
             requireCurrent(PositionTable.advanceRebuild(handle, rebuildEpoch, auditedIndex, batch.through()));
-            var history = new HistoryWriter(
-                    handle, startPosition.cluster(), context.source().sealer());
+            var historyWriter = new HistoryWriter(
+                    handle, startPosition.clusterNumber(), context.source().createSealer());
             if (batch.after() > auditedIndex) {
-                history.writeAuditRows(List.of(AuditRow.gap(auditedIndex + 1, batch.after(), lastEntryTime)));
+                historyWriter.writeAuditRows(List.of(AuditRow.gap(auditedIndex + 1, batch.after(), lastEntryTime)));
             }
-            history.write(batch.entries());
-            new RowWriter(handle, rebuildEpoch).write(delta);
-            return ProjectorContext.changedBranches(handle, rebuildEpoch, delta);
+            historyWriter.write(batch.entries());
+            new RowWriter(handle, rebuildEpoch).write(changes);
+            return ProjectorContext.findChangedBranches(handle, rebuildEpoch, changes);
         });
         if (batch.after() > auditedIndex) {
             LOG.warn("event=projection-gap from={} to={}", auditedIndex + 1, batch.after());
@@ -161,20 +162,20 @@ final class Rebuild {
         if (!batch.entries().isEmpty() && auditedIndex > snapshotIndex) {
             lastEntryTime = batch.entries().getLast().stamp();
         }
-        trackChanges(delta);
+        trackChanges(changes);
         context.notifyCommitted(branches);
     }
 
-    private void trackChanges(RowChanges delta) {
+    private void trackChanges(RowChanges changes) {
         for (RecordTable table : RecordTable.ALL) {
-            trackChanges(delta.upserts(table).values());
-            changedIds.get(table).addAll(delta.deletions(table));
+            trackChanges(changes.upserts(table).values());
+            changedIds.get(table).addAll(changes.deletions(table));
         }
-        firstKeptReservation = Math.max(firstKeptReservation, delta.firstKeptReservation());
+        firstKeptReservationId = Math.max(firstKeptReservationId, changes.firstKeptReservationId());
     }
 
-    private void trackChanges(Collection<StateRecord> changed) {
-        changed.stream()
+    private void trackChanges(Collection<StateRecord> changedRecords) {
+        changedRecords.stream()
                 .filter(record -> record.number() <= lastIds.of(record))
                 .forEach(record -> changedIds.get(RecordTable.of(record)).add(record.number()));
     }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * @param value extracts the column's value: an Integer, a String, a Boolean or an Instant
  * @param isAudited whether the audit log includes the column for a record
  */
-record RecordColumn<R>(String name, boolean isTime, Function<R, Optional<?>> value, Predicate<R> isAudited) {
+record RecordColumn<R>(String name, boolean isTimestamp, Function<R, Optional<?>> value, Predicate<R> isAudited) {
 
     RecordColumn(String name, Function<R, Optional<?>> value) {
         this(name, false, value, record -> true);
@@ -20,7 +20,10 @@ record RecordColumn<R>(String name, boolean isTime, Function<R, Optional<?>> val
 
     RecordColumn<StateRecord> forRecordType(Class<R> type) {
         return new RecordColumn<>(
-                name, isTime, record -> value.apply(type.cast(record)), record -> isAudited.test(type.cast(record)));
+                name,
+                isTimestamp,
+                record -> value.apply(type.cast(record)),
+                record -> isAudited.test(type.cast(record)));
     }
 
     /**
@@ -28,7 +31,7 @@ record RecordColumn<R>(String name, boolean isTime, Function<R, Optional<?>> val
      * the same HMAC, as in earlier releases.
      */
     RecordColumn<R> auditedOnlyIf(Predicate<R> condition) {
-        return new RecordColumn<>(name, isTime, value, condition);
+        return new RecordColumn<>(name, isTimestamp, value, condition);
     }
 
     RecordColumn<R> auditedOnlyIfSet() {

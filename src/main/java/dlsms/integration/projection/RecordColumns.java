@@ -51,7 +51,7 @@ import java.util.stream.Stream;
 /** Lists the columns of accounts, seats, reservations, the waitlist and settings. See also {@link LoanColumns}. */
 final class RecordColumns {
 
-    static final List<RecordColumn<User>> USERS = withProfile(List.of(
+    static final List<RecordColumn<User>> USERS = appendProfileColumns(List.of(
             text("student_id", User::studentId),
             text("name", User::name),
             flag("staff", User::isStaff),
@@ -65,10 +65,10 @@ final class RecordColumns {
             text(
                     "paused_in",
                     user -> user.details().history().localPenalties().stream()
-                            .filter(local -> local.pausedUntil().isPresent())
-                            .map(local -> local.place().area().isEmpty()
-                                    ? local.place().branch()
-                                    : local.place().area())
+                            .filter(penalty -> penalty.pausedUntil().isPresent())
+                            .map(penalty -> penalty.place().area().isEmpty()
+                                    ? penalty.place().branch()
+                                    : penalty.place().area())
                             .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.lifecycle().expiresAt()),
             text("staff_branches", user -> String.join("\n", user.assignment().branches())),
@@ -76,7 +76,7 @@ final class RecordColumns {
             text(
                     "staff_role",
                     user -> user.assignment().needsStaffRoles()
-                            ? user.assignment().role().field()
+                            ? user.assignment().role().externalName()
                             : ""),
             flag("staff_everywhere", user -> user.assignment().everywhere()),
             new RecordColumn<User>(
@@ -91,10 +91,10 @@ final class RecordColumns {
                     .auditedOnlyIfSet(),
             new RecordColumn<User>(
                             "terms_language",
-                            user -> user.details().access().terms().flatMap(TermsOfUse.Acceptance::translation))
+                            user -> user.details().access().terms().flatMap(TermsOfUse.Acceptance::translationTag))
                     .auditedOnlyIfSet()));
 
-    static final List<RecordColumn<Seat>> SEATS = withDetails(List.of(
+    static final List<RecordColumn<Seat>> SEATS = appendSeatDetailColumns(List.of(
             text("branch", Seat::branch),
             text("area", Seat::area),
             flag("has_power", Seat::power),
@@ -104,7 +104,7 @@ final class RecordColumns {
             text(
                     "features",
                     seat -> seat.details().features().stream()
-                            .map(SeatFeature::field)
+                            .map(SeatFeature::fieldName)
                             .collect(Collectors.joining(","))),
             optionalTime("closed_from", seat -> firstClosedPeriod(seat).map(Slot::start)),
             optionalTime("closed_until", seat -> firstClosedPeriod(seat).map(Slot::end)),
@@ -156,7 +156,7 @@ final class RecordColumns {
                             .origin()
                             .map(first -> first.id().value())),
             new RecordColumn<>(
-                    "proof", reservation -> reservation.details().proof().map(Proof::field)),
+                    "proof", reservation -> reservation.details().proof().map(Proof::apiName)),
             flag("uncounted", reservation -> reservation.details().uncounted()),
             new RecordColumn<>(
                     "source_id",
@@ -212,7 +212,7 @@ final class RecordColumns {
                                     rules -> rules.terms()
                                             .days()
                                             .map(days -> days.last().toString())),
-                            new RecordColumn<>("weekdays", RecordColumns::weekdays).auditedOnlyIfSet(),
+                            new RecordColumn<>("weekdays", RecordColumns::formatWeekdays).auditedOnlyIfSet(),
                             text("explanation", rules -> rules.terms().explanation())),
                     Stream.of(BookingRule.values()).map(RecordColumns::ruleColumn))
             .toList();
@@ -224,14 +224,14 @@ final class RecordColumns {
             new RecordColumn<>("week", settings -> OpeningHoursFormat.formatWeek(settings.hours())),
             new RecordColumn<>("special_days", settings -> OpeningHoursFormat.formatSpecialDays(settings.hours())));
 
-    static final List<RecordColumn<PlaceDetails>> PLACES = withLibraryDetails(List.of(
+    static final List<RecordColumn<PlaceDetails>> PLACES = appendLibraryColumns(List.of(
             text("branch", RecordColumns::branch),
             text("area", RecordColumns::area),
             text("name", PlaceDetails::name),
             text("name_en", place -> place.translatedNames().getOrDefault("en", "")),
             text("name_de", place -> place.translatedNames().getOrDefault("de", "")),
             text("name_zh", place -> place.translatedNames().getOrDefault("zh", "")),
-            text("other_names", RecordColumns::otherNames)
+            text("other_names", RecordColumns::otherNamesJson)
                     .auditedOnlyIf(place -> !PlaceNameField.namesWithoutField(place.translatedNames())
                             .isEmpty()),
             text("floor", PlaceDetails::floor),
@@ -241,9 +241,9 @@ final class RecordColumns {
             descriptionsColumn(PlaceDetails::picture)));
 
     /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
-    static final List<RecordColumn<CustomTexts>> OWN_TEXTS = List.of(
+    static final List<RecordColumn<CustomTexts>> CUSTOM_TEXTS = List.of(
             text("language", CustomTexts::language),
-            number("text_count", own -> own.texts().size()));
+            number("text_count", customTexts -> customTexts.texts().size()));
 
     private RecordColumns() {}
 
@@ -255,7 +255,7 @@ final class RecordColumns {
     }
 
     /** Appends the library's terms, links and colour. The logo is too large to be logged with each change. */
-    private static List<RecordColumn<PlaceDetails>> withLibraryDetails(List<RecordColumn<PlaceDetails>> columns) {
+    private static List<RecordColumn<PlaceDetails>> appendLibraryColumns(List<RecordColumn<PlaceDetails>> columns) {
         Stream<RecordColumn<PlaceDetails>> details = Stream.of(
                         LibraryDetail.COLOUR,
                         LibraryDetail.IMPRINT_URL,
@@ -265,7 +265,7 @@ final class RecordColumns {
                         LibraryDetail.TERMS_TEXT,
                         LibraryDetail.TERMS_URL)
                 .map(detail -> new RecordColumn<PlaceDetails>(
-                                detail.field(),
+                                detail.fieldName(),
                                 place -> place.isAudited()
                                         ? Optional.ofNullable(place.library().get(detail))
                                                 .map(SqlValues::sanitize)
@@ -303,27 +303,28 @@ final class RecordColumns {
                 .auditedOnlyIfSet();
     }
 
-    private static String otherNames(PlaceDetails place) {
+    private static String otherNamesJson(PlaceDetails place) {
         var json = new JsonObject();
         PlaceNameField.namesWithoutField(place.translatedNames()).forEach(json::addProperty);
         return json.toString();
     }
 
     /** Appends the columns for the text fields and flags added after level 1. */
-    private static List<RecordColumn<User>> withProfile(List<RecordColumn<User>> columns) {
+    private static List<RecordColumn<User>> appendProfileColumns(List<RecordColumn<User>> columns) {
         Stream<RecordColumn<User>> texts = ProfileField.ADDED_AFTER_LEVEL_ONE.stream()
                 .map(field ->
-                        text(field.field(), user -> user.details().profile().get(field)));
+                        text(field.fieldName(), user -> user.details().profile().get(field)));
         Stream<RecordColumn<User>> flags = AccountFlag.ADDED_AFTER_LEVEL_ONE.stream()
-                .map(flag -> flag(flag.field(), user -> user.details().has(flag)));
+                .map(flag -> flag(flag.fieldName(), user -> user.details().has(flag)));
         return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
     }
 
-    private static List<RecordColumn<Seat>> withDetails(List<RecordColumn<Seat>> columns) {
+    private static List<RecordColumn<Seat>> appendSeatDetailColumns(List<RecordColumn<Seat>> columns) {
         Stream<RecordColumn<Seat>> quantities = Stream.of(SeatQuantity.values())
-                .map(field -> number(field.field(), seat -> seat.details().quantity(field)));
+                .map(field -> number(field.fieldName(), seat -> seat.details().quantity(field)));
         Stream<RecordColumn<Seat>> texts = Stream.of(SeatText.values())
-                .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
+                .map(field ->
+                        text(field.fieldName(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
     }
 
@@ -336,7 +337,7 @@ final class RecordColumns {
         return rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? column : column.auditedOnlyIfSet();
     }
 
-    private static Optional<String> weekdays(BookingRules rules) {
+    private static Optional<String> formatWeekdays(BookingRules rules) {
         List<DayOfWeek> days = rules.terms().weekdays();
         return days.isEmpty()
                 ? Optional.empty()
@@ -366,9 +367,9 @@ final class RecordColumns {
         json.addProperty("approved", party.approved());
         party.deadline().ifPresent(moment -> json.addProperty("pending_until", moment.toString()));
         if (!party.present().isEmpty()) {
-            var present = new JsonArray();
-            party.present().forEach(member -> present.add(member.value()));
-            json.add("present", present);
+            var presentUserIds = new JsonArray();
+            party.present().forEach(member -> presentUserIds.add(member.value()));
+            json.add("present", presentUserIds);
         }
         return Optional.of(json.toString());
     }

@@ -51,9 +51,10 @@ final class RecordTable {
     static final RecordTable LOANS = new RecordTable("loans", Loan.class, LoanColumns.LOAN);
     static final RecordTable ALLOCATIONS = new RecordTable("allocations", Allocation.class, LoanColumns.ALLOCATION);
     static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
-    static final RecordTable DRAW_ENTRIES = new RecordTable("draw_entries", DrawEntry.class, DrawColumns.ENTRY);
-    static final RecordTable DRAW_RESULTS = new RecordTable("draw_results", DrawResult.class, DrawColumns.RESULT);
-    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", CustomTexts.class, RecordColumns.OWN_TEXTS);
+    static final RecordTable DRAW_ENTRIES = new RecordTable("draw_entries", DrawEntry.class, DrawColumns.ENTRY_COLUMNS);
+    static final RecordTable DRAW_RESULTS =
+            new RecordTable("draw_results", DrawResult.class, DrawColumns.RESULT_COLUMNS);
+    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", CustomTexts.class, RecordColumns.CUSTOM_TEXTS);
 
     /** All tables in dependency order, referenced tables first. */
     static final List<RecordTable> ALL = List.of(
@@ -85,8 +86,8 @@ final class RecordTable {
                         columns.stream().map(column -> column.forRecordType(type)))
                 .toList();
         this.upsertSql =
-                "INSERT INTO projection." + tableName + " (epoch, " + columnList("", ", ") + ") VALUES (:epoch, "
-                        + columnList(":", ", ") + ") ON CONFLICT (epoch, id) DO UPDATE SET "
+                "INSERT INTO projection." + tableName + " (epoch, " + joinColumnNames("", ", ") + ") VALUES (:epoch, "
+                        + joinColumnNames(":", ", ") + ") ON CONFLICT (epoch, id) DO UPDATE SET "
                         + this.columns.stream()
                                 .map(column -> column.name() + " = EXCLUDED." + column.name())
                                 .collect(Collectors.joining(", "));
@@ -107,7 +108,7 @@ final class RecordTable {
             case Application application -> APPLICATIONS;
             case DrawEntry entry -> DRAW_ENTRIES;
             case DrawResult result -> DRAW_RESULTS;
-            case CustomTexts own -> OWN_TEXTS;
+            case CustomTexts customTexts -> OWN_TEXTS;
         };
     }
 
@@ -115,7 +116,7 @@ final class RecordTable {
         return tableName;
     }
 
-    private String columnList(String prefix, String separator) {
+    private String joinColumnNames(String prefix, String separator) {
         return columns.stream().map(column -> prefix + column.name()).collect(Collectors.joining(separator));
     }
 
@@ -137,7 +138,7 @@ final class RecordTable {
 
     /** Returns the SQL that selects all rows of one epoch. */
     String selectSql() {
-        return "SELECT " + columnList("", ", ") + " FROM projection." + tableName + " WHERE epoch = :epoch";
+        return "SELECT " + joinColumnNames("", ", ") + " FROM projection." + tableName + " WHERE epoch = :epoch";
     }
 
     /** Returns the record as JSON for the audit log. */
@@ -186,7 +187,7 @@ final class RecordTable {
     }
 
     private static String formatValue(ResultSet row, RecordColumn<StateRecord> column) throws SQLException {
-        String value = column.isTime()
+        String value = column.isTimestamp()
                 ? Optional.ofNullable(row.getObject(column.name(), OffsetDateTime.class))
                         .map(time -> time.toInstant().toString())
                         .orElse(NULL_TEXT)

@@ -24,15 +24,15 @@ import java.util.TreeSet;
  */
 final class RowChanges {
 
-    private final Map<RecordTable, SortedMap<Integer, StateRecord>> upserts = emptyPerTable();
+    private final Map<RecordTable, SortedMap<Integer, StateRecord>> upserts = createEmptyUpserts();
     private final Map<RecordTable, SortedSet<Integer>> deletions = new LinkedHashMap<>();
-    private final SortedSet<Integer> moved = new TreeSet<>();
+    private final SortedSet<Integer> movedReservationIds = new TreeSet<>();
     private final SortedMap<Integer, Long> changedSeats = new TreeMap<>();
-    private int firstKeptReservation;
+    private int firstKeptReservationId;
 
     private RowChanges() {}
 
-    private static Map<RecordTable, SortedMap<Integer, StateRecord>> emptyPerTable() {
+    private static Map<RecordTable, SortedMap<Integer, StateRecord>> createEmptyUpserts() {
         var rows = new LinkedHashMap<RecordTable, SortedMap<Integer, StateRecord>>();
         RecordTable.ALL.forEach(table -> rows.put(table, new TreeMap<>()));
         return rows;
@@ -40,21 +40,21 @@ final class RowChanges {
 
     /** Collects the changes of the entries whose index is greater than {@code afterIndex}. */
     static RowChanges of(List<OutboxEntry> entries, long afterIndex) {
-        var delta = new RowChanges();
+        var changes = new RowChanges();
         for (OutboxEntry entry : entries) {
             long index = entry.position().index();
             if (index > afterIndex) {
-                entry.events().forEach(event -> delta.add(index, event));
+                entry.events().forEach(event -> changes.add(index, event));
             }
         }
-        return delta;
+        return changes;
     }
 
     private void add(long index, LibraryEvent event) {
-        event.changed().ifPresent(changed -> add(index, changed));
-        if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int next)) {
-            firstKeptReservation = next;
-            upserts(RecordTable.RESERVATIONS).headMap(next).clear();
+        event.recordChange().ifPresent(changed -> add(index, changed));
+        if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int firstKeptId)) {
+            firstKeptReservationId = firstKeptId;
+            upserts(RecordTable.RESERVATIONS).headMap(firstKeptId).clear();
         } else if (event instanceof NameRetentionEvent.NamesDropped dropped) {
             dropped.reservations().forEach(id -> remove(RecordTable.RESERVATIONS, id.value()));
             dropped.waitlist().forEach(id -> remove(RecordTable.WAITLIST, id.value()));
@@ -79,7 +79,7 @@ final class RowChanges {
         if (changed.before().orElse(record) instanceof Reservation before
                 && record instanceof Reservation after
                 && !(before.slot().equals(after.slot()) && before.seat().equals(after.seat()))) {
-            moved.add(after.number());
+            movedReservationIds.add(after.number());
         }
     }
 
@@ -103,27 +103,27 @@ final class RowChanges {
     }
 
     Collection<Reservation> reservations() {
-        return reservations(upserts(RecordTable.RESERVATIONS).values());
+        return filterReservations(upserts(RecordTable.RESERVATIONS).values());
     }
 
-    static List<Reservation> reservations(Collection<StateRecord> records) {
-        var found = new ArrayList<Reservation>();
+    static List<Reservation> filterReservations(Collection<StateRecord> records) {
+        var reservations = new ArrayList<Reservation>();
         records.forEach(record -> {
             if (record instanceof Reservation reservation) {
-                found.add(reservation);
+                reservations.add(reservation);
             }
         });
-        return found;
+        return reservations;
     }
 
     /** Returns the number below which all reservations are deleted, or 0 if this batch has no range deletion. */
-    int firstKeptReservation() {
-        return firstKeptReservation;
+    int firstKeptReservationId() {
+        return firstKeptReservationId;
     }
 
     /** Returns the numbers of the reservations whose slot or seat changed. */
-    SortedSet<Integer> moved() {
-        return moved;
+    SortedSet<Integer> movedReservationIds() {
+        return movedReservationIds;
     }
 
     /** Returns the seats that changed or whose reservations changed, each with the index of its last change. */

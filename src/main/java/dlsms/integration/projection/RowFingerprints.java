@@ -17,37 +17,37 @@ final class RowFingerprints {
     private final TreeMap<Integer, long[]> chunks = new TreeMap<>();
 
     void put(int id, String text) {
-        chunk(id)[offset(id)] = fingerprint(text);
+        getOrCreateChunk(id)[offsetInChunk(id)] = fingerprint(text);
     }
 
     void remove(int id) {
-        chunk(id)[offset(id)] = ABSENT;
+        getOrCreateChunk(id)[offsetInChunk(id)] = ABSENT;
     }
 
     /** Removes all rows whose id is less than {@code id}. */
     void removeBefore(int id) {
         chunks.headMap(id >> CHUNK_BITS).clear();
-        Arrays.fill(chunk(id), 0, offset(id), ABSENT);
+        Arrays.fill(getOrCreateChunk(id), 0, offsetInChunk(id), ABSENT);
     }
 
     /** Removes the row, and returns whether its fingerprint matched the text. */
     boolean removeAndCompare(int id, String text) {
-        boolean same = chunk(id)[offset(id)] == fingerprint(text);
+        boolean isMatch = getOrCreateChunk(id)[offsetInChunk(id)] == fingerprint(text);
         remove(id);
-        return same;
+        return isMatch;
     }
 
     /** Returns at most {@code max} ids of the remaining rows, lowest first. */
     List<Integer> remainingIds(int max) {
-        var remaining = new ArrayList<Integer>();
+        var ids = new ArrayList<Integer>();
         chunks.forEach((number, chunk) -> {
-            for (int i = 0; i < chunk.length && remaining.size() < max; i++) {
+            for (int i = 0; i < chunk.length && ids.size() < max; i++) {
                 if (chunk[i] != ABSENT) {
-                    remaining.add((number << CHUNK_BITS) + i);
+                    ids.add((number << CHUNK_BITS) + i);
                 }
             }
         });
-        return remaining;
+        return ids;
     }
 
     /** Returns the number of remaining rows. */
@@ -58,11 +58,11 @@ final class RowFingerprints {
                 .count();
     }
 
-    private long[] chunk(int id) {
+    private long[] getOrCreateChunk(int id) {
         return chunks.computeIfAbsent(id >> CHUNK_BITS, number -> new long[1 << CHUNK_BITS]);
     }
 
-    private static int offset(int id) {
+    private static int offsetInChunk(int id) {
         return id & (1 << CHUNK_BITS) - 1;
     }
 

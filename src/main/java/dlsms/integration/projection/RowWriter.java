@@ -40,35 +40,35 @@ final class RowWriter {
     }
 
     /** @return the number of rows written or deleted */
-    int write(RowChanges delta) {
-        if (delta.firstKeptReservation() > 0) {
+    int write(RowChanges changes) {
+        if (changes.firstKeptReservationId() > 0) {
             handle.createUpdate(DELETE_OLD_RESERVATIONS)
                     .bind("epoch", epoch)
-                    .bind("from", delta.firstKeptReservation())
+                    .bind("from", changes.firstKeptReservationId())
                     .execute();
         }
-        int rows = 0;
+        int rowCount = 0;
         for (RecordTable table : RecordTable.ALL) {
-            Collection<StateRecord> written = delta.upserts(table).values();
-            Collection<Integer> deleted = delta.deletions(table);
-            delete(table, deleted);
+            Collection<StateRecord> upserts = changes.upserts(table).values();
+            Collection<Integer> deletedIds = changes.deletions(table);
+            delete(table, deletedIds);
             if (table == RecordTable.RESERVATIONS) {
-                writeReservations(written, delta.moved());
+                writeReservations(upserts, changes.movedReservationIds());
             } else {
-                write(written);
+                write(upserts);
             }
-            rows += written.size() + deleted.size();
+            rowCount += upserts.size() + deletedIds.size();
         }
-        return rows;
+        return rowCount;
     }
 
     // Writes reservations so that they never overlap, even briefly within the transaction: first writes the
     // reservations that no longer occupy a seat, then deletes the moved reservations, and finally writes the rest.
-    private void writeReservations(Collection<StateRecord> reservations, Collection<Integer> moved) {
-        var byBlocking = reservations.stream().collect(Collectors.partitioningBy(RowWriter::occupiesSeat));
-        write(byBlocking.get(false));
-        delete(RecordTable.RESERVATIONS, moved);
-        write(byBlocking.get(true));
+    private void writeReservations(Collection<StateRecord> reservations, Collection<Integer> movedIds) {
+        var byOccupiesSeat = reservations.stream().collect(Collectors.partitioningBy(RowWriter::occupiesSeat));
+        write(byOccupiesSeat.get(false));
+        delete(RecordTable.RESERVATIONS, movedIds);
+        write(byOccupiesSeat.get(true));
     }
 
     private static boolean occupiesSeat(StateRecord record) {
@@ -87,12 +87,12 @@ final class RowWriter {
         }
         RecordTable table = RecordTable.of(records.iterator().next());
         if (table == RecordTable.SEATS) {
-            writePlaces(records.stream().map(Seat.class::cast).toList());
+            writeBranchesAndAreas(records.stream().map(Seat.class::cast).toList());
         }
         executeBatch(table.upsertSql(), records, table::bind);
     }
 
-    private void writePlaces(List<Seat> seats) {
+    private void writeBranchesAndAreas(List<Seat> seats) {
         SortedSet<String> branches = new TreeSet<>();
         SortedSet<AreaKey> areas = new TreeSet<>();
         for (Seat seat : seats) {

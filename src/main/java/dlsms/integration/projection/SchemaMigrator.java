@@ -22,45 +22,48 @@ final class SchemaMigrator implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SchemaMigrator.class);
 
-    private final List<String> migrations;
+    private final List<String> migrationLocations;
     private final DataSource checkPool;
-    private final Supplier<HikariDataSource> migrationPool;
-    private volatile boolean closed;
+    private final Supplier<HikariDataSource> migrationPoolFactory;
+    private volatile boolean isClosed;
     private volatile HikariDataSource activePool;
 
     /**
      * @param checkPool connections with short timeouts, used to check for pending migrations
-     * @param migrationPool creates the connections that run migrations, with the timeout {@link #MIGRATION_TIMEOUT}
+     * @param migrationPoolFactory creates the connections that run migrations, with the timeout {@link
+     *     #MIGRATION_TIMEOUT}
      */
-    SchemaMigrator(List<String> migrations, DataSource checkPool, Supplier<HikariDataSource> migrationPool) {
-        this.migrations = migrations;
+    SchemaMigrator(
+            List<String> migrationLocations, DataSource checkPool, Supplier<HikariDataSource> migrationPoolFactory) {
+        this.migrationLocations = migrationLocations;
         this.checkPool = checkPool;
-        this.migrationPool = migrationPool;
+        this.migrationPoolFactory = migrationPoolFactory;
     }
 
     /** Runs pending migrations. Not thread-safe. Nodes that migrate at the same time wait for each other. */
     void migrate() {
-        MigrationInfo[] pending = flyway(checkPool).load().info().pending();
-        if (pending.length == 0) {
+        MigrationInfo[] pendingMigrations =
+                configureFlyway(checkPool).load().info().pending();
+        if (pendingMigrations.length == 0) {
             return;
         }
-        LOG.info("event=projection-tables-updating migrations={}", pending.length);
-        try (HikariDataSource connections = migrationPool.get()) {
+        LOG.info("event=projection-tables-updating migrations={}", pendingMigrations.length);
+        try (HikariDataSource connections = migrationPoolFactory.get()) {
             activePool = connections;
-            if (!closed) {
-                var views = new Views(pending[pending.length - 1].getVersion());
-                flyway(connections).callbacks(views).load().migrate();
+            if (!isClosed) {
+                var views = new ViewUpdateCallback(pendingMigrations[pendingMigrations.length - 1].getVersion());
+                configureFlyway(connections).callbacks(views).load().migrate();
             }
         }
-        LOG.info("event=projection-tables-updated migrations={}", pending.length);
+        LOG.info("event=projection-tables-updated migrations={}", pendingMigrations.length);
     }
 
-    private FluentConfiguration flyway(DataSource connections) {
+    private FluentConfiguration configureFlyway(DataSource connections) {
         FluentConfiguration configuration = Flyway.configure()
                 .dataSource(connections)
                 .defaultSchema("projection")
                 .createSchemas(true)
-                .locations(migrations.toArray(String[]::new));
+                .locations(migrationLocations.toArray(String[]::new));
         // A transactional lock would be held by a transaction that is idle while the migrations run. PostgreSQL ends
         // such a session after five seconds, so a longer migration would restart forever.
         configuration
@@ -72,7 +75,7 @@ final class SchemaMigrator implements AutoCloseable {
     /** Aborts a running migration. Thread-safe. */
     @Override
     public void close() {
-        closed = true;
+        isClosed = true;
         HikariDataSource connections = activePool;
         if (connections != null) {
             connections.close();

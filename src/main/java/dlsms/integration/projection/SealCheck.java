@@ -10,14 +10,14 @@ import org.jdbi.v3.core.Handle;
 final class SealCheck {
 
     /** The number of newest rows checked by default, which takes a few seconds. */
-    private static final long DEFAULT_ROWS = 1_000_000;
+    private static final long DEFAULT_CHECKED_ROWS = 1_000_000;
 
     private static final int FETCH_SIZE = 1_000;
 
-    private static final String SELECT_SEALED = "SELECT number, seal, " + AuditSealer.COLUMNS + """
+    private static final String SELECT_SEALED_ROWS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number > :after ORDER BY number""";
 
-    private static final String SELECT_UNSEALED = """
+    private static final String SELECT_UNSEALED_ROWS = """
             SELECT log_index, ordinal FROM projection.audit_log
             WHERE cluster = :cluster AND log_index > :after AND number IS NULL ORDER BY log_index, ordinal""";
 
@@ -26,8 +26,8 @@ final class SealCheck {
     private final AuditSealer sealer;
     private final Consumer<String> onDifference;
 
-    private long lastNumber;
-    private long firstIndex;
+    private long lastRowNumber;
+    private long firstSealedIndex;
     private long rowsChecked;
 
     SealCheck(Handle handle, int cluster, AuditSealer sealer, Consumer<String> onDifference) {
@@ -40,36 +40,38 @@ final class SealCheck {
     private record Row(long number, long index, int ordinal, boolean isIntact) {}
 
     /** @return the number of rows checked */
-    long run(boolean wholeHistory) {
-        lastNumber = wholeHistory ? 0 : Math.max(0, AuditSealWriter.readLastNumber(handle, cluster) - DEFAULT_ROWS);
-        handle.createQuery(SELECT_SEALED)
+    long run(boolean checkWholeHistory) {
+        lastRowNumber = checkWholeHistory
+                ? 0
+                : Math.max(0, AuditSealWriter.readLastRowNumber(handle, cluster) - DEFAULT_CHECKED_ROWS);
+        handle.createQuery(SELECT_SEALED_ROWS)
                 .bind("cluster", cluster)
-                .bind("after", lastNumber)
+                .bind("after", lastRowNumber)
                 .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> new Row(
                         row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), sealer.isIntact(row)))
-                .useStream(found -> found.forEach(this::checkRow));
+                .useStream(rows -> rows.forEach(this::checkRow));
         // The cluster seals every row after the first sealed one, so a later unsealed row came from elsewhere.
-        handle.createQuery(SELECT_UNSEALED)
+        handle.createQuery(SELECT_UNSEALED_ROWS)
                 .bind("cluster", cluster)
-                .bind("after", firstIndex)
+                .bind("after", firstSealedIndex)
                 .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> row.getLong(1) + "/" + row.getInt(2))
-                .useStream(found -> found.forEach(
+                .useStream(rows -> rows.forEach(
                         location -> onDifference.accept("audit_log " + location + ": not written by the cluster")));
         return rowsChecked;
     }
 
     private void checkRow(Row row) {
         rowsChecked++;
-        firstIndex = firstIndex == 0 ? row.index() : firstIndex;
+        firstSealedIndex = firstSealedIndex == 0 ? row.index() : firstSealedIndex;
         String location = "audit_log " + row.index() + "/" + row.ordinal();
-        if (row.number() > lastNumber + 1) {
-            onDifference.accept(location + ": missing before it: " + (row.number() - lastNumber - 1));
+        if (row.number() > lastRowNumber + 1) {
+            onDifference.accept(location + ": missing before it: " + (row.number() - lastRowNumber - 1));
         }
         if (!row.isIntact()) {
             onDifference.accept(location + ": changed since it was written");
         }
-        lastNumber = row.number();
+        lastRowNumber = row.number();
     }
 }

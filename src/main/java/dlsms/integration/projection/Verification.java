@@ -27,17 +27,17 @@ final class Verification {
     private final ProjectionSource source;
     private final Database database;
     private final long deadlineNanos;
-    private final boolean wholeHistory;
+    private final boolean checkWholeHistory;
     private final List<String> differences = new ArrayList<>();
-    private long omittedDifferences;
+    private long omittedDifferenceCount;
     private long rowsChecked;
 
     /**
      * @param timeout how long to wait for PostgreSQL and the state to catch up with each other
-     * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
+     * @param checkWholeHistory true to check the seals of the whole audit log, false for its newest rows only
      */
-    Verification(ProjectionSource source, Database database, Duration timeout, boolean wholeHistory) {
-        this.wholeHistory = wholeHistory;
+    Verification(ProjectionSource source, Database database, Duration timeout, boolean checkWholeHistory) {
+        this.checkWholeHistory = checkWholeHistory;
         this.source = source;
         this.database = database;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
@@ -46,29 +46,29 @@ final class Verification {
     /** @throws IllegalStateException if no comparison is possible; the message says why */
     VerificationReport run() {
         try (ConsistentView snapshot = source.snapshots().get()) {
-            long from = snapshot.applied().position().index();
-            awaitState(awaitPosition(snapshot, from), deadlineNanos);
+            long fromIndex = snapshot.applied().position().index();
+            awaitAppliedIndex(awaitProjectedIndex(snapshot, fromIndex), deadlineNanos);
             var expected = new ExpectedRows(snapshot);
-            return database.inSnapshot(handle -> compare(handle, expected, from));
+            return database.inSnapshot(handle -> compare(handle, expected, fromIndex));
         }
     }
 
-    private long awaitPosition(ConsistentView snapshot, long index) {
+    private long awaitProjectedIndex(ConsistentView snapshot, long index) {
         String cluster =
                 snapshot.clusterId().orElseThrow(() -> new IllegalStateException("the cluster is not founded yet"));
-        ProjectionPosition position = position(cluster);
+        ProjectionPosition position = readPosition(cluster);
         while (position.appliedIndex() < index || position.isRebuildRequested()) {
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new IllegalStateException("PostgreSQL is at " + position.appliedIndex() + ", the state at "
                         + index + (position.isRebuildRequested() ? ", and a rebuild is to be done" : ""));
             }
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            position = position(cluster);
+            position = readPosition(cluster);
         }
         return position.appliedIndex();
     }
 
-    private ProjectionPosition position(String cluster) {
+    private ProjectionPosition readPosition(String cluster) {
         ProjectionPosition position = database.inTransaction(PositionTable::read)
                 .orElseThrow(() -> new IllegalStateException("nothing was projected yet"));
         if (!position.clusterId().equals(cluster)) {
@@ -77,44 +77,44 @@ final class Verification {
         return position;
     }
 
-    private VerificationReport compare(Handle handle, ExpectedRows expected, long from) {
+    private VerificationReport compare(Handle handle, ExpectedRows expected, long fromIndex) {
         ProjectionPosition position = PositionTable.read(handle).orElseThrow();
-        applyEvents(expected, from, position.appliedIndex());
+        applyEvents(expected, fromIndex, position.appliedIndex());
         for (RecordTable table : RecordTable.ALL) {
             compare(handle, table, position.epoch(), expected.forTable(table));
         }
         compareAreas(handle, position.epoch(), expected.areas());
         var historyCheck = new HistoryCheck(handle, position, this::addDifference);
         rowsChecked += historyCheck.run(source.outbox());
-        source.sealer()
-                .map(seal -> new SealCheck(handle, position.cluster(), seal, this::addDifference))
-                .ifPresent(check -> rowsChecked += check.run(wholeHistory));
+        source.createSealer()
+                .map(sealer -> new SealCheck(handle, position.clusterNumber(), sealer, this::addDifference))
+                .ifPresent(check -> rowsChecked += check.run(checkWholeHistory));
         return new VerificationReport(
-                position.appliedIndex(), rowsChecked, List.copyOf(differences), omittedDifferences);
+                position.appliedIndex(), rowsChecked, List.copyOf(differences), omittedDifferenceCount);
     }
 
-    private void applyEvents(ExpectedRows expected, long from, long to) {
-        long at = from;
-        long until = System.nanoTime() + IN_TRANSACTION_WAIT_MAX.toNanos();
-        while (at < to) {
-            Outbox.Batch batch = source.outbox().after(at, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
-            if (batch.after() > at) {
+    private void applyEvents(ExpectedRows expected, long fromIndex, long toIndex) {
+        long currentIndex = fromIndex;
+        long waitDeadlineNanos = System.nanoTime() + IN_TRANSACTION_WAIT_MAX.toNanos();
+        while (currentIndex < toIndex) {
+            Outbox.Batch batch = source.outbox().after(currentIndex, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
+            if (batch.after() > currentIndex) {
                 throw new IllegalStateException("the outbox no longer has what has happened since; again, please");
             }
             List<OutboxEntry> entries = batch.entries().stream()
-                    .filter(entry -> entry.position().index() <= to)
+                    .filter(entry -> entry.position().index() <= toIndex)
                     .toList();
-            expected.apply(entries, from);
-            at = Math.max(at, batch.through());
-            if (at < to && batch.entries().isEmpty()) {
-                awaitState(to, until);
+            expected.apply(entries, fromIndex);
+            currentIndex = Math.max(currentIndex, batch.through());
+            if (currentIndex < toIndex && batch.entries().isEmpty()) {
+                awaitAppliedIndex(toIndex, waitDeadlineNanos);
             }
         }
     }
 
-    private void awaitState(long index, long until) {
+    private void awaitAppliedIndex(long index, long waitDeadlineNanos) {
         while (source.appliedIndex().getAsLong() < index) {
-            if (System.nanoTime() - until > 0) {
+            if (System.nanoTime() - waitDeadlineNanos > 0) {
                 throw new IllegalStateException("PostgreSQL is at " + index + ", this node only at "
                         + source.appliedIndex().getAsLong());
             }
@@ -127,15 +127,15 @@ final class Verification {
                 .bind("epoch", epoch)
                 .setFetchSize(FETCH_SIZE)
                 .map((row, context) -> new Row(row.getInt("id"), table.formatRow(row)))
-                .useStream(found -> found.forEach(row -> {
+                .useStream(actual -> actual.forEach(row -> {
                     rowsChecked++;
                     if (!expected.removeAndCompare(row.id(), row.text())) {
                         addDifference(table.tableName() + " " + row.id() + ": not as in the state: " + row.text());
                     }
                 }));
-        List<Integer> missing = expected.remainingIds(VerificationReport.DIFFERENCES_MAX);
-        missing.forEach(id -> addDifference(table.tableName() + " " + id + ": missing"));
-        omittedDifferences += expected.size() - missing.size();
+        List<Integer> missingIds = expected.remainingIds(VerificationReport.DIFFERENCES_MAX);
+        missingIds.forEach(id -> addDifference(table.tableName() + " " + id + ": missing"));
+        omittedDifferenceCount += expected.size() - missingIds.size();
     }
 
     private record Row(int id, String text) {}
@@ -156,10 +156,10 @@ final class Verification {
         areas.forEach(place -> addDifference("areas " + place + ": missing"));
     }
 
-    private <T> void checkExpected(String table, TreeSet<T> expected, T found) {
+    private <T> void checkExpected(String table, TreeSet<T> expected, T actual) {
         rowsChecked++;
-        if (!expected.remove(found)) {
-            addDifference(table + " " + found + ": not in the state");
+        if (!expected.remove(actual)) {
+            addDifference(table + " " + actual + ": not in the state");
         }
     }
 
@@ -167,7 +167,7 @@ final class Verification {
         if (differences.size() < VerificationReport.DIFFERENCES_MAX) {
             differences.add(difference);
         } else {
-            omittedDifferences++;
+            omittedDifferenceCount++;
         }
     }
 }

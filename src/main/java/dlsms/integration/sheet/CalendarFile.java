@@ -41,7 +41,7 @@ public final class CalendarFile {
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      * @param link the URL of the event's page, or an empty string
      * @param language the language tag of the title, or an empty string
-     * @param modified when the event last changed, or empty to use the file's time stamp
+     * @param modifiedAt when the event last changed, or empty to use the file's time stamp
      */
     public record Event(
             String id,
@@ -53,7 +53,7 @@ public final class CalendarFile {
             boolean isTentative,
             String link,
             String language,
-            Optional<Instant> modified) {
+            Optional<Instant> modifiedAt) {
 
         public Event(
                 String id,
@@ -81,8 +81,8 @@ public final class CalendarFile {
      * Returns the sequence number for a change. It is derived from the time, so that feeds and emails agree without a
      * common counter. The value range covers a reservation's maximum lifetime.
      */
-    public static int revision(Instant created, Instant changed) {
-        long age = Duration.between(created, changed).toMillis() / MILLIS_PER_REVISION;
+    public static int revision(Instant createdAt, Instant changedAt) {
+        long age = Duration.between(createdAt, changedAt).toMillis() / MILLIS_PER_REVISION;
         return Math.clamp(age, 0, Integer.MAX_VALUE);
     }
 
@@ -119,7 +119,7 @@ public final class CalendarFile {
         person.setParticipationStatus(ParticipationStatus.ACCEPTED);
         person.setRsvp(false);
         component.addAttendee(person);
-        return schedulingMessage("REQUEST", component, organizer);
+        return writeSchedulingMessage("REQUEST", component, organizer);
     }
 
     /**
@@ -130,10 +130,10 @@ public final class CalendarFile {
         VEvent component = toVEvent(event, now);
         component.setStatus(Status.cancelled());
         component.addAttendee(new Attendee(null, attendee));
-        return schedulingMessage("CANCEL", component, organizer);
+        return writeSchedulingMessage("CANCEL", component, organizer);
     }
 
-    private static byte[] schedulingMessage(String method, VEvent component, String organizer) {
+    private static byte[] writeSchedulingMessage(String method, VEvent component, String organizer) {
         var calendar = new ICalendar();
         calendar.setMethod(method);
         component.setOrganizer(new Organizer(null, organizer));
@@ -145,9 +145,9 @@ public final class CalendarFile {
         var component = new VEvent();
         component.setUid(event.id());
         component.setSequence(event.revision());
-        Date modified = Date.from(event.modified().orElse(now));
-        component.setDateTimeStamp(modified);
-        component.setLastModified(modified);
+        Date modifiedAt = Date.from(event.modifiedAt().orElse(now));
+        component.setDateTimeStamp(modifiedAt);
+        component.setLastModified(modifiedAt);
         component.setDateStart(Date.from(event.start()));
         component.setDateEnd(Date.from(event.end()));
         component.setStatus(event.isTentative() ? Status.tentative() : Status.confirmed());
@@ -182,15 +182,15 @@ public final class CalendarFile {
     private static byte[] serialize(ICalendar calendar) {
         var file = new ByteArrayOutputStream();
         Biweekly.write(calendar).foldLines(false).go().lines().forEach(line -> {
-            int octets = 0;
+            int lineOctets = 0;
             for (int codePoint : line.codePoints().toArray()) {
                 byte[] character = Character.toString(codePoint).getBytes(StandardCharsets.UTF_8);
-                if (octets + character.length > LINE_OCTETS_MAX) {
+                if (lineOctets + character.length > LINE_OCTETS_MAX) {
                     file.writeBytes(new byte[] {'\r', '\n', ' '});
-                    octets = 1;
+                    lineOctets = 1;
                 }
                 file.writeBytes(character);
-                octets += character.length;
+                lineOctets += character.length;
             }
             file.writeBytes(new byte[] {'\r', '\n'});
         });

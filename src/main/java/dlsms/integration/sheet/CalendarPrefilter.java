@@ -48,27 +48,27 @@ final class CalendarPrefilter {
     private final ReadBudget budget;
     private final StringBuilder output = new StringBuilder();
     private final List<String> openComponents = new ArrayList<>(); // the enclosing components, outermost first
-    private boolean hasEnd;
+    private boolean hasCalendarEnd;
 
     CalendarPrefilter(TextFile file, ReadBudget budget) {
         this.budget = budget;
-        var unfolded = new StringBuilder();
+        var unfoldedLine = new StringBuilder();
         boolean isQuotedPrintable = false;
         Iterator<String> lines = new BufferedReader(file.open()).lines().iterator();
         while (lines.hasNext()) {
             ReadBudget.throwIfInterrupted();
             String line = lines.next();
-            if (isQuotedPrintable && unfolded.charAt(unfolded.length() - 1) == '=') {
-                unfolded.deleteCharAt(unfolded.length() - 1).append(line.stripLeading());
+            if (isQuotedPrintable && unfoldedLine.charAt(unfoldedLine.length() - 1) == '=') {
+                unfoldedLine.deleteCharAt(unfoldedLine.length() - 1).append(line.stripLeading());
             } else if (line.startsWith(" ") || line.startsWith("\t")) {
-                unfolded.append(line, 1, line.length());
+                unfoldedLine.append(line, 1, line.length());
             } else if (!line.isEmpty()) {
-                add(unfolded.toString().stripTrailing());
-                unfolded = new StringBuilder(line);
+                addLine(unfoldedLine.toString().stripTrailing());
+                unfoldedLine = new StringBuilder(line);
                 isQuotedPrintable = QUOTED_PRINTABLE.matcher(line).lookingAt();
             }
         }
-        add(unfolded.toString().stripTrailing());
+        addLine(unfoldedLine.toString().stripTrailing());
     }
 
     /** Returns the reduced calendars, or an empty string if the file has none. */
@@ -76,24 +76,25 @@ final class CalendarPrefilter {
         return output.toString();
     }
 
-    boolean hasEnd() {
-        return hasEnd;
+    boolean hasCalendarEnd() {
+        return hasCalendarEnd;
     }
 
-    private void add(String line) {
-        Matcher start = PROPERTY_NAME.matcher(line);
-        if (!start.lookingAt()) {
+    private void addLine(String line) {
+        Matcher nameMatch = PROPERTY_NAME.matcher(line);
+        if (!nameMatch.lookingAt()) {
             return;
         }
-        String name = start.group(1).toUpperCase(Locale.ROOT);
+        String name = nameMatch.group(1).toUpperCase(Locale.ROOT);
         switch (name) {
-            case "BEGIN" -> begin(line.substring(start.end()).strip().toUpperCase(Locale.ROOT));
-            case "END" -> end(line.substring(start.end()).strip().toUpperCase(Locale.ROOT));
+            case "BEGIN" ->
+                beginComponent(line.substring(nameMatch.end()).strip().toUpperCase(Locale.ROOT));
+            case "END" -> endComponent(line.substring(nameMatch.end()).strip().toUpperCase(Locale.ROOT));
             default -> appendIfNeeded(name, line);
         }
     }
 
-    private void begin(String component) {
+    private void beginComponent(String component) {
         if (openComponents.isEmpty() && !CALENDAR_PATH.contains(component)) {
             return;
         }
@@ -104,8 +105,8 @@ final class CalendarPrefilter {
     }
 
     /** Closes a component and any nested components that lack an END line. */
-    private void end(String component) {
-        hasEnd |= component.startsWith(CALENDAR_PATH.getFirst());
+    private void endComponent(String component) {
+        hasCalendarEnd |= component.startsWith(CALENDAR_PATH.getFirst());
         int depth = openComponents.lastIndexOf(component);
         while (depth >= 0 && openComponents.size() > depth) {
             appendIfNeeded("END", "END:" + openComponents.getLast());
@@ -116,10 +117,10 @@ final class CalendarPrefilter {
     private void appendIfNeeded(String name, String line) {
         if (openComponents.equals(CALENDAR_PATH) && CALENDAR_PROPERTIES.contains(name)
                 || openComponents.equals(EVENT_PATH) && EVENT_PROPERTIES.contains(name)) {
-            boolean isRule = name.endsWith("RULE");
-            (isRule ? FileLimit.RULE_CHARS : FileLimit.CALENDAR_LINE_CHARS).check(line.length());
+            boolean isRecurrenceRule = name.endsWith("RULE");
+            (isRecurrenceRule ? FileLimit.RULE_CHARS : FileLimit.CALENDAR_LINE_CHARS).check(line.length());
             // Quoted-printable text can hide a separator behind "=", and vCalendar 1.0 separates rules with blanks.
-            String separators = isRule ? ",;= \t" : ",;=";
+            String separators = isRecurrenceRule ? ",;= \t" : ",;=";
             budget.consume(
                     FileLimit.CALENDAR_VALUES,
                     1

@@ -10,7 +10,7 @@ final class CellText {
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
 
     /** Matches meaningless invisible characters. Letter and emoji joiners are excluded. */
-    private static final Pattern INVISIBLE = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
+    private static final Pattern INVISIBLE_CHARACTER = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
 
     /** Matches {@code ="..."}, which some programs write so that spreadsheets don't treat an ID as a number. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"(.*)\"");
@@ -53,35 +53,37 @@ final class CellText {
 
     /** Returns a cell's text with whitespace normalized and with invisible characters and formula escapes removed. */
     static String clean(String cell) {
-        if (isPlain(cell)) {
+        if (isCleanAscii(cell)) {
             return cell;
         }
-        String visible = INVISIBLE.matcher(normalize(cell, Normalizer.Form.NFC)).replaceAll("");
-        String text = WHITESPACE.matcher(visible).replaceAll(" ").strip();
-        Matcher quoted = TEXT_FORMULA.matcher(text);
-        if (quoted.matches()) {
-            return quoted.group(1).strip();
+        String visibleText = INVISIBLE_CHARACTER
+                .matcher(normalize(cell, Normalizer.Form.NFC))
+                .replaceAll("");
+        String text = WHITESPACE.matcher(visibleText).replaceAll(" ").strip();
+        Matcher textFormula = TEXT_FORMULA.matcher(text);
+        if (textFormula.matches()) {
+            return textFormula.group(1).strip();
         }
         return text.startsWith("'") && FORMULA.matcher(text).matches() ? text.substring(1) : text;
     }
 
     /** Returns whether the cell is ASCII text that needs no change, as most of a large table's cells are. */
-    private static boolean isPlain(String cell) {
-        char before = ' ';
-        for (int at = 0; at < cell.length(); at++) {
-            char each = cell.charAt(at);
-            if (each < ' ' || each > '~' || before == ' ' && (each == ' ' || each == '=' || each == '\'')) {
+    private static boolean isCleanAscii(String cell) {
+        char previousChar = ' ';
+        for (int index = 0; index < cell.length(); index++) {
+            char each = cell.charAt(index);
+            if (each < ' ' || each > '~' || previousChar == ' ' && (each == ' ' || each == '=' || each == '\'')) {
                 return false;
             }
-            before = each;
+            previousChar = each;
         }
-        return cell.isEmpty() || before != ' ';
+        return cell.isEmpty() || previousChar != ' ';
     }
 
     /** Returns whether the text has only ASCII digits. This is faster than a regular expression. */
     static boolean isDigits(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            if (text.charAt(at) < '0' || text.charAt(at) > '9') {
+        for (int index = 0; index < text.length(); index++) {
+            if (text.charAt(index) < '0' || text.charAt(index) > '9') {
                 return false;
             }
         }
@@ -95,7 +97,7 @@ final class CellText {
 
     /** Escapes a string so that spreadsheets don't evaluate it as a formula. {@link #clean} reverses the escaping. */
     static String escape(String text) {
-        String safe = EMBEDDED_FORMULA.matcher(text).replaceAll("$1" + WORD_JOINER);
-        return FORMULA.matcher(safe).matches() ? "'" + safe : safe;
+        String escapedText = EMBEDDED_FORMULA.matcher(text).replaceAll("$1" + WORD_JOINER);
+        return FORMULA.matcher(escapedText).matches() ? "'" + escapedText : escapedText;
     }
 }

@@ -1,6 +1,6 @@
 package dlsms.integration.sheet;
 
-import static dlsms.integration.sheet.HolidayWords.words;
+import static dlsms.integration.sheet.HolidayWords.compilePattern;
 
 import java.util.regex.Pattern;
 
@@ -10,13 +10,13 @@ import java.util.regex.Pattern;
  */
 final class ClosureTitles {
 
-    private static final String LIBRARY = "all (?:library )?(?:branches|locations)"
+    private static final String LIBRARY_WORDS = "all (?:library )?(?:branches|locations)"
             + "|(?:university )?librar(?:y|ies)(?: buildings?)?|^building|we|bu"
             + "|(?:universitäts|hochschul)?bibliothek(?:en)?|ub|alle standorte"
             + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
 
     /** Also includes holidays on which many libraries stay open. {@link HolidayWords#HOLIDAY_NAMES} omits those. */
-    private static final String REASONS = "(?:due to|because of|wegen|aufgrund)"
+    private static final String CLOSURE_REASONS = "(?:due to|because of|wegen|aufgrund)"
             + "(?: (?:an?|the|de[rs]|eine[rs]|von))?"
             + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
             + "|(?:early |late )?(?:may|june|august|october) bank holiday|fourth of july|mlk jr|dr|indigenous"
@@ -33,7 +33,8 @@ final class ClosureTitles {
 
     private static final String MONTH = "(?:jan(?:uary?)?|feb(?:ruary?)?|mar(?:ch)?|märz|apr(?:il)?|ma[iy]|ju(?:n[ei]?"
             + "|l[iy]?)|aug(?:ust)?|sept?(?:ember)?|o[ck]t(?:ober)?|nov(?:ember)?|de[cz](?:ember)?)";
-    private static final String DAYS = "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
+    private static final String DAY_OR_DAY_RANGE =
+            "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
 
     /** Excludes numbers such as "12.10", which may be a time of day. */
     private static final String NUMERIC_DATE = "(?!(?:[01]?\\d|2[0-3])\\.(?:05|10)(?![./]))"
@@ -44,34 +45,45 @@ final class ClosureTitles {
             "\\d\\d?\\.(?= ?(?:[-–/&,]|bis(?: zum)?|und) ?\\d| \\w*(?:feier|weihnachts)tag)";
 
     /** A number by itself is not a date, because it may be an hour or name a building. */
-    private static final String TIMES = DAYS + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAYS
-            + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
-            + "|" + NUMERIC_DATE + "|" + ORDINAL
-            + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
-            + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
+    private static final String DATES_AND_TIMES =
+            DAY_OR_DAY_RANGE + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAY_OR_DAY_RANGE
+                    + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
+                    + "|" + NUMERIC_DATE + "|" + ORDINAL
+                    + "|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?"
+                    + "|(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch";
 
-    private static final String FILLERS = "please note|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in"
-            + "|of|at|from|to|until|through|over|and|day|today|annual|bitte beachten|achtung|hinweis"
-            + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am(?= \\w)|ab|vom|von|bis|zum|über"
-            + "|zwischen|und|heute|ganztägig|gesetzlicher|de|la|pour|exceptionnelle|por";
+    private static final String FILLER_WORDS =
+            "please note|the|all|both|our|whole|entire|is|are|will|be|remains?|for|on|in"
+                    + "|of|at|from|to|until|through|over|and|day|today|annual|bitte beachten|achtung|hinweis"
+                    + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am(?= \\w)|ab|vom|von|bis|zum|über"
+                    + "|zwischen|und|heute|ganztägig|gesetzlicher|de|la|pour|exceptionnelle|por";
 
     /** Matches a heading about hours, and the words that say when the library opens again. */
-    private static final Pattern HOURS = words("\\b(?:(?:regular|normal) hours resume|re-?open(?:s|ing)?|opens? again"
-            + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");
+    private static final Pattern HOURS_OR_REOPENING =
+            compilePattern("\\b(?:(?:regular|normal) hours resume|re-?open(?:s|ing)?|opens? again"
+                    + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");
 
     /** Matches "closed". A noun such as "closure" matches only if the title also mentions the reopening. */
-    private static final Pattern STATES_CLOSURE = words(
-            "\\b(?:closed|geschlossen)\\b|\\b(?:" + HolidayWords.CLOSED + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
+    private static final Pattern CLOSURE_STATEMENT = compilePattern("\\b(?:closed|geschlossen)\\b|\\b(?:"
+            + HolidayWords.CLOSED_REGEX + ")\\b.*\\b(?:reopens|resume|wieder)\\b");
 
-    private static final Pattern KNOWN = words("(?<!\\w)(?:"
-            + String.join("|", HolidayWords.HOLIDAY_NAMES, REASONS, LIBRARY, TIMES, HolidayWords.CLOSED, FILLERS)
+    private static final Pattern KNOWN_WORDS = compilePattern("(?<!\\w)(?:"
+            + String.join(
+                    "|",
+                    HolidayWords.HOLIDAY_NAMES,
+                    CLOSURE_REASONS,
+                    LIBRARY_WORDS,
+                    DATES_AND_TIMES,
+                    HolidayWords.CLOSED_REGEX,
+                    FILLER_WORDS)
             + ")(?!\\w)|" + HolidayWords.CHINESE_HOLIDAY_NAMES
             + "|图书馆|全馆|[闭休]馆|[放寒暑休]假|假期|黄金周|期间|通知|调休|上班|休|[第共]?[\\d一两三五七]+[年月日天]");
 
-    private static final Pattern UNKNOWN = words("[\\w?]");
+    private static final Pattern UNRECOGNIZED_TEXT = compilePattern("[\\w?]");
 
     /** Matches titles such as "Library Thanksgiving", which may be a party. */
-    private static final Pattern LIBRARY_EVENT = words("(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
+    private static final Pattern LIBRARY_EVENT =
+            compilePattern("(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
 
     private final Pattern branch;
 
@@ -79,7 +91,7 @@ final class ClosureTitles {
     ClosureTitles(String branch) {
         // Chinese has no spaces between words.
         String letter = "[\\w&&\\P{IsHan}]";
-        this.branch = words(
+        this.branch = compilePattern(
                 branch.isEmpty()
                         ? "(?!)"
                         : "(?<!" + letter + ")(?:(?:teil|zweig|fach|bereichs)bibliothek )?" + Pattern.quote(branch)
@@ -88,15 +100,17 @@ final class ClosureTitles {
 
     /** Returns whether the title is a public holiday, and not an event that is named after one. */
     boolean isHoliday(String title) {
-        return HolidayWords.HOLIDAYS.matcher(title).find()
+        return HolidayWords.HOLIDAY_TITLES.matcher(title).find()
                 && !LIBRARY_EVENT.matcher(title).find()
-                && appliesHere(title);
+                && appliesToPlace(title);
     }
 
-    boolean appliesHere(String title) {
-        String closure =
-                STATES_CLOSURE.matcher(title).find() ? HOURS.matcher(title).replaceAll(" ") : title;
-        String rest = KNOWN.matcher(branch.matcher(closure).replaceAll(" ")).replaceAll(" ");
-        return !UNKNOWN.matcher(rest).find();
+    boolean appliesToPlace(String title) {
+        String closure = CLOSURE_STATEMENT.matcher(title).find()
+                ? HOURS_OR_REOPENING.matcher(title).replaceAll(" ")
+                : title;
+        String remainingText =
+                KNOWN_WORDS.matcher(branch.matcher(closure).replaceAll(" ")).replaceAll(" ");
+        return !UNRECOGNIZED_TEXT.matcher(remainingText).find();
     }
 }

@@ -30,19 +30,23 @@ public record Column(
     private static final Pattern NON_ALPHANUMERIC = Pattern.compile("[^\\p{L}\\p{N}]");
 
     /** Creates a column whose name is also one of its titles. */
-    public static Column of(String name, String... others) {
+    public static Column of(String name, String... otherTitles) {
         return new Column(
-                name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of(), false, Content.OTHER);
+                name,
+                normalizeTitles(Stream.concat(Stream.of(name), Stream.of(otherTitles))),
+                Set.of(),
+                false,
+                Content.OTHER);
     }
 
     /** Creates a column whose name is not one of its titles, because files use that title for other things too. */
     public static Column withTitlesOnly(String name, String... titles) {
-        return new Column(name, keys(Stream.of(titles)), Set.of(), false, Content.OTHER);
+        return new Column(name, normalizeTitles(Stream.of(titles)), Set.of(), false, Content.OTHER);
     }
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
-    public Column withFallbackTitles(String... others) {
-        return new Column(name, titles, keys(Stream.of(others)), isIgnoredIfAmbiguous, content);
+    public Column withFallbackTitles(String... otherTitles) {
+        return new Column(name, titles, normalizeTitles(Stream.of(otherTitles)), isIgnoredIfAmbiguous, content);
     }
 
     /**
@@ -54,7 +58,7 @@ public record Column(
     }
 
     /** Returns a copy whose cells are read {@link Content#AS_SHOWN}. */
-    public Column asShown() {
+    public Column asDisplayedText() {
         return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.AS_SHOWN);
     }
 
@@ -63,7 +67,7 @@ public record Column(
         return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.DATES);
     }
 
-    private static Set<String> keys(Stream<String> titles) {
+    private static Set<String> normalizeTitles(Stream<String> titles) {
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }
 

@@ -35,14 +35,14 @@ final class CsvRows implements RawRows {
     private static final int UNCLOSED_HEADER_CHARS_MAX = 4_000;
 
     private final TextFile text;
-    private final String encodingRemark;
+    private final String encodingHint;
     private final char separator;
     private final int separatorLineChars;
     private final ReadBudget budget;
 
-    private CsvRows(TextFile text, String encodingRemark, char separator, int separatorLineChars, ReadBudget budget) {
+    private CsvRows(TextFile text, String encodingHint, char separator, int separatorLineChars, ReadBudget budget) {
         this.text = text;
-        this.encodingRemark = encodingRemark;
+        this.encodingHint = encodingHint;
         this.separator = separator;
         this.separatorLineChars = separatorLineChars;
         this.budget = budget;
@@ -59,9 +59,9 @@ final class CsvRows implements RawRows {
         String remark = examples.isEmpty()
                 ? ""
                 : " (a guess: if '" + String.join("', '", examples) + "' has wrong letters, save the file as .xlsx)";
-        Matcher declared = SEPARATOR_LINE.matcher(readPrefix(text, SEPARATOR_LINE_CHARS_MAX));
-        return declared.lookingAt()
-                ? List.of(new CsvRows(text, remark, declared.group(1).charAt(0), declared.end(), budget))
+        Matcher separatorLine = SEPARATOR_LINE.matcher(readPrefix(text, SEPARATOR_LINE_CHARS_MAX));
+        return separatorLine.lookingAt()
+                ? List.of(new CsvRows(text, remark, separatorLine.group(1).charAt(0), separatorLine.end(), budget))
                 : SEPARATORS.stream()
                         .<RawRows>map(separator -> new CsvRows(text, remark, separator, 0, budget))
                         .toList();
@@ -74,7 +74,7 @@ final class CsvRows implements RawRows {
 
     @Override
     public String format() {
-        return "text in " + text.charset().name() + encodingRemark + ", separated by "
+        return "text in " + text.charset().name() + encodingHint + ", separated by "
                 + (separator == '\t' ? "tabs" : "'" + separator + "'");
     }
 
@@ -88,11 +88,12 @@ final class CsvRows implements RawRows {
                 .get();
         var reader = new TokenLimitReader(text.open(), FileLimit.ROW_CHARS);
         reader.skip(separatorLineChars);
-        int number = separatorLineChars == 0 ? 1 : 2;
-        Matcher unclosed = UNCLOSED_HEADER.matcher(readPrefix(text, UNCLOSED_HEADER_CHARS_MAX));
-        if (separator == ',' && unclosed.lookingAt()) {
-            reader.skip(unclosed.end());
-            if (!visitor.test(buildRow(number++, List.of(unclosed.group(1).split("\",\"")), false))) {
+        int rowNumber = separatorLineChars == 0 ? 1 : 2;
+        Matcher unclosedHeader = UNCLOSED_HEADER.matcher(readPrefix(text, UNCLOSED_HEADER_CHARS_MAX));
+        if (separator == ',' && unclosedHeader.lookingAt()) {
+            reader.skip(unclosedHeader.end());
+            if (!visitor.test(
+                    buildRow(rowNumber++, List.of(unclosedHeader.group(1).split("\",\"")), false))) {
                 return Optional.empty();
             }
         }
@@ -102,27 +103,27 @@ final class CsvRows implements RawRows {
             Iterator<CSVRecord> records = parser.iterator();
             while (records.hasNext()
                     && visitor.test(
-                            buildRow(number, Arrays.asList(records.next().values()), separatorCanSplitText))) {
+                            buildRow(rowNumber, Arrays.asList(records.next().values()), separatorCanSplitText))) {
                 reader.startToken();
-                number += 1;
+                rowNumber += 1;
             }
             return Optional.empty();
         } catch (UncheckedIOException e) {
-            return Optional.of(new Failure("row " + number + " has a quotation mark in a wrong place", false));
+            return Optional.of(new Failure("row " + rowNumber + " has a quotation mark in a wrong place", false));
         } catch (FileLimit.Exceeded e) {
             // With another separator, the same row may be within the limits.
             boolean isTooLong = e.limit() == FileLimit.ROW_CHARS || e.limit() == FileLimit.CELL_CHARS;
-            String advice = isTooLong ? ": check the quotation marks in row " + number : "";
+            String advice = isTooLong ? ": check the quotation marks in row " + rowNumber : "";
             return Optional.of(new Failure(e.getMessage() + advice, true));
         }
     }
 
-    private Row buildRow(int number, List<String> cells, boolean countsFields) {
+    private Row buildRow(int rowNumber, List<String> cells, boolean countsFields) {
         var row = new RowBuilder(budget);
         for (int index = 0; index < cells.size(); index++) {
             FileLimit.CELL_CHARS.check(cells.get(index).length());
             row.set(index, CellText.clean(cells.get(index)));
         }
-        return row.build(number, false, countsFields ? cells.size() : 0);
+        return row.build(rowNumber, false, countsFields ? cells.size() : 0);
     }
 }

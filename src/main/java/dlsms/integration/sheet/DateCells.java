@@ -30,7 +30,7 @@ public final class DateCells {
     private static final Pattern SERIAL_DATE = Pattern.compile("[3-7][0-9]{4}(?:\\.0+)?");
 
     /** Matches the time 00:00 that programs append to a plain date. */
-    private static final Pattern MIDNIGHT = Pattern.compile("(?<=[0-9])[ T]00?:00(?::00(?:\\.0+)?)?Z?$");
+    private static final Pattern MIDNIGHT_SUFFIX = Pattern.compile("(?<=[0-9])[ T]00?:00(?::00(?:\\.0+)?)?Z?$");
 
     private static final Pattern NUMERIC_DATE =
             Pattern.compile("(?<![0-9/.-])([0-9]{1,2})([/-])([0-9]{1,2})\\2([0-9]{4}|[0-9]{2})(?![0-9/.-]*[0-9])");
@@ -39,7 +39,7 @@ public final class DateCells {
     private static final String DAY = "(?<day>[0-9]{1,2})(?:st|nd|rd|th|\\.)?";
     private static final String MONTH_NAME = "(?<name>" + DayNames.MONTH_REGEX + ")\\.?";
 
-    private static final List<Pattern> FULL_DATES = patterns(
+    private static final List<Pattern> FULL_DATES = compileAll(
             "(?<year>[0-9]{4})([-/.])(?<month>[0-9]{1,2})\\2(?<day>[0-9]{1,2})",
             "(?<year>[0-9]{4})\\.\\s*(?<month>[0-9]{1,2})\\.\\s*(?<day>[0-9]{1,2})\\.?",
             YEAR + "年\\s*(?<month>[0-9]{1,2})月\\s*(?<day>[0-9]{1,2})[日号]?",
@@ -50,7 +50,7 @@ public final class DateCells {
             "(?<year>[0-9]{4})[-/ ]" + MONTH_NAME + "[-/ ](?<day>[0-9]{1,2})");
 
     /** The patterns for a partial date. One end of a range may omit parts given at the other end. */
-    private static final List<Pattern> PARTIAL_DATES = patterns(
+    private static final List<Pattern> PARTIAL_DATES = compileAll(
             "(?<day>[0-9]{1,2})(?:st|nd|rd|th|\\.|日|号)?",
             "(?<day>[0-9]{1,2})\\.\\s*(?<month>[0-9]{1,2})\\.?",
             "(?<month>[0-9]{1,2})月\\s*(?<day>[0-9]{1,2})[日号]?",
@@ -72,7 +72,7 @@ public final class DateCells {
 
     private DateCells() {}
 
-    private static List<Pattern> patterns(String... texts) {
+    private static List<Pattern> compileAll(String... texts) {
         return Stream.of(texts)
                 .map(text -> Pattern.compile(text, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE))
                 .toList();
@@ -113,7 +113,7 @@ public final class DateCells {
     public static Order inferOrder(List<String> cells) {
         List<Order> orders = cells.stream()
                 .flatMap(cell -> NUMERIC_DATE.matcher(normalize(cell)).results())
-                .map(found -> inferOrder(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(3))))
+                .map(match -> inferOrder(Integer.parseInt(match.group(1)), Integer.parseInt(match.group(3))))
                 .filter(each -> each != Order.UNKNOWN)
                 .distinct()
                 .toList();
@@ -128,7 +128,8 @@ public final class DateCells {
     }
 
     private static String normalize(String cell) {
-        return MIDNIGHT.matcher(Normalizer.normalize(cell, Normalizer.Form.NFKC).strip())
+        return MIDNIGHT_SUFFIX
+                .matcher(Normalizer.normalize(cell, Normalizer.Form.NFKC).strip())
                 .replaceAll("");
     }
 
@@ -143,29 +144,29 @@ public final class DateCells {
      * @param order the order to assume for ambiguous dates
      */
     public static Optional<LocalDate> parseDate(String cell, Order order) {
-        return parseFull(normalize(cell), order).flatMap(parts -> parts.toDate(0, 0));
+        return parseFullDate(normalize(cell), order).flatMap(parts -> parts.toDate(0, 0));
     }
 
     /**
      * Parses a valid date with its year. A month name that means different months in different languages is accepted
      * only if the weekday resolves it.
      */
-    private static Optional<DateParts> parseFull(String text, Order order) {
-        return parseValid(text, order).or(() -> {
+    private static Optional<DateParts> parseFullDate(String text, Order order) {
+        return parseValidDate(text, order).or(() -> {
             List<DateParts> candidates = parseTranslated(text, order);
             return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
         });
     }
 
     private static List<DateParts> parseTranslated(String text, Order order) {
-        return DateTranslator.translations(text).stream()
-                .flatMap(english -> parseValid(english, order).stream())
+        return DateTranslator.translateToEnglish(text).stream()
+                .flatMap(english -> parseValidDate(english, order).stream())
                 .map(parts -> new DateParts(parts.year(), parts.month(), parts.day(), Optional.empty()))
                 .distinct()
                 .toList();
     }
 
-    private static Optional<DateParts> parseValid(String text, Order order) {
+    private static Optional<DateParts> parseValidDate(String text, Order order) {
         return parseCommonFormat(text, order).filter(parts -> parts.toDate(0, 0).isPresent());
     }
 
@@ -175,26 +176,26 @@ public final class DateCells {
             return Optional.of(
                     new DateParts(date.getYear(), date.getMonthValue(), date.getDayOfMonth(), Optional.empty()));
         }
-        DayNames.DateAndWeekday split = DayNames.splitWeekday(text);
-        Matcher slashes = NUMERIC_DATE.matcher(split.date());
-        if (slashes.matches()) {
-            return parseNumeric(slashes, order, split.weekday());
+        DayNames.DateAndWeekday dateAndWeekday = DayNames.splitWeekday(text);
+        Matcher numericDate = NUMERIC_DATE.matcher(dateAndWeekday.date());
+        if (numericDate.matches()) {
+            return parseNumeric(numericDate, order, dateAndWeekday.weekday());
         }
-        return matchFirst(FULL_DATES, split);
+        return matchFirst(FULL_DATES, dateAndWeekday);
     }
 
-    private static Optional<DateParts> parseNumeric(Matcher found, Order columnOrder, Optional<DayOfWeek> weekday) {
-        int first = Integer.parseInt(found.group(1));
-        int second = Integer.parseInt(found.group(3));
+    private static Optional<DateParts> parseNumeric(Matcher match, Order columnOrder, Optional<DayOfWeek> weekday) {
+        int first = Integer.parseInt(match.group(1));
+        int second = Integer.parseInt(match.group(3));
         Order cellOrder = inferOrder(first, second);
         Order order = cellOrder == Order.UNKNOWN ? columnOrder : cellOrder;
         // A date such as 26-12-24 is refused, because it has three possible meanings.
-        boolean isYearLast = found.group(2).equals("/") || found.group(4).length() > 2;
+        boolean isYearLast = match.group(2).equals("/") || match.group(4).length() > 2;
         return isYearLast && (order != Order.UNKNOWN || first == second)
                 ? Optional.of(
                         order == Order.MONTH_FIRST
-                                ? new DateParts(parseYear(found.group(4)), first, second, weekday)
-                                : new DateParts(parseYear(found.group(4)), second, first, weekday))
+                                ? new DateParts(parseYear(match.group(4)), first, second, weekday)
+                                : new DateParts(parseYear(match.group(4)), second, first, weekday))
                 : Optional.empty();
     }
 
@@ -202,39 +203,39 @@ public final class DateCells {
         return Integer.parseInt(digits) + (digits.length() == 2 ? TWO_DIGIT_YEAR_BASE : 0);
     }
 
-    private static Optional<DateParts> matchFirst(List<Pattern> patterns, DayNames.DateAndWeekday split) {
+    private static Optional<DateParts> matchFirst(List<Pattern> patterns, DayNames.DateAndWeekday dateAndWeekday) {
         return patterns.stream()
-                .map(pattern -> pattern.matcher(split.date()))
+                .map(pattern -> pattern.matcher(dateAndWeekday.date()))
                 .filter(Matcher::matches)
-                .map(found -> new DateParts(
-                        group(found, "year").map(DateCells::parseYear).orElse(0),
-                        group(found, "month")
+                .map(match -> new DateParts(
+                        optionalGroup(match, "year").map(DateCells::parseYear).orElse(0),
+                        optionalGroup(match, "month")
                                 .map(Integer::valueOf)
-                                .or(() -> group(found, "name")
+                                .or(() -> optionalGroup(match, "name")
                                         .flatMap(DayNames::parseMonth)
                                         .map(Month::getValue))
                                 .orElse(0),
-                        Integer.parseInt(found.group("day")),
-                        split.weekday()))
+                        Integer.parseInt(match.group("day")),
+                        dateAndWeekday.weekday()))
                 .findFirst();
     }
 
-    private static Optional<String> group(Matcher found, String name) {
-        return found.namedGroups().containsKey(name) ? Optional.ofNullable(found.group(name)) : Optional.empty();
+    private static Optional<String> optionalGroup(Matcher match, String name) {
+        return match.namedGroups().containsKey(name) ? Optional.ofNullable(match.group(name)) : Optional.empty();
     }
 
     /** Parses a single day or a range of days. Returns empty if the cell is neither, or is ambiguous. */
     public static Optional<Period> parsePeriod(String cell, Order columnOrder) {
-        Optional<LocalDate> one = parseDate(cell, columnOrder);
-        if (one.isPresent()) {
-            return one.map(date -> new Period(date, date));
+        Optional<LocalDate> singleDate = parseDate(cell, columnOrder);
+        if (singleDate.isPresent()) {
+            return singleDate.map(date -> new Period(date, date));
         }
         String text = MONTH_FIRST_RANGE
                 .matcher(RANGE_PREFIX.matcher(normalize(cell)).replaceFirst(""))
                 .replaceFirst("$2 $1 $3");
         Order cellOrder = inferOrder(List.of(text));
         Order order = cellOrder == Order.UNKNOWN ? columnOrder : cellOrder;
-        List<Period> found = RANGE_SEPARATOR
+        List<Period> match = RANGE_SEPARATOR
                 .matcher(text)
                 .results()
                 .flatMap(until ->
@@ -245,53 +246,53 @@ public final class DateCells {
                                 .stream())
                 .distinct()
                 .toList();
-        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        return match.size() == 1 ? Optional.of(match.getFirst()) : Optional.empty();
     }
 
     private static Optional<Period> parsePeriod(String from, String until, Order order) {
-        Optional<DateParts> first = parseFull(from, order);
-        Optional<DateParts> last = parseFull(until, order);
+        Optional<DateParts> first = parseFullDate(from, order);
+        Optional<DateParts> last = parseFullDate(until, order);
         if (last.isPresent()) {
             return last.flatMap(parts -> parts.toDate(0, 0))
-                    .flatMap(end -> first.or(() -> parsePartial(from, order, false))
-                            .flatMap(begin -> completeFrom(begin, end, -1, date -> !date.isAfter(end)))
+                    .flatMap(end -> first.or(() -> parsePartialDate(from, order, false))
+                            .flatMap(begin -> completePartialDate(begin, end, -1, date -> !date.isAfter(end)))
                             .map(begin -> new Period(begin, end)));
         }
         return first.flatMap(parts -> parts.toDate(0, 0))
-                .flatMap(begin -> parsePartial(
+                .flatMap(begin -> parsePartialDate(
                                 until, order, YEAR_FIRST.matcher(from).matches())
-                        .flatMap(end -> completeFrom(end, begin, 1, date -> !date.isBefore(begin)))
+                        .flatMap(end -> completePartialDate(end, begin, 1, date -> !date.isBefore(begin)))
                         .map(end -> new Period(begin, end)));
     }
 
     /**
      * Completes a range's partial start or end date using the other date.
      *
-     * @param years the number of years to add if the date doesn't fit otherwise
+     * @param yearShift the number of years to add if the date doesn't fit otherwise
      */
-    private static Optional<LocalDate> completeFrom(
-            DateParts parts, LocalDate other, int years, Predicate<LocalDate> fits) {
-        return Stream.of(0, parts.month() == 0 ? 0 : years)
-                .flatMap(add -> parts.toDate(other.getYear() + add, other.getMonthValue()).stream())
-                .filter(fits)
+    private static Optional<LocalDate> completePartialDate(
+            DateParts parts, LocalDate other, int yearShift, Predicate<LocalDate> isInOrder) {
+        return Stream.of(0, parts.month() == 0 ? 0 : yearShift)
+                .flatMap(addedYears -> parts.toDate(other.getYear() + addedYears, other.getMonthValue()).stream())
+                .filter(isInOrder)
                 .findFirst();
     }
 
     /** @param isMonthFirst true if the range starts with a year, as in "2026-12-24 to 12-31" */
-    private static Optional<DateParts> parsePartial(String text, Order order, boolean isMonthFirst) {
-        DayNames.DateAndWeekday split = DayNames.splitWeekday(text);
-        Matcher numbers = TWO_NUMBERS.matcher(split.date());
-        if (numbers.matches() && (isMonthFirst || !split.date().contains("."))) {
+    private static Optional<DateParts> parsePartialDate(String text, Order order, boolean isMonthFirst) {
+        DayNames.DateAndWeekday dateAndWeekday = DayNames.splitWeekday(text);
+        Matcher numbers = TWO_NUMBERS.matcher(dateAndWeekday.date());
+        if (numbers.matches() && (isMonthFirst || !dateAndWeekday.date().contains("."))) {
             int first = Integer.parseInt(numbers.group(1));
             int second = Integer.parseInt(numbers.group(2));
             Order cellOrder = isMonthFirst ? Order.MONTH_FIRST : inferOrder(first, second);
             return switch (cellOrder == Order.UNKNOWN ? order : cellOrder) {
-                case MONTH_FIRST -> Optional.of(new DateParts(0, first, second, split.weekday()));
-                case DAY_FIRST -> Optional.of(new DateParts(0, second, first, split.weekday()));
+                case MONTH_FIRST -> Optional.of(new DateParts(0, first, second, dateAndWeekday.weekday()));
+                case DAY_FIRST -> Optional.of(new DateParts(0, second, first, dateAndWeekday.weekday()));
                 case UNKNOWN -> Optional.empty();
             };
         }
-        return matchFirst(PARTIAL_DATES, split);
+        return matchFirst(PARTIAL_DATES, dateAndWeekday);
     }
 
     /** Returns whether the cell has a weekday, a day and a month, but no year, as in "Tue, 11/03". */
@@ -300,15 +301,15 @@ public final class DateCells {
     }
 
     private static Optional<DateParts> parseWithWeekday(String cell, Order order) {
-        return parsePartial(normalize(cell), order, false)
+        return parsePartialDate(normalize(cell), order, false)
                 .filter(parts -> parts.weekday().isPresent() && parts.month() > 0);
     }
 
     /** Completes a date that {@linkplain #lacksYear lacks its year}, if exactly one day of the period fits. */
-    static Optional<LocalDate> dateWithin(String cell, Order order, Period period) {
+    static Optional<LocalDate> findDateWithin(String cell, Order order, Period period) {
         Order cellOrder =
                 inferOrder(List.of(DayNames.splitWeekday(normalize(cell)).date() + "/" + TWO_DIGIT_YEAR_BASE));
-        List<LocalDate> matching = Stream.of(Order.DAY_FIRST, Order.MONTH_FIRST)
+        List<LocalDate> matchingDates = Stream.of(Order.DAY_FIRST, Order.MONTH_FIRST)
                 .filter(each -> order.allows(each) && cellOrder.allows(each))
                 .flatMap(each -> parseWithWeekday(cell, each).stream())
                 .flatMap(parts -> IntStream.rangeClosed(
@@ -318,7 +319,7 @@ public final class DateCells {
                 .filter(date -> !date.isBefore(period.first()) && !date.isAfter(period.last()))
                 .distinct()
                 .toList();
-        return matching.size() == 1 ? Optional.of(matching.getFirst()) : Optional.empty();
+        return matchingDates.size() == 1 ? Optional.of(matchingDates.getFirst()) : Optional.empty();
     }
 
     /** Returns whether a date's day/month order is unclear, or its month name depends on the language. */
@@ -329,9 +330,9 @@ public final class DateCells {
                         && NUMERIC_DATE
                                 .matcher(text)
                                 .results()
-                                .anyMatch(found -> !found.group(1).equals(found.group(3))
-                                        && Integer.parseInt(found.group(1)) <= MONTHS_PER_YEAR
-                                        && Integer.parseInt(found.group(3)) <= MONTHS_PER_YEAR);
+                                .anyMatch(match -> !match.group(1).equals(match.group(3))
+                                        && Integer.parseInt(match.group(1)) <= MONTHS_PER_YEAR
+                                        && Integer.parseInt(match.group(3)) <= MONTHS_PER_YEAR);
     }
 
     /**
@@ -346,15 +347,15 @@ public final class DateCells {
                 ? ", and no period, such as 2026-12-24 - 2027-01-01"
                 : "";
         return "'" + cell + "' "
-                + actualWeekday(cell, Order.UNKNOWN)
+                + findWeekdayMismatch(cell, Order.UNKNOWN)
                         .map(day -> "is a " + day)
                         .orElse("is no date, such as 2026-12-24" + period);
     }
 
     /** If the cell names the wrong weekday for its date, returns the English name of the correct one. */
-    static Optional<String> actualWeekday(String cell, Order order) {
+    static Optional<String> findWeekdayMismatch(String cell, Order order) {
         String text = normalize(cell);
-        return Stream.concat(Stream.of(text), DateTranslator.translations(text).stream())
+        return Stream.concat(Stream.of(text), DateTranslator.translateToEnglish(text).stream())
                 .flatMap(english -> parseCommonFormat(english, order).stream())
                 .filter(parts -> parts.toDate(0, 0).isEmpty())
                 .flatMap(parts ->

@@ -58,7 +58,7 @@ public final class DateTimeCells {
     private static final Pattern EDGE_PUNCTUATION = Pattern.compile("^[ ,–-]+|[ ,–-]+$");
 
     /** The length up to which a cell is searched for {@link #TIME_IN_TEXT}. */
-    private static final int CELL_CHARS_MAX = 100;
+    private static final int SEARCHED_CHARS_MAX = 100;
 
     /** Matches a serial date: the days since {@link DateCells#SERIAL_EPOCH}, with the time as a fraction of a day. */
     private static final Pattern SERIAL_DATE_TIME = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
@@ -66,15 +66,17 @@ public final class DateTimeCells {
     private static final Pattern TIME_PART = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:.*");
 
     /** The maximum number of distinct dates that are examined or cached. This covers more than fifty years. */
-    private static final int DATES_MAX = 20_000;
+    private static final int DISTINCT_DATES_MAX = 20_000;
 
     private final DateCells.Order order;
     private final Map<String, Optional<LocalDate>> dateCache = new HashMap<>(); // cache: the same dates recur often
 
     /** @param cells all date cells, used to infer the day/month order */
     public DateTimeCells(Stream<String> cells) {
-        this(DateCells.inferOrder(
-                cells.map(DateTimeCells::datePart).distinct().limit(DATES_MAX).toList()));
+        this(DateCells.inferOrder(cells.map(DateTimeCells::datePart)
+                .distinct()
+                .limit(DISTINCT_DATES_MAX)
+                .toList()));
     }
 
     private DateTimeCells(DateCells.Order order) {
@@ -89,12 +91,12 @@ public final class DateTimeCells {
      * Resolves an unknown day/month order by testing a parser for each order. Returns this parser if the order is
      * already known, or unless exactly one order passes.
      */
-    public DateTimeCells withOrderMatching(Predicate<DateTimeCells> fits) {
-        List<DateTimeCells> matching = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
+    public DateTimeCells withOrderMatching(Predicate<DateTimeCells> isPlausible) {
+        List<DateTimeCells> matchingParsers = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
                 .map(DateTimeCells::new)
-                .filter(each -> order == DateCells.Order.UNKNOWN && fits.test(each))
+                .filter(each -> order == DateCells.Order.UNKNOWN && isPlausible.test(each))
                 .toList();
-        return matching.size() == 1 ? matching.getFirst() : this;
+        return matchingParsers.size() == 1 ? matchingParsers.getFirst() : this;
     }
 
     /** Returns whether the cell's date can be read in two ways, like 03/04/2026. */
@@ -111,20 +113,20 @@ public final class DateTimeCells {
     /** Returns an error phrase to append to the quoted text, if the text names a time zone. */
     static Optional<String> checkNamedZone(String text) {
         return NAMED_ZONE
-                .matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .matcher(text.length() > SEARCHED_CHARS_MAX ? "" : text)
                 .results()
-                .map(found -> "names the time zone " + found.group("zone") + ", which can't be read")
+                .map(match -> "names the time zone " + match.group("zone") + ", which can't be read")
                 .findFirst();
     }
 
     private Optional<String> checkWeekday(String text) {
         Stream<String> withoutTime = TIME_IN_TEXT
-                .matcher(text.length() > CELL_CHARS_MAX ? "" : text)
+                .matcher(text.length() > SEARCHED_CHARS_MAX ? "" : text)
                 .results()
                 .map(time -> text.substring(0, time.start()) + " " + text.substring(time.end()));
         return Stream.concat(Stream.of(datePart(text)), withoutTime)
                 .map(day -> EDGE_PUNCTUATION.matcher(day).replaceAll(""))
-                .flatMap(day -> DateCells.actualWeekday(day, order).stream())
+                .flatMap(day -> DateCells.findWeekdayMismatch(day, order).stream())
                 .map(weekday -> "has the wrong weekday, because that date is a " + weekday)
                 .findFirst();
     }
@@ -137,14 +139,14 @@ public final class DateTimeCells {
     /**
      * Parses a booked time that {@linkplain #lacksYear lacks its year}. Returns empty unless exactly one date fits.
      *
-     * @param created the cell that says when the booking was made
+     * @param createdCell the cell that says when the booking was made
      */
-    public Optional<ParsedDateTime> parseWithoutYear(String cell, String created) {
+    public Optional<ParsedDateTime> parseWithoutYear(String cell, String createdCell) {
         String dateText = datePart(cell);
-        return parse(created)
+        return parse(createdCell)
                 .flatMap(ParsedDateTime::date)
                 .map(day -> new DateCells.Period(day.minusMonths(1), day.plusYears(YEARS_AHEAD_MAX)))
-                .flatMap(period -> DateCells.dateWithin(dateText, order, period))
+                .flatMap(period -> DateCells.findDateWithin(dateText, order, period))
                 .flatMap(date -> parse(date + cell.substring(dateText.length())));
     }
 
@@ -166,9 +168,9 @@ public final class DateTimeCells {
         }
 
         /** @param day the date to use if the cell has none */
-        public Instant toInstant(LocalDate day, ZoneId local) {
+        public Instant toInstant(LocalDate day, ZoneId localZone) {
             LocalDateTime time = date.orElse(day).atTime(LocalTime.MIDNIGHT).plusMinutes(minutes);
-            return time.atZone(offset.map(ZoneId.class::cast).orElse(local)).toInstant();
+            return time.atZone(offset.map(ZoneId.class::cast).orElse(localZone)).toInstant();
         }
     }
 
@@ -202,9 +204,9 @@ public final class DateTimeCells {
     private Optional<ParsedDateTime> parseDateTime(Matcher parts) {
         Optional<String> dateText = Optional.ofNullable(parts.group("date"));
         Optional<LocalDate> date = dateText.flatMap(this::parseDate);
-        Optional<TimeCells.TimeOfDay> clock = TimeCells.parseTime(
+        Optional<TimeCells.TimeOfDay> timeOfDay = TimeCells.parseTime(
                 parts.group("time") + Optional.ofNullable(parts.group("half")).orElse(""));
-        if (clock.isEmpty() || dateText.isPresent() && date.isEmpty()) {
+        if (timeOfDay.isEmpty() || dateText.isPresent() && date.isEmpty()) {
             return Optional.empty();
         }
         try {
@@ -214,18 +216,22 @@ public final class DateTimeCells {
                     .map(text -> Duration.parse("PT" + text + "S"))
                     .orElse(Duration.ZERO);
             return Optional.of(new ParsedDateTime(
-                    date, clock.get().minutes(), seconds, offset, clock.get().hasAmPm()));
+                    date,
+                    timeOfDay.get().minutes(),
+                    seconds,
+                    offset,
+                    timeOfDay.get().hasAmPm()));
         } catch (DateTimeException e) {
             return Optional.empty();
         }
     }
 
     private static Optional<ParsedDateTime> parseTimeOfDay(String text) {
-        return TimeCells.parseTime(text.replace(',', '.')).map(clock -> localDateTime(Optional.empty(), clock));
+        return TimeCells.parseTime(text.replace(',', '.')).map(timeOfDay -> localDateTime(Optional.empty(), timeOfDay));
     }
 
     private Optional<ParsedDateTime> parseWithTimeAnywhere(String text) {
-        if (text.length() > CELL_CHARS_MAX || checkNamedZone(text).isPresent()) {
+        if (text.length() > SEARCHED_CHARS_MAX || checkNamedZone(text).isPresent()) {
             return Optional.empty();
         }
         return TIME_IN_TEXT
@@ -244,7 +250,7 @@ public final class DateTimeCells {
     private Optional<ParsedDateTime> parse(String day, MatchResult time, String amPm) {
         return parseDate(EDGE_PUNCTUATION.matcher(day).replaceAll(""))
                 .flatMap(date -> TimeCells.parseTime(time.group("hour") + ":" + time.group("minute") + amPm)
-                        .map(clock -> localDateTime(Optional.of(date), clock)));
+                        .map(timeOfDay -> localDateTime(Optional.of(date), timeOfDay)));
     }
 
     private static String amPmOf(MatchResult time) {
@@ -254,8 +260,8 @@ public final class DateTimeCells {
                 .orElse("");
     }
 
-    private static ParsedDateTime localDateTime(Optional<LocalDate> date, TimeCells.TimeOfDay clock) {
-        return new ParsedDateTime(date, clock.minutes(), Duration.ZERO, Optional.empty(), clock.hasAmPm());
+    private static ParsedDateTime localDateTime(Optional<LocalDate> date, TimeCells.TimeOfDay timeOfDay) {
+        return new ParsedDateTime(date, timeOfDay.minutes(), Duration.ZERO, Optional.empty(), timeOfDay.hasAmPm());
     }
 
     private static ParsedDateTime localDateTime(Optional<LocalDate> date, int minutes) {
@@ -264,7 +270,7 @@ public final class DateTimeCells {
 
     /** Parses a date. Returns empty if the cell is not a date, or if its day/month order is ambiguous in this table. */
     public Optional<LocalDate> parseDate(String cell) {
-        if (dateCache.size() > DATES_MAX) {
+        if (dateCache.size() > DISTINCT_DATES_MAX) {
             dateCache.clear();
         }
         return dateCache.computeIfAbsent(cell, text -> DateCells.parseDate(text, order));

@@ -36,7 +36,7 @@ final class DateTranslator {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}.-]{3,30}");
 
     /** Matches Excel's form with a short year, such as 03-nov.-26. */
-    private static final Pattern SHORT_YEAR = Pattern.compile("[0-9]{1,2}-[^0-9]+-[0-9]{2}");
+    private static final Pattern SHORT_YEAR_DATE = Pattern.compile("[0-9]{1,2}-[^0-9]+-[0-9]{2}");
 
     /** Matches the literal text in an ICU date pattern: in quotes, or without ASCII letters. */
     private static final Pattern LITERAL = Pattern.compile("'[^']*'|[^'A-Za-z]+");
@@ -62,8 +62,8 @@ final class DateTranslator {
             Map<String, String> amPmMarkers,
             Set<String> fillerWords) {
 
-        static Vocabulary of(ULocale any) {
-            ULocale locale = any.setKeywordValue("calendar", "gregorian");
+        static Vocabulary of(ULocale baseLocale) {
+            ULocale locale = baseLocale.setKeywordValue("calendar", "gregorian");
             var symbols = new DateFormatSymbols(locale);
             var language = new Vocabulary(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashSet<>());
             for (int context : List.of(DateFormatSymbols.FORMAT, DateFormatSymbols.STANDALONE)) {
@@ -104,7 +104,7 @@ final class DateTranslator {
         }
 
         /** Returns the English weekdays that the letters can stand for, or an empty string if they are all fillers. */
-        Stream<String> weekdaysIn(String letters) {
+        Stream<String> findWeekdays(String letters) {
             return Stream.concat(
                     weekdays.entrySet().stream()
                             .filter(day ->
@@ -116,10 +116,10 @@ final class DateTranslator {
         private boolean isOnlyFillerWords(String letters) {
             boolean[] isReached = new boolean[letters.length() + 1];
             isReached[0] = true;
-            for (int at = 0; at < letters.length(); at++) {
-                for (String filler : isReached[at] ? fillerWords : Set.<String>of()) {
-                    if (letters.startsWith(filler, at)) {
-                        isReached[at + filler.length()] = true;
+            for (int index = 0; index < letters.length(); index++) {
+                for (String filler : isReached[index] ? fillerWords : Set.<String>of()) {
+                    if (letters.startsWith(filler, index)) {
+                        isReached[index + filler.length()] = true;
                     }
                 }
             }
@@ -128,65 +128,72 @@ final class DateTranslator {
     }
 
     /** Returns all English translations of a date that includes a year. The dates are not validated. */
-    static List<String> translations(String text) {
+    static List<String> translateToEnglish(String text) {
         String letters = text.length() > DATE_CHARS_MAX ? "" : lettersOnly(text);
-        List<MatchResult> found =
+        List<MatchResult> matches =
                 letters.isEmpty() ? List.of() : NUMBER.matcher(text).results().toList();
         List<String> numbers =
-                found.stream().map(each -> toAsciiDigits(each.group())).toList();
+                matches.stream().map(each -> toAsciiDigits(each.group())).toList();
         if (numbers.stream().noneMatch(number -> number.length() == YEAR_DIGITS)
-                && !SHORT_YEAR.matcher(text).matches()) {
+                && !SHORT_YEAR_DATE.matcher(text).matches()) {
             return List.of();
         }
         return switch (numbers.size()) {
-            case 2 -> withMonthName(letters, numbers.getFirst().length() == YEAR_DIGITS ? numbers.reversed() : numbers);
+            case 2 ->
+                translateWithMonthName(
+                        letters, numbers.getFirst().length() == YEAR_DIGITS ? numbers.reversed() : numbers);
             case 3 -> {
-                String typed =
-                        text.substring(found.getFirst().start(), found.getLast().end());
-                String date = typed.contains("/") || typed.contains("-") ? typed : String.join(".", numbers);
-                yield inAllLanguages(language -> language.weekdaysIn(letters).map(weekday -> weekday + date));
+                String numericPart = text.substring(
+                        matches.getFirst().start(), matches.getLast().end());
+                String date = numericPart.contains("/") || numericPart.contains("-")
+                        ? numericPart
+                        : String.join(".", numbers);
+                yield collectFromAllLanguages(
+                        language -> language.findWeekdays(letters).map(weekday -> weekday + date));
             }
             default -> List.of();
         };
     }
 
-    private static List<String> withMonthName(String letters, List<String> dayAndYear) {
-        return inAllLanguages(language -> language.months().entrySet().stream()
+    private static List<String> translateWithMonthName(String letters, List<String> dayAndYear) {
+        return collectFromAllLanguages(language -> language.months().entrySet().stream()
                 .filter(month -> letters.contains(month.getKey()))
                 .flatMap(month -> removeEachOccurrence(month.getKey(), letters)
-                        .flatMap(language::weekdaysIn)
+                        .flatMap(language::findWeekdays)
                         .map(weekday -> weekday + dayAndYear.getFirst() + " " + month.getValue() + " "
                                 + dayAndYear.getLast())));
     }
 
     /** Returns the weekday with this name, unless the name means different days in different languages. */
     static Optional<DayOfWeek> parseWeekday(String name) {
-        return WORD.matcher(name).matches() ? uniqueMeaning(name, Vocabulary::weekdays) : Optional.empty();
+        return WORD.matcher(name).matches() ? findUniqueMeaning(name, Vocabulary::weekdays) : Optional.empty();
     }
 
     /** Translates a word to "am" or "pm", or returns empty if it doesn't clearly mean either. */
     static Optional<String> parseAmPm(String word) {
         return lettersOnly(word).isEmpty() || NUMBER.matcher(word).find()
                 ? Optional.empty()
-                : uniqueMeaning(word, Vocabulary::amPmMarkers);
+                : findUniqueMeaning(word, Vocabulary::amPmMarkers);
     }
 
-    private static <T> Optional<T> uniqueMeaning(String word, Function<Vocabulary, Map<String, T>> meanings) {
+    private static <T> Optional<T> findUniqueMeaning(String word, Function<Vocabulary, Map<String, T>> meanings) {
         String letters = lettersOnly(word);
-        List<T> found = inAllLanguages(
+        List<T> matches = collectFromAllLanguages(
                 language -> Stream.ofNullable(meanings.apply(language).get(letters)));
-        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
     }
 
-    private static <T> List<T> inAllLanguages(Function<Vocabulary, Stream<T>> readings) {
-        return VocabularyHolder.LANGUAGES.stream().flatMap(readings).distinct().toList();
+    private static <T> List<T> collectFromAllLanguages(Function<Vocabulary, Stream<T>> interpret) {
+        return VocabularyHolder.LANGUAGES.stream().flatMap(interpret).distinct().toList();
     }
 
     /** Returns one copy of the text for each occurrence of the word, with that occurrence removed. */
     private static Stream<String> removeEachOccurrence(String word, String text) {
         List<String> remainders = new ArrayList<>();
-        for (int at = text.indexOf(word); at >= 0 && at < text.length(); at = text.indexOf(word, at + 1)) {
-            remainders.add(text.substring(0, at) + text.substring(at + word.length()));
+        for (int index = text.indexOf(word);
+                index >= 0 && index < text.length();
+                index = text.indexOf(word, index + 1)) {
+            remainders.add(text.substring(0, index) + text.substring(index + word.length()));
         }
         return remainders.stream();
     }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 final class DayNames {
 
-    private static final Map<String, DayOfWeek> WEEKDAYS = byName(
+    private static final Map<String, DayOfWeek> WEEKDAYS = indexByName(
             DayOfWeek.values(),
             "monday mon mo montag mondays montags 星期一 周一 週一 礼拜一 一",
             "tuesday tue tues tu di dienstag tuesdays dienstags 星期二 周二 週二 礼拜二 二",
@@ -26,7 +26,7 @@ final class DayNames {
             "saturday sat sa samstag sonnabend saturdays samstags 星期六 周六 週六 礼拜六 六",
             "sunday sun su so sonntag sundays sonntags 星期日 星期天 周日 周天 週日 礼拜日 礼拜天 日");
 
-    private static final Map<String, Month> MONTHS = byName(
+    private static final Map<String, Month> MONTHS = indexByName(
             Month.values(),
             "january jan januar jänner jän",
             "february feb februar febr",
@@ -42,8 +42,8 @@ final class DayNames {
             "december dec dezember dez");
 
     /** A regular expression for the name of a month. */
-    static final String MONTH_REGEX =
-            "(?:" + MONTHS.keySet().stream().sorted(DayNames::longestFirst).collect(Collectors.joining("|")) + ")";
+    static final String MONTH_REGEX = "(?:"
+            + MONTHS.keySet().stream().sorted(DayNames::compareLongestFirst).collect(Collectors.joining("|")) + ")";
 
     /**
      * A regular expression for a weekday next to a date. Single characters are excluded, because they have other
@@ -52,7 +52,7 @@ final class DayNames {
     private static final String WEEKDAY_REGEX = "(?:"
             + WEEKDAYS.keySet().stream()
                     .filter(name -> name.length() > 1)
-                    .sorted(DayNames::longestFirst)
+                    .sorted(DayNames::compareLongestFirst)
                     .collect(Collectors.joining("|"))
             + ")";
 
@@ -66,15 +66,15 @@ final class DayNames {
     /** A date string split into the date itself and its weekday, if any. */
     record DateAndWeekday(String date, Optional<DayOfWeek> weekday) {}
 
-    private static int longestFirst(String one, String other) {
+    private static int compareLongestFirst(String one, String other) {
         return other.length() - one.length();
     }
 
-    private static <T> Map<String, T> byName(T[] values, String... names) {
+    private static <T> Map<String, T> indexByName(T[] values, String... names) {
         var found = new TreeMap<String, T>();
-        for (int at = 0; at < values.length; at++) {
-            for (String name : List.of(names[at].split(" "))) {
-                found.put(name, values[at]);
+        for (int index = 0; index < values.length; index++) {
+            for (String name : List.of(names[index].split(" "))) {
+                found.put(name, values[index]);
             }
         }
         return found;
@@ -82,15 +82,16 @@ final class DayNames {
 
     /** Parses the name of a weekday. Returns empty if the name is unknown. */
     static Optional<DayOfWeek> parseWeekday(String text) {
-        return Optional.ofNullable(WEEKDAYS.get(key(text))).or(() -> DateTranslator.parseWeekday(text.strip()));
+        return Optional.ofNullable(WEEKDAYS.get(normalizeName(text)))
+                .or(() -> DateTranslator.parseWeekday(text.strip()));
     }
 
     /** Parses the name of a month. Returns empty if the name is unknown. */
     static Optional<Month> parseMonth(String text) {
-        return Optional.ofNullable(MONTHS.get(key(text)));
+        return Optional.ofNullable(MONTHS.get(normalizeName(text)));
     }
 
-    private static String key(String text) {
+    private static String normalizeName(String text) {
         return text.strip().replaceAll("\\.$", "").toLowerCase(Locale.ROOT);
     }
 

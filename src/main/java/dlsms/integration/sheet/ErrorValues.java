@@ -9,7 +9,7 @@ public final class ErrorValues {
     public static final String ERROR_MESSAGE =
             "is what a spreadsheet shows instead of the text: widen the column, or correct its formula";
 
-    private static final Pattern ERROR = Pattern.compile(String.join(
+    private static final Pattern ERROR_PATTERN = Pattern.compile(String.join(
             "|",
             "#{2,}", // a column that is too narrow
             "#[¡¿]?[\\p{Lu}\\p{Lo}][\\p{Lu}\\p{Lo}/._ 0]*[!?]", // #REF!, #¿NOMBRE?, #DIV/0!
@@ -22,6 +22,6 @@ public final class ErrorValues {
 
     public static boolean isError(String cell) {
         return (cell.startsWith("#") || cell.indexOf(':') > 2)
-                && ERROR.matcher(cell).matches();
+                && ERROR_PATTERN.matcher(cell).matches();
     }
 }

@@ -23,13 +23,13 @@ public final class ExtraCellDetector {
     private final Set<Integer> overflowingRows = new TreeSet<>();
     private final Set<Integer> uncorrectedRows = new TreeSet<>();
     private final Set<Integer> fieldCounts = new TreeSet<>();
-    private final int reasonPosition;
+    private final int reasonColumnIndex;
     private int titleCount;
 
     ExtraCellDetector(RawRows.Row header) {
         this.header = header;
-        this.reasonPosition = header.cells().indexOf(SkippedRowsFile.REASON_TITLE);
-        this.titleCount = reasonPosition;
+        this.reasonColumnIndex = header.cells().indexOf(SkippedRowsFile.REASON_COLUMN_TITLE);
+        this.titleCount = reasonColumnIndex;
         while (titleCount > 0 && header.cell(titleCount - 1).isEmpty()) {
             titleCount -= 1;
         }
@@ -47,9 +47,9 @@ public final class ExtraCellDetector {
             }
         }
         // A file of skipped rows has the surplus cells in untitled columns before the reason.
-        if (reasonPosition >= 0
-                && row.cell(reasonPosition).contains(ERROR_MESSAGE)
-                && !String.join("", row.cells().subList(titleCount, reasonPosition))
+        if (reasonColumnIndex >= 0
+                && row.cell(reasonColumnIndex).contains(ERROR_MESSAGE)
+                && !String.join("", row.cells().subList(titleCount, reasonColumnIndex))
                         .isEmpty()) {
             uncorrectedRows.add(row.number());
         }
@@ -66,7 +66,7 @@ public final class ExtraCellDetector {
 
     /** Returns the rows that must not be imported. Rows that only have a note beside the table are not included. */
     Set<Integer> shiftedRows() {
-        return reasonPosition >= 0 ? uncorrectedRows : hasUntitledColumn() ? Set.of() : overflowingRows;
+        return reasonColumnIndex >= 0 ? uncorrectedRows : hasUntitledColumn() ? Set.of() : overflowingRows;
     }
 
     private boolean hasUntitledColumn() {

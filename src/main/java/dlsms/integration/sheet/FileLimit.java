@@ -54,7 +54,7 @@ enum FileLimit {
         private final FileLimit limit;
 
         Exceeded(FileLimit limit) {
-            super(limit.refusal);
+            super(limit.errorMessage);
             this.limit = limit;
         }
 
@@ -64,7 +64,7 @@ enum FileLimit {
     }
 
     private final int max;
-    private final String refusal;
+    private final String errorMessage;
 
     FileLimit(String name, int max, String unit) {
         this(name, max, unit, "");
@@ -72,15 +72,15 @@ enum FileLimit {
 
     FileLimit(String name, int max, String unit, String advice) {
         this.max = max;
-        this.refusal = "it has more than " + max + " " + unit + " (limit " + name + ")" + advice;
+        this.errorMessage = "it has more than " + max + " " + unit + " (limit " + name + ")" + advice;
     }
 
     int max() {
         return max;
     }
 
-    String refusal() {
-        return refusal;
+    String errorMessage() {
+        return errorMessage;
     }
 
     /** Throws {@link Exceeded} if the amount is above this limit. */

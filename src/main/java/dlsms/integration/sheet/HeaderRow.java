@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 final class HeaderRow {
 
     private final List<String> titles;
-    private final List<String> keys;
+    private final List<String> normalizedTitles;
     private final Optional<ProductMapping> product;
     private final SortedMap<Integer, String> columns = new TreeMap<>();
     private final Set<Integer> mappedPositions = new HashSet<>();
@@ -33,22 +33,24 @@ final class HeaderRow {
 
     HeaderRow(List<String> titles, List<Column> knownColumns, Mapping mapping, List<ProductMapping> products) {
         this.titles = titles;
-        this.keys = titles.stream().map(Column::key).toList();
-        this.product = products.stream().filter(each -> each.matches(keys)).findFirst();
-        applyMapping(Map.of(SkippedRowsFile.REASON_TITLE, ""));
+        this.normalizedTitles = titles.stream().map(Column::key).toList();
+        this.product =
+                products.stream().filter(each -> each.matches(normalizedTitles)).findFirst();
+        applyMapping(Map.of(SkippedRowsFile.REASON_COLUMN_TITLE, ""));
         this.missingTitles = applyMapping(mapping.columns());
-        product.ifPresent(found -> {
+        product.ifPresent(productMapping -> {
             // Staff may have added a column under its own name, such as student_id.
-            var stored = new HashMap<>(found.columns());
-            stored.replaceAll((title, name) -> positionsOf(name).stream()
+            var productColumns = new HashMap<>(productMapping.columns());
+            productColumns.replaceAll((title, name) -> positionsOf(name).stream()
                             .map(titles::get)
-                            .allMatch(own -> found.columns().keySet().stream().anyMatch(own::equalsIgnoreCase))
+                            .allMatch(fileTitle ->
+                                    productMapping.columns().keySet().stream().anyMatch(fileTitle::equalsIgnoreCase))
                     ? name
                     : "");
-            applyMapping(stored);
+            applyMapping(productColumns);
         });
-        recognize(knownColumns, Column::titles);
-        recognize(knownColumns, Column::fallbackTitles);
+        recognizeColumns(knownColumns, Column::titles);
+        recognizeColumns(knownColumns, Column::fallbackTitles);
         if (knownColumns.containsAll(WeekdayColumns.ALL)) {
             recognizeWeekdays();
         }
@@ -69,20 +71,20 @@ final class HeaderRow {
 
     /** Applies a mapping from titles to names, and returns those of its titles that the row lacks. */
     private List<String> applyMapping(Map<String, String> names) {
-        Set<String> taken = Set.copyOf(columns.values());
-        List<String> missing = new ArrayList<>();
+        Set<String> assignedNames = Set.copyOf(columns.values());
+        List<String> absentTitles = new ArrayList<>();
         names.forEach((title, name) -> {
             List<Integer> positions = positionsOf(title);
             if (positions.isEmpty()) {
-                missing.add(title);
+                absentTitles.add(title);
             }
             for (int position : positions) {
-                if (mappedPositions.add(position) && !name.isEmpty() && !taken.contains(name)) {
+                if (mappedPositions.add(position) && !name.isEmpty() && !assignedNames.contains(name)) {
                     columns.put(position, name);
                 }
             }
         });
-        return missing;
+        return absentTitles;
     }
 
     /** Returns the positions of a title. Prefers exact matches, because "Seat" and "Seat #" have the same key. */
@@ -93,26 +95,26 @@ final class HeaderRow {
         return IntStream.range(0, titles.size())
                 .filter(position -> isExact
                         ? titles.get(position).equals(title)
-                        : keys.get(position).equals(key))
+                        : normalizedTitles.get(position).equals(key))
                 .boxed()
                 .toList();
     }
 
-    private void recognize(List<Column> knownColumns, Function<Column, Set<String>> accepted) {
-        Set<String> taken = Set.copyOf(columns.values());
-        IntStream.range(0, keys.size())
+    private void recognizeColumns(List<Column> knownColumns, Function<Column, Set<String>> acceptedTitles) {
+        Set<String> assignedNames = Set.copyOf(columns.values());
+        IntStream.range(0, normalizedTitles.size())
                 .filter(position -> !mappedPositions.contains(position))
                 .forEach(position -> knownColumns.stream()
-                        .filter(column -> accepted.apply(column).contains(keys.get(position)))
+                        .filter(column -> acceptedTitles.apply(column).contains(normalizedTitles.get(position)))
                         .findFirst()
-                        .filter(column -> !taken.contains(column.name()))
+                        .filter(column -> !assignedNames.contains(column.name()))
                         .ifPresent(column -> columns.putIfAbsent(position, column.name())));
     }
 
     private void recognizeWeekdays() {
-        Set<String> taken = Set.copyOf(columns.values());
+        Set<String> assignedNames = Set.copyOf(columns.values());
         WeekdayColumns.detect(titles).forEach((position, name) -> {
-            if (!mappedPositions.contains(position) && !taken.contains(name)) {
+            if (!mappedPositions.contains(position) && !assignedNames.contains(name)) {
                 columns.putIfAbsent(position, name);
             }
         });
@@ -153,8 +155,9 @@ final class HeaderRow {
     }
 
     /** Returns a suffix for the format description, naming the product and any mapped titles that are missing. */
-    String remarks() {
-        return product.map(found -> ", exported by " + found.name()).orElse("")
+    String describeMapping() {
+        return product.map(productMapping -> ", exported by " + productMapping.name())
+                        .orElse("")
                 + (missingTitles.isEmpty()
                         ? ""
                         : ", mapped but not in the file: '" + String.join("', '", missingTitles) + "'");
@@ -167,7 +170,7 @@ final class HeaderRow {
                     .filter(position -> columns.get(position).equals(name))
                     .toList();
             boolean isJoined = mappedPositions.containsAll(positions)
-                    && positions.stream().map(keys::get).distinct().count() == positions.size();
+                    && positions.stream().map(normalizedTitles::get).distinct().count() == positions.size();
             if (positions.size() > 1 && !isJoined) {
                 return Optional.of("two columns are titled as '" + name + "': "
                         + positions.stream()

@@ -31,20 +31,20 @@ public final class HolidayFile {
 
     private final List<VEvent> events;
     // The dates of each recurring event's overridden occurrences, by UID.
-    private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
-    private final HolidayGuess.Source source;
+    private final Map<String, Set<LocalDate>> overriddenDatesByUid = new HashMap<>();
+    private final HolidayGuess.CalendarKind source;
     private final Window window;
-    private final ClosureTitles place;
+    private final ClosureTitles closureTitles;
     private final ReadBudget budget;
 
-    private HolidayFile(List<Event> all, String name, Window window, ReadBudget budget) {
+    private HolidayFile(List<Event> allEvents, String name, Window window, ReadBudget budget) {
         this.budget = budget;
         this.window = window;
-        this.place = new ClosureTitles(window.branch());
-        this.events = valid(all);
-        this.source = HolidayGuess.Source.of(name, events);
-        all.forEach(event -> value(event.entry().getRecurrenceId())
-                .ifPresent(date -> exceptions
+        this.closureTitles = new ClosureTitles(window.branch());
+        this.events = removeObsoleteEvents(allEvents);
+        this.source = HolidayGuess.CalendarKind.of(name, events);
+        allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())
+                .ifPresent(date -> overriddenDatesByUid
                         .computeIfAbsent(event.id(), id -> new TreeSet<>())
                         .add(WholeDays.toDate(date, window.zone()))));
     }
@@ -53,19 +53,19 @@ public final class HolidayFile {
 
         /** Returns the event's UID, or an empty string if it has none. */
         String id() {
-            return value(entry.getUid()).orElse("");
+            return valueOf(entry.getUid()).orElse("");
         }
 
         boolean replaces(Event older) {
-            return value(entry.getRecurrenceId()).equals(value(older.entry.getRecurrenceId()))
-                    && value(entry.getSequence()).orElse(0)
-                            > value(older.entry.getSequence()).orElse(0);
+            return valueOf(entry.getRecurrenceId()).equals(valueOf(older.entry.getRecurrenceId()))
+                    && valueOf(entry.getSequence()).orElse(0)
+                            > valueOf(older.entry.getSequence()).orElse(0);
         }
 
-        boolean callsOff(Event other) {
+        boolean cancels(Event other) {
             return isCalledOff
-                    && value(entry.getRecurrenceId()).equals(value(other.entry.getRecurrenceId()))
-                    && value(entry.getDateStart()).equals(value(other.entry.getDateStart()));
+                    && valueOf(entry.getRecurrenceId()).equals(valueOf(other.entry.getRecurrenceId()))
+                    && valueOf(entry.getDateStart()).equals(valueOf(other.entry.getDateStart()));
         }
     }
 
@@ -133,31 +133,33 @@ public final class HolidayFile {
     }
 
     private static Read read(TextFile file, Window window, ReadBudget budget) throws IOException {
-        var lines = new CalendarPrefilter(file, budget);
-        String text = lines.text();
+        var prefilter = new CalendarPrefilter(file, budget);
+        String text = prefilter.text();
         if (text.isEmpty()) {
             return new Unreadable("this is no calendar file (.ics)");
         }
-        if (!lines.hasEnd()) {
+        if (!prefilter.hasCalendarEnd()) {
             return new Unreadable("the calendar breaks off: save or download it once more");
         }
         List<ICalendar> calendars = parse(text);
         List<Event> events = calendars.stream()
                 .flatMap(calendar ->
-                        calendar.getEvents().stream().map(event -> new Event(event, isCalledOff(calendar, event))))
+                        calendar.getEvents().stream().map(event -> new Event(event, isCancelled(calendar, event))))
                 .toList();
-        return new HolidayFile(events, calendars.size() == 1 ? name(calendars.getFirst()) : "", window, budget).read();
+        return new HolidayFile(
+                        events, calendars.size() == 1 ? readCalendarName(calendars.getFirst()) : "", window, budget)
+                .read();
     }
 
-    private static String name(ICalendar calendar) {
+    private static String readCalendarName(ICalendar calendar) {
         return Optional.ofNullable(calendar.getExperimentalProperty("X-WR-CALNAME"))
                 .map(RawProperty::getValue)
-                .or(() -> calendar.getNames().stream().findFirst().flatMap(HolidayFile::value))
+                .or(() -> calendar.getNames().stream().findFirst().flatMap(HolidayFile::valueOf))
                 .orElse("");
     }
 
     private static List<ICalendar> parse(String text) throws IOException {
-        var interruptible = new StringReader(text) {
+        var interruptibleReader = new StringReader(text) {
             @Override
             public int read() throws IOException {
                 ReadBudget.throwIfInterrupted();
@@ -165,7 +167,7 @@ public final class HolidayFile {
             }
         };
         try {
-            return Biweekly.parse(interruptible).all();
+            return Biweekly.parse(interruptibleReader).all();
         } catch (CancellationException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -174,15 +176,15 @@ public final class HolidayFile {
         }
     }
 
-    private static boolean isCalledOff(ICalendar calendar, VEvent event) {
+    private static boolean isCancelled(ICalendar calendar, VEvent event) {
         return event.getStatus() != null && event.getStatus().isCancelled()
                 || calendar.getMethod() != null && calendar.getMethod().isCancel();
     }
 
     /** Removes events that were cancelled or replaced by a newer version. */
-    private List<VEvent> valid(List<Event> all) {
-        Map<String, List<Event>> byId = all.stream().collect(Collectors.groupingBy(Event::id));
-        return all.stream()
+    private List<VEvent> removeObsoleteEvents(List<Event> allEvents) {
+        Map<String, List<Event>> byId = allEvents.stream().collect(Collectors.groupingBy(Event::id));
+        return allEvents.stream()
                 .filter(event -> !event.isCalledOff())
                 .filter(event -> event.id().isEmpty()
                         || byId.get(event.id()).stream().noneMatch(other -> supersedes(other, event)))
@@ -192,10 +194,10 @@ public final class HolidayFile {
 
     private boolean supersedes(Event other, Event event) {
         budget.consume(FileLimit.CALENDAR_STEPS, 1);
-        return other.replaces(event) || other.callsOff(event);
+        return other.replaces(event) || other.cancels(event);
     }
 
-    private static <T> Optional<T> value(ValuedProperty<T> property) {
+    private static <T> Optional<T> valueOf(ValuedProperty<T> property) {
         return Optional.ofNullable(ValuedProperty.getValue(property));
     }
 
@@ -203,13 +205,13 @@ public final class HolidayFile {
         SortedMap<LocalDate, Candidate> days = new TreeMap<>();
         int leftOut = 0;
         for (VEvent event : events) {
-            Optional<WholeDays> whole = WholeDays.of(event, window.zone());
-            leftOut += whole.isEmpty() ? 1 : 0;
-            whole.ifPresent(each -> days(event, each)
+            Optional<WholeDays> wholeDays = WholeDays.of(event, window.zone());
+            leftOut += wholeDays.isEmpty() ? 1 : 0;
+            wholeDays.ifPresent(each -> expandToDays(event, each)
                     .forEach(day -> days.merge(
                             day.date(),
                             new Candidate(day, day.guess().precedence(day.reason(), each.count())),
-                            Candidate::likelier)));
+                            Candidate::higherPrecedence)));
         }
         return new Found(days.values().stream().map(Candidate::day).toList(), leftOut);
     }
@@ -217,24 +219,26 @@ public final class HolidayFile {
     /** One of several events on the same day. */
     private record Candidate(Day day, int precedence) {
 
-        Candidate likelier(Candidate other) {
+        Candidate higherPrecedence(Candidate other) {
             return other.precedence > precedence ? other : this;
         }
     }
 
-    private Stream<Day> days(VEvent event, WholeDays whole) {
-        String title = value(event.getSummary())
+    private Stream<Day> expandToDays(VEvent event, WholeDays wholeDays) {
+        String title = valueOf(event.getSummary())
                 .map(text -> CellText.clean(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
-        HolidayGuess guess = HolidayGuess.of(event, title, whole.count(), source, place);
-        return begins(event, whole.first()).stream().flatMap(begin -> {
-            LocalDate from = begin.isBefore(window.first()) ? window.first() : begin;
-            LocalDate until = begin.plusDays(whole.count());
+        HolidayGuess guess = HolidayGuess.of(event, title, wholeDays.count(), source, closureTitles);
+        return findStartDates(event, wholeDays.first()).stream().flatMap(startDate -> {
+            LocalDate from = startDate.isBefore(window.first()) ? window.first() : startDate;
+            LocalDate until = startDate.plusDays(wholeDays.count());
             LocalDate end = until.isAfter(window.last()) ? window.last().plusDays(1) : until;
             budget.consume(FileLimit.CALENDAR_STEPS, Math.max(0, end.toEpochDay() - from.toEpochDay()));
             Stream<LocalDate> dates = from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
             return dates.map(date -> new Day(
-                    date, title, whole.isPartial(ChronoUnit.DAYS.between(begin, date)) ? HolidayGuess.PARTIAL : guess));
+                    date,
+                    title,
+                    wholeDays.isPartial(ChronoUnit.DAYS.between(startDate, date)) ? HolidayGuess.PARTIAL : guess));
         });
     }
 
@@ -242,24 +246,25 @@ public final class HolidayFile {
      * Returns the start date of each event occurrence, taking recurrence rules, extra dates and exceptions into
      * account.
      */
-    private Set<LocalDate> begins(VEvent event, LocalDate first) {
-        var recurring = new RecurringDays(window, budget);
-        Set<LocalDate> begins = new TreeSet<>(Set.of(first));
+    private Set<LocalDate> findStartDates(VEvent event, LocalDate first) {
+        var recurrences = new RecurringDays(window, budget);
+        Set<LocalDate> startDates = new TreeSet<>(Set.of(first));
         if (event.getRecurrenceId() == null) {
-            value(event.getRecurrenceRule()).ifPresent(rule -> recurring.expand(rule, first, begins::add));
+            valueOf(event.getRecurrenceRule()).ifPresent(rule -> recurrences.expand(rule, first, startDates::add));
         }
         event.getRecurrenceDates()
-                .forEach(added -> Stream.concat(
-                                added.getDates().stream(),
-                                added.getPeriods().stream().map(period -> period.getStartDate()))
-                        .forEach(date -> begins.add(WholeDays.toDate(date, window.zone()))));
-        event.getExceptionRules().forEach(rule -> recurring.expand(rule.getValue(), first, begins::remove));
+                .forEach(extraDates -> Stream.concat(
+                                extraDates.getDates().stream(),
+                                extraDates.getPeriods().stream().map(period -> period.getStartDate()))
+                        .forEach(date -> startDates.add(WholeDays.toDate(date, window.zone()))));
+        event.getExceptionRules().forEach(rule -> recurrences.expand(rule.getValue(), first, startDates::remove));
         event.getExceptionDates().stream()
                 .flatMap(dates -> dates.getValues().stream())
-                .forEach(date -> begins.remove(WholeDays.toDate(date, window.zone())));
+                .forEach(date -> startDates.remove(WholeDays.toDate(date, window.zone())));
         if (event.getRecurrenceId() == null) {
-            begins.removeAll(exceptions.getOrDefault(value(event.getUid()).orElse(""), Set.of()));
+            startDates.removeAll(
+                    overriddenDatesByUid.getOrDefault(valueOf(event.getUid()).orElse(""), Set.of()));
         }
-        return begins;
+        return startDates;
     }
 }

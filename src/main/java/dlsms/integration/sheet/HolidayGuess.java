@@ -31,13 +31,13 @@ public enum HolidayGuess {
     /** Nothing says that the event closes the library. */
     UNCLEAR;
 
-    private static final int LONG_DAYS = 17;
+    private static final int LONG_EVENT_DAYS_MIN = 17;
 
     /** Longer names and descriptions are cut off, which bounds the time for matching. */
     private static final int TEXT_CHARS_MAX = 1_000;
 
     /** The kind of calendar, which affects how its events are classified. */
-    enum Source {
+    enum CalendarKind {
         /** The calendar marks each holiday, as Apple's calendars do. Unmarked events are not holidays. */
         MARKS_HOLIDAYS,
         /** The calendar's name says that it lists holidays, and perhaps also closures. */
@@ -46,14 +46,15 @@ public enum HolidayGuess {
         LISTS_CLOSURES,
         UNKNOWN;
 
-        static Source of(String name, List<VEvent> events) {
-            if (events.stream().anyMatch(event -> mark(event).isPresent())) {
+        static CalendarKind of(String name, List<VEvent> events) {
+            if (events.stream().anyMatch(event -> readAppleMarker(event).isPresent())) {
                 return MARKS_HOLIDAYS;
             }
-            if (has(HolidayWords.HOLIDAY_CALENDAR, cut(name))) {
-                return has(HolidayWords.NAMES_LIBRARY, cut(name)) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
+            if (matchesAny(HolidayWords.HOLIDAY_CALENDAR, truncate(name))) {
+                return matchesAny(HolidayWords.LIBRARY_WORDS, truncate(name)) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
             }
-            return has(HolidayWords.CLOSURE_CALENDAR, cut(name)) && !has(HolidayWords.FACILITY, cut(name))
+            return matchesAny(HolidayWords.CLOSURE_CALENDAR, truncate(name))
+                            && !matchesAny(HolidayWords.FACILITY_WORDS, truncate(name))
                     ? LISTS_CLOSURES
                     : UNKNOWN;
         }
@@ -72,13 +73,13 @@ public enum HolidayGuess {
      * Returns the rank among events on the same day. From highest to lowest: an explicit one-day closure, different
      * hours for one day, a longer explicit closure, a working day, a holiday, and anything else.
      *
-     * @param days the length of the event in days
+     * @param dayCount the length of the event in days
      */
-    int precedence(String title, long days) {
-        if (closes() && has(HolidayWords.IS_CLOSED, title)) {
-            return days == 1 ? 5 : 3;
+    int precedence(String title, long dayCount) {
+        if (closes() && matchesAny(HolidayWords.CLOSED_WORDS, title)) {
+            return dayCount == 1 ? 5 : 3;
         }
-        if (this == OTHER_HOURS && days == 1) {
+        if (this == OTHER_HOURS && dayCount == 1) {
             return 4;
         }
         return this == WORKDAY ? 2 : closes() ? 1 : 0;
@@ -87,131 +88,141 @@ public enum HolidayGuess {
     /**
      * Guesses the kind of an event. It is a holiday only if the calendar gives a reason to think so.
      *
-     * @param days the length of the event in days
+     * @param dayCount the length of the event in days
      */
-    static HolidayGuess of(VEvent event, String title, long days, Source source, ClosureTitles place) {
-        return classify(event, title, days, source, place).at(place, title, source);
+    static HolidayGuess of(
+            VEvent event, String title, long dayCount, CalendarKind calendarKind, ClosureTitles closureTitles) {
+        return classify(event, title, dayCount, calendarKind, closureTitles)
+                .adjustForPlace(closureTitles, title, calendarKind);
     }
 
     private static HolidayGuess classify(
-            VEvent event, String fullTitle, long days, Source source, ClosureTitles place) {
-        String title = withoutLaterHours(fullTitle);
-        String mark = mark(event).orElse("");
-        String about = cut(Optional.ofNullable(event.getDescription())
+            VEvent event, String fullTitle, long dayCount, CalendarKind calendarKind, ClosureTitles closureTitles) {
+        String title = stripReopeningHours(fullTitle);
+        String appleMarker = readAppleMarker(event).orElse("");
+        String descriptionText = truncate(Optional.ofNullable(event.getDescription())
                         .map(description -> description.getValue())
                         .orElse(""))
                 .strip();
-        String kinds = cut(event.getCategories().stream()
+        String categoryText = truncate(event.getCategories().stream()
                 .flatMap(categories -> categories.getValues().stream())
                 .collect(Collectors.joining(" ")));
-        if (mark.equals("ALTERNATE-WORKDAY") || has(HolidayWords.IS_WORKDAY, title)) {
+        if (appleMarker.equals("ALTERNATE-WORKDAY") || matchesAny(HolidayWords.WORKDAY_WORDS, title)) {
             return WORKDAY;
         }
-        if (has(HolidayWords.IS_CALLED_OFF, title)) {
+        if (matchesAny(HolidayWords.CANCELLED_PREFIX, title)) {
             return CALLED_OFF;
         }
         // A closure of several days may name the times at which it begins and ends.
-        if (has(HolidayWords.OTHER_HOURS, title) || days == 1 && has(HolidayWords.TIMES_OF_DAY, title)) {
-            return days >= LONG_DAYS ? LONG : ofHours(title);
+        if (matchesAny(HolidayWords.OTHER_HOURS, title)
+                || dayCount == 1 && matchesAny(HolidayWords.TIMES_OF_DAY, title)) {
+            return dayCount >= LONG_EVENT_DAYS_MIN ? LONG : classifyHoursTitle(title);
         }
-        if (mark.equals("WORK-HOLIDAY") || has(HolidayWords.IS_CLOSED, title)) {
+        if (appleMarker.equals("WORK-HOLIDAY") || matchesAny(HolidayWords.CLOSED_WORDS, title)) {
             return HOLIDAY;
         }
-        if (source == Source.MARKS_HOLIDAYS
-                || has(HolidayWords.IS_NO_HOLIDAY, title, about, kinds)
-                || has(HolidayWords.IS_OBSERVANCE, about, kinds)) {
+        if (calendarKind == CalendarKind.MARKS_HOLIDAYS
+                || matchesAny(HolidayWords.NOT_A_HOLIDAY_WORDS, title, descriptionText, categoryText)
+                || matchesAny(HolidayWords.OBSERVANCE_DESCRIPTION, descriptionText, categoryText)) {
             return OBSERVANCE;
         }
-        if (has(HolidayWords.IS_REGIONAL, title, about, kinds)
-                || has(HolidayWords.LISTS_REGIONS, about)
-                || source.listsClosedDays() && hasSeveralPlaces(event)
-                || namesRegion(HolidayWords.REGION, about)) {
+        if (matchesAny(HolidayWords.REGIONAL_WORDS, title, descriptionText, categoryText)
+                || matchesAny(HolidayWords.REGION_LIST, descriptionText)
+                || calendarKind.listsClosedDays() && hasSeveralLocations(event)
+                || mentionsRegion(HolidayWords.REGION, descriptionText)) {
             return REGIONAL;
         }
-        HolidayGuess guess = has(HolidayWords.IS_HOLIDAY, about)
+        HolidayGuess guess = matchesAny(HolidayWords.HOLIDAY_DESCRIPTION, descriptionText)
                 ? HOLIDAY
-                : ofTitle(title, days, source.listsClosedDays() || has(HolidayWords.IS_HOLIDAY, kinds), place);
-        return (guess == HOLIDAY || guess == UNCLEAR) && namesRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
+                : classifyByTitle(
+                        title,
+                        dayCount,
+                        calendarKind.listsClosedDays() || matchesAny(HolidayWords.HOLIDAY_DESCRIPTION, categoryText),
+                        closureTitles);
+        return (guess == HOLIDAY || guess == UNCLEAR) && mentionsRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
     }
 
     /** Changes a holiday to {@link #UNCLEAR} if the title may refer to the closure of a different place. */
-    private HolidayGuess at(ClosureTitles place, String title, Source source) {
-        boolean canHaveSubject = source == Source.LISTS_CLOSURES
-                || has(HolidayWords.IS_CLOSED, title)
-                || has(HolidayWords.NAMES_LIBRARY, title)
-                || has(HolidayWords.FACILITY, title);
-        return closes() && canHaveSubject && !place.appliesHere(title) ? UNCLEAR : this;
+    private HolidayGuess adjustForPlace(ClosureTitles closureTitles, String title, CalendarKind calendarKind) {
+        boolean mayNameOtherPlace = calendarKind == CalendarKind.LISTS_CLOSURES
+                || matchesAny(HolidayWords.CLOSED_WORDS, title)
+                || matchesAny(HolidayWords.LIBRARY_WORDS, title)
+                || matchesAny(HolidayWords.FACILITY_WORDS, title);
+        return closes() && mayNameOtherPlace && !closureTitles.appliesToPlace(title) ? UNCLEAR : this;
     }
 
     /** Removes the reopening time from a closure's title, so that it isn't mistaken for hours on the closed day. */
-    private static String withoutLaterHours(String title) {
-        String closure = HolidayWords.REOPENING
+    private static String stripReopeningHours(String title) {
+        String closure = HolidayWords.REOPENING_CLAUSE
                 .matcher(title)
-                .replaceFirst(later ->
-                        has(HolidayWords.TIMES_OF_DAY, later.group()) && !has(HolidayWords.NAMES_DAY, later.group())
-                                ? "$0"
-                                : "");
-        return has(HolidayWords.IS_CLOSED, closure)
+                .replaceFirst(reopening -> matchesAny(HolidayWords.TIMES_OF_DAY, reopening.group())
+                                && !matchesAny(HolidayWords.DAY_REFERENCE, reopening.group())
+                        ? "$0"
+                        : "");
+        return matchesAny(HolidayWords.CLOSED_WORDS, closure)
                 ? HolidayWords.HOURS_HEADING.matcher(closure).replaceFirst("")
                 : title;
     }
 
     /** Distinguishes a change of opening hours from a title that merely contains a time or the word "open". */
-    private static HolidayGuess ofHours(String title) {
-        boolean statesHours = Stream.of(HolidayWords.OTHER_HOURS, HolidayWords.IS_CLOSED, HolidayWords.STATES_OPENING)
-                .anyMatch(words -> has(words, title));
-        boolean isFacility = has(HolidayWords.FACILITY, title) && !has(HolidayWords.NAMES_LIBRARY, title);
+    private static HolidayGuess classifyHoursTitle(String title) {
+        boolean statesHours = Stream.of(
+                        HolidayWords.OTHER_HOURS, HolidayWords.CLOSED_WORDS, HolidayWords.OPENING_STATEMENT)
+                .anyMatch(words -> matchesAny(words, title));
+        boolean isFacility =
+                matchesAny(HolidayWords.FACILITY_WORDS, title) && !matchesAny(HolidayWords.LIBRARY_WORDS, title);
         return statesHours && !isFacility ? OTHER_HOURS : UNCLEAR;
     }
 
-    /** @param isListed whether the event is in a calendar or category of holidays */
-    private static HolidayGuess ofTitle(String title, long days, boolean isListed, ClosureTitles place) {
-        if (has(HolidayWords.OBSERVANCES, title)) {
+    /** @param isListedAsHoliday whether the event is in a calendar or category of holidays */
+    private static HolidayGuess classifyByTitle(
+            String title, long dayCount, boolean isListedAsHoliday, ClosureTitles closureTitles) {
+        if (matchesAny(HolidayWords.OBSERVANCE_TITLES, title)) {
             return OBSERVANCE;
         }
-        if (days >= LONG_DAYS) {
+        if (dayCount >= LONG_EVENT_DAYS_MIN) {
             return LONG;
         }
-        if (has(HolidayWords.TERMS, title)) {
+        if (matchesAny(HolidayWords.ACADEMIC_EVENT_WORDS, title)) {
             return TERM;
         }
-        if (has(HolidayWords.IS_OPEN, title)) {
-            return ofHours(title);
+        if (matchesAny(HolidayWords.OPEN_WORDS, title)) {
+            return classifyHoursTitle(title);
         }
-        if (has(HolidayWords.NO_CLOSURE, title)) {
+        if (matchesAny(HolidayWords.OPEN_DAY_TITLES, title)) {
             return UNCLEAR;
         }
         String name = HolidayWords.REMARK.matcher(title).replaceAll("");
-        return isListed || title.isEmpty() || place.isHoliday(name) ? HOLIDAY : UNCLEAR;
+        return isListedAsHoliday || title.isEmpty() || closureTitles.isHoliday(name) ? HOLIDAY : UNCLEAR;
     }
 
     /** Returns whether a remark that the pattern captures may be a region. There is no list of all regions. */
-    private static boolean namesRegion(Pattern remarks, String text) {
+    private static boolean mentionsRegion(Pattern remarks, String text) {
         return remarks.matcher(text)
                 .results()
-                .map(found -> found.group(1).strip())
+                .map(match -> match.group(1).strip())
                 .anyMatch(remark ->
                         !HolidayWords.NON_REGIONAL_REMARK.matcher(remark).matches()
                                 && !HolidayWords.COUNTRIES.matcher(remark).matches());
     }
 
-    private static boolean hasSeveralPlaces(VEvent event) {
+    private static boolean hasSeveralLocations(VEvent event) {
         return Optional.ofNullable(event.getLocation())
                 .map(location -> location.getValue())
-                .filter(places -> places.contains(",") && !has(HolidayWords.ADDRESS, places))
+                .filter(places -> places.contains(",") && !matchesAny(HolidayWords.ADDRESS, places))
                 .isPresent();
     }
 
-    private static boolean has(Pattern words, String... texts) {
+    private static boolean matchesAny(Pattern words, String... texts) {
         return Stream.of(texts).anyMatch(text -> words.matcher(text).find());
     }
 
-    private static String cut(String text) {
+    private static String truncate(String text) {
         return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
     }
 
     /** Returns the event's holiday or workday marker, as used in Apple's Chinese holiday calendars. */
-    private static Optional<String> mark(VEvent event) {
+    private static Optional<String> readAppleMarker(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-APPLE-SPECIAL-DAY"))
                 .map(RawProperty::getValue)
                 .filter(value -> value.endsWith("WORKDAY") || value.endsWith("HOLIDAY"));

@@ -10,17 +10,17 @@ public final class ImportableSize {
     /** An upper bound for a row's number and index in {@link PackedLines}. */
     private static final int ROW_OVERHEAD_BYTES = 12;
 
-    private int rows;
-    private long bytes;
+    private int rowCount;
+    private long totalBytes;
 
     /** Adds a row, and returns the refusal that an import would give if the table is now too large. */
     public Optional<String> add(List<String> cells) {
-        rows += 1;
-        bytes += ROW_OVERHEAD_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;
-        if (rows > FileLimit.ROWS.max()) {
-            return Optional.of(FileLimit.ROWS.refusal());
+        rowCount += 1;
+        totalBytes += ROW_OVERHEAD_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;
+        if (rowCount > FileLimit.ROWS.max()) {
+            return Optional.of(FileLimit.ROWS.errorMessage());
         }
-        return bytes > FileLimit.TEXT_BYTES.max()
+        return totalBytes > FileLimit.TEXT_BYTES.max()
                 ? Optional.of("it has too much text (limit textBytesMax)")
                 : Optional.empty();
     }

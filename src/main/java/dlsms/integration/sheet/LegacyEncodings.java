@@ -42,12 +42,13 @@ final class LegacyEncodings {
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
 
     /** In GB18030, the common characters whose pinyin begins with x, y or z have first bytes from this one on. */
-    private static final int CHINESE_XYZ_BYTE = 0xD0;
+    private static final int HIGH_LEAD_BYTE_MIN = 0xD0;
 
     /**
-     * Chinese text with this many distinct first bytes almost certainly has one of at least {@link #CHINESE_XYZ_BYTE}.
+     * Chinese text with this many distinct first bytes almost certainly has one of at least {@link
+     * #HIGH_LEAD_BYTE_MIN}.
      */
-    private static final int CHINESE_FIRST_BYTES_MIN = 18;
+    private static final int DISTINCT_LEAD_BYTES_MIN = 18;
 
     /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
     private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
@@ -82,14 +83,15 @@ final class LegacyEncodings {
     private static final int CYRILLIC_LETTERS_MIN = 12;
 
     /** Matches Polish and Czech letters in places where their bytes make no sense in a Western encoding. */
-    private static final Pattern CENTRAL_EUROPEAN_SIGN =
+    private static final Pattern CENTRAL_EUROPEAN_SEQUENCE =
             Pattern.compile("\\p{L}[łą]\\p{Ll}|(?<!\\p{L})Ł\\p{Ll}{2}|ř[áí]");
 
     /** Matches typical Turkish letter sequences. In Windows-1252 the same bytes would be implausible Icelandic. */
-    private static final Pattern TURKISH_SIGN = Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
+    private static final Pattern TURKISH_SEQUENCE =
+            Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
 
     /** A text needs one typical Central European or Turkish letter sequence per this many non-ASCII characters. */
-    private static final int CHARS_PER_SIGN = 20;
+    private static final int CHARS_PER_SEQUENCE = 20;
 
     /**
      * Matches quotation marks and no-break spaces. Other punctuation is excluded, because it often indicates wrongly
@@ -119,10 +121,10 @@ final class LegacyEncodings {
             new Candidate("windows-1253", LegacyEncodings::isGreek),
             new Candidate("windows-31j", text -> hasCommonJapanese(text) || isJapanese(text)),
             new Candidate("EUC-JP", LegacyEncodings::hasCommonJapanese),
-            new Candidate("Big5", text -> isTraditional(text.bytes()) && isChinese(text)),
-            new Candidate("GB18030", text -> isChinese(text) && !lacksChineseXyz(text.bytes())),
-            new Candidate("windows-1250", text -> hasSigns(CENTRAL_EUROPEAN_SIGN, text)),
-            new Candidate("windows-1254", text -> hasSigns(TURKISH_SIGN, text)));
+            new Candidate("Big5", text -> looksLikeBig5(text.bytes()) && isChinese(text)),
+            new Candidate("GB18030", text -> isChinese(text) && !lacksHighLeadBytes(text.bytes())),
+            new Candidate("windows-1250", text -> hasTypicalSequences(CENTRAL_EUROPEAN_SEQUENCE, text)),
+            new Candidate("windows-1254", text -> hasTypicalSequences(TURKISH_SEQUENCE, text)));
 
     private LegacyEncodings() {}
 
@@ -138,7 +140,7 @@ final class LegacyEncodings {
 
     private static boolean isKorean(TextFile text) {
         return hasCommonLetters(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
-                && 10 * text.countMatchedChars(HANGUL) > 9 * text.nonAsciiChars();
+                && 10 * text.countMatchedChars(HANGUL) > 9 * text.countNonAsciiChars();
     }
 
     private static boolean hasCommonJapanese(TextFile text) {
@@ -150,17 +152,18 @@ final class LegacyEncodings {
      * double-byte encoding can yield one or two of them by chance, even in every row.
      */
     private static boolean hasCommonLetters(Pattern letters, int distinctMin, TextFile text) {
-        var found = new BitSet();
-        long count = text.sumOverChunks(piece -> {
-            letters.matcher(piece).results().forEach(letter -> found.set(piece.charAt(letter.start())));
-            return letters.matcher(piece).results().count();
+        var distinctMatches = new BitSet();
+        long count = text.sumOverChunks(chunk -> {
+            letters.matcher(chunk).results().forEach(letter -> distinctMatches.set(chunk.charAt(letter.start())));
+            return letters.matcher(chunk).results().count();
         });
-        return found.cardinality() >= distinctMin && 5 * count > 2 * text.nonAsciiChars();
+        return distinctMatches.cardinality() >= distinctMin && 5 * count > 2 * text.countNonAsciiChars();
     }
 
     private static boolean isGreek(TextFile text) {
-        long inWords = text.countMatchedChars(GREEK_WORD);
-        return inWords >= GREEK_LETTERS_MIN && 3 * inWords > 2 * text.nonAsciiChars()
+        long charsInWords = text.countMatchedChars(GREEK_WORD);
+        return charsInWords >= GREEK_LETTERS_MIN
+                && 3 * charsInWords > 2 * text.countNonAsciiChars()
                 && hasDistinctMatches(GREEK_WORD, text);
     }
 
@@ -169,13 +172,13 @@ final class LegacyEncodings {
      * repeat it in every row.
      */
     private static boolean hasDistinctMatches(Pattern words, TextFile text) {
-        var found = new HashSet<String>();
-        text.sumOverChunks(piece -> words.matcher(piece)
+        var distinctMatches = new HashSet<String>();
+        text.sumOverChunks(chunk -> words.matcher(chunk)
                 .results()
-                .takeWhile(word -> found.size() < 2)
-                .filter(word -> found.add(word.group()))
+                .takeWhile(word -> distinctMatches.size() < 2)
+                .filter(word -> distinctMatches.add(word.group()))
                 .count());
-        return found.size() > 1;
+        return distinctMatches.size() > 1;
     }
 
     /**
@@ -183,40 +186,40 @@ final class LegacyEncodings {
      * have no capitals or are unpronounceable.
      */
     private static boolean isCyrillic(TextFile text) {
-        long inWords = text.countMatchedChars(CYRILLIC_WORD);
-        return inWords >= CYRILLIC_LETTERS_MIN
-                && 2 * inWords > text.nonAsciiChars()
-                && 3 * text.countMatchedChars(UNPRONOUNCEABLE_WORD) < inWords
+        long charsInWords = text.countMatchedChars(CYRILLIC_WORD);
+        return charsInWords >= CYRILLIC_LETTERS_MIN
+                && 2 * charsInWords > text.countNonAsciiChars()
+                && 3 * text.countMatchedChars(UNPRONOUNCEABLE_WORD) < charsInWords
                 && (text.countMatchedChars(CYRILLIC_NAME) > 0 || isLowerCaseCyrillic(text));
     }
 
     private static boolean isLowerCaseCyrillic(TextFile text) {
-        return text.countMatchedChars(CYRILLIC_LOWER_CASE) == text.nonAsciiChars()
+        return text.countMatchedChars(CYRILLIC_LOWER_CASE) == text.countNonAsciiChars()
                 && text.countMatchedChars(NOT_HEBREW) > 0
                 && text.countMatchedChars(UNPRONOUNCEABLE_WORD) == 0;
     }
 
     private static boolean isJapanese(TextFile text) {
-        long inWords = text.countMatchedChars(JAPANESE_WORD);
-        return inWords >= JAPANESE_LETTERS_MIN && 4 * inWords > 3 * text.nonAsciiChars();
+        long charsInWords = text.countMatchedChars(JAPANESE_WORD);
+        return charsInWords >= JAPANESE_LETTERS_MIN && 4 * charsInWords > 3 * text.countNonAsciiChars();
     }
 
     /**
      * Returns whether the file is more likely Big5 than GB18030. Both use two bytes per character, but with different
      * ranges for common characters.
      */
-    private static boolean isTraditional(byte[] file) {
-        int traditional = 0;
-        int simplified = 0;
-        for (int at = 0; at + 1 < file.length; at++) {
-            int first = file[at] & 0xFF;
+    private static boolean looksLikeBig5(byte[] file) {
+        int big5Count = 0;
+        int gb18030Count = 0;
+        for (int index = 0; index + 1 < file.length; index++) {
+            int first = file[index] & 0xFF;
             if (first > ASCII_MAX) {
-                traditional += first >= 0xA4 && first <= 0xC6 ? 1 : 0;
-                simplified += first >= 0xB0 && first <= 0xD7 && (file[at + 1] & 0xFF) > 0xA0 ? 1 : 0;
-                at++;
+                big5Count += first >= 0xA4 && first <= 0xC6 ? 1 : 0;
+                gb18030Count += first >= 0xB0 && first <= 0xD7 && (file[index + 1] & 0xFF) > 0xA0 ? 1 : 0;
+                index++;
             }
         }
-        return traditional > simplified;
+        return big5Count > gb18030Count;
     }
 
     private static boolean isChinese(TextFile text) {
@@ -228,23 +231,24 @@ final class LegacyEncodings {
      * Returns whether the file lacks the high first bytes expected in Chinese text. Korean and Japanese also decode to
      * Chinese words, but their common letters use only lower first bytes.
      */
-    private static boolean lacksChineseXyz(byte[] file) {
+    private static boolean lacksHighLeadBytes(byte[] file) {
         var firstBytes = new BitSet();
-        for (int at = 0; at < file.length; at++) {
-            if (file[at] < 0) {
-                firstBytes.set(file[at++] & 0xFF);
+        for (int index = 0; index < file.length; index++) {
+            if (file[index] < 0) {
+                firstBytes.set(file[index++] & 0xFF);
             }
         }
-        return firstBytes.cardinality() >= CHINESE_FIRST_BYTES_MIN && firstBytes.nextSetBit(CHINESE_XYZ_BYTE) < 0;
+        return firstBytes.cardinality() >= DISTINCT_LEAD_BYTES_MIN && firstBytes.nextSetBit(HIGH_LEAD_BYTE_MIN) < 0;
     }
 
-    private static boolean hasSigns(Pattern sign, TextFile text) {
-        long signs = text.sumOverChunks(piece -> sign.matcher(piece).results().count());
-        return signs * CHARS_PER_SIGN > text.nonAsciiChars();
+    private static boolean hasTypicalSequences(Pattern sequence, TextFile text) {
+        long sequenceCount =
+                text.sumOverChunks(chunk -> sequence.matcher(chunk).results().count());
+        return sequenceCount * CHARS_PER_SEQUENCE > text.countNonAsciiChars();
     }
 
     private static boolean isGarbled(TextFile text) {
-        long garbled = text.countMatchedChars(GARBLED_WORD);
-        return garbled >= GARBLED_CHARS_MIN && 2 * garbled > text.nonAsciiChars();
+        long garbledChars = text.countMatchedChars(GARBLED_WORD);
+        return garbledChars >= GARBLED_CHARS_MIN && 2 * garbledChars > text.countNonAsciiChars();
     }
 }

@@ -31,7 +31,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
     /** Returns the refusal if the mapping exceeds a limit. */
     public Optional<String> exceededLimit() {
         if (columns.size() + fixedValues.size() + words.size() > FileLimit.MAPPING_ENTRIES.max()) {
-            return Optional.of(FileLimit.MAPPING_ENTRIES.refusal());
+            return Optional.of(FileLimit.MAPPING_ENTRIES.errorMessage());
         }
         return Stream.concat(
                         Stream.of(columns.keySet(), columns.values(), fixedValues.keySet(), fixedValues.values())
@@ -39,7 +39,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
                         words.stream().flatMap(each -> Stream.of(each.column(), each.word(), each.meaning())))
                 .filter(text -> text.length() > FileLimit.MAPPING_CHARS.max())
                 .findAny()
-                .map(any -> FileLimit.MAPPING_CHARS.refusal());
+                .map(any -> FileLimit.MAPPING_CHARS.errorMessage());
     }
 
     /**
@@ -50,7 +50,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
         if (fixedValues.isEmpty() && words.isEmpty() && table.product().isEmpty()) {
             return table;
         }
-        BinaryOperator<String> meanings = wordTranslator(table);
+        BinaryOperator<String> translator = wordTranslator(table);
         var values = new TreeMap<>(fixedValues);
         values.replaceAll((column, value) -> CellText.clean(value));
         return table.withEditedCells(
@@ -58,37 +58,37 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
                         .toList(),
                 table.titles(),
                 cells -> {
-                    cells.replaceAll(meanings);
+                    cells.replaceAll(translator);
                     cells.putAll(values);
                 });
     }
 
     /** Lists each value with its replacement, for the columns that have only a few distinct values. */
     public List<Word> wordsIn(SheetFile.Table table) {
-        Map<String, Set<String>> found = new LinkedHashMap<>();
-        table.columns().forEach(column -> found.put(column, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
-        for (int at = 0; at < table.lines().size() && !found.isEmpty(); at++) {
+        Map<String, Set<String>> valuesByColumn = new LinkedHashMap<>();
+        table.columns().forEach(column -> valuesByColumn.put(column, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));
+        for (int index = 0; index < table.lines().size() && !valuesByColumn.isEmpty(); index++) {
             ReadBudget.throwIfInterrupted();
-            Map<String, String> cells = table.lines().get(at).cells();
-            found.forEach((column, values) -> values.add(cells.get(column)));
-            found.values().removeIf(values -> values.size() > LISTED_WORDS_MAX);
+            Map<String, String> cells = table.lines().get(index).cells();
+            valuesByColumn.forEach((column, values) -> values.add(cells.get(column)));
+            valuesByColumn.values().removeIf(values -> values.size() > LISTED_WORDS_MAX);
         }
-        BinaryOperator<String> meanings = wordTranslator(table);
-        return found.keySet().stream()
-                .flatMap(column -> found.get(column).stream()
+        BinaryOperator<String> translator = wordTranslator(table);
+        return valuesByColumn.keySet().stream()
+                .flatMap(column -> valuesByColumn.get(column).stream()
                         .filter(word -> word.length() <= FileLimit.MAPPING_CHARS.max())
-                        .map(word -> new Word(column, word, meanings.apply(column, word))))
+                        .map(word -> new Word(column, word, translator.apply(column, word))))
                 .toList();
     }
 
     /** Returns a function from a column's name and a cell's text to the text to read. */
     private BinaryOperator<String> wordTranslator(SheetFile.Table table) {
-        Map<String, Map<String, String>> byColumn = new HashMap<>();
-        words.forEach(
-                each -> byColumn.computeIfAbsent(each.column(), any -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
-                        .put(CellText.clean(each.word()), CellText.clean(each.meaning())));
+        Map<String, Map<String, String>> replacementsByColumn = new HashMap<>();
+        words.forEach(each -> replacementsByColumn
+                .computeIfAbsent(each.column(), any -> new TreeMap<>(String.CASE_INSENSITIVE_ORDER))
+                .put(CellText.clean(each.word()), CellText.clean(each.meaning())));
         return (column, cell) -> Optional.ofNullable(
-                        byColumn.getOrDefault(column, Map.of()).get(cell))
+                        replacementsByColumn.getOrDefault(column, Map.of()).get(cell))
                 .or(() -> table.product().map(product -> product.translate(column, cell)))
                 .orElse(cell);
     }

@@ -21,36 +21,36 @@ final class NumberFormatCode {
 
     private static final Pattern CONDITION = Pattern.compile("\\[([<>=]{1,2})(-?[0-9]+(?:\\.[0-9]+)?)]");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,20}(?:\\.[0-9]{1,20})?");
-    private static final Pattern UNSUPPORTED = Pattern.compile("%|[Ee][-+]");
+    private static final Pattern UNSUPPORTED_TOKEN = Pattern.compile("%|[Ee][-+]");
     private static final List<String> DIGIT_PLACEHOLDERS = List.of("0", "#", "?");
 
     /** The position of the section for zero in a code without conditions. */
-    private static final int ZERO_SECTION = 2;
+    private static final int ZERO_SECTION_INDEX = 2;
 
     private NumberFormatCode() {}
 
     static String formatText(String code, String text) {
-        return sections(code).stream()
+        return parseSections(code).stream()
                 .filter(section -> Collections.frequency(section, "@") == 1)
                 .findFirst()
                 .map(section -> CellText.clean(formatLiterals(section, text)))
                 .orElse(text);
     }
 
-    static String formatNumber(String code, String plain) {
-        if (!NUMBER.matcher(plain).matches()) {
-            return plain;
+    static String formatNumber(String code, String plainValue) {
+        if (!NUMBER.matcher(plainValue).matches()) {
+            return plainValue;
         }
-        var number = new BigDecimal(plain);
-        return selectSection(sections(code), number)
-                .filter(section -> section.stream().noneMatch(UNSUPPORTED.asMatchPredicate()))
+        var number = new BigDecimal(plainValue);
+        return selectSection(parseSections(code), number)
+                .filter(section -> section.stream().noneMatch(UNSUPPORTED_TOKEN.asMatchPredicate()))
                 .filter(section -> !(section.contains("/") && section.contains("?")))
                 .map(section -> CellText.clean(formatSection(section, number)))
-                .orElse(plain);
+                .orElse(plainValue);
     }
 
     /** Splits a code into its sections, and those into tokens. */
-    private static List<List<String>> sections(String code) {
+    private static List<List<String>> parseSections(String code) {
         List<List<String>> sections = new ArrayList<>(List.of(new ArrayList<>()));
         TOKEN.matcher(code).results().map(MatchResult::group).forEach(token -> {
             if (token.equals(";")) {
@@ -64,9 +64,9 @@ final class NumberFormatCode {
 
     private static Optional<List<String>> selectSection(List<List<String>> sections, BigDecimal number) {
         if (number.signum() == 0
-                && sections.size() > ZERO_SECTION
+                && sections.size() > ZERO_SECTION_INDEX
                 && sections.getFirst().stream().noneMatch(CONDITION.asMatchPredicate())) {
-            return Optional.of(sections.get(ZERO_SECTION));
+            return Optional.of(sections.get(ZERO_SECTION_INDEX));
         }
         return sections.stream()
                 .filter(section -> section.stream()
@@ -77,16 +77,16 @@ final class NumberFormatCode {
     }
 
     private static boolean matchesCondition(Matcher condition, BigDecimal number) {
-        int order = number.compareTo(new BigDecimal(condition.group(2)));
-        return condition.group(1).contains(order < 0 ? "<" : order > 0 ? ">" : "=");
+        int comparison = number.compareTo(new BigDecimal(condition.group(2)));
+        return condition.group(1).contains(comparison < 0 ? "<" : comparison > 0 ? ">" : "=");
     }
 
     private static String formatSection(List<String> section, BigDecimal number) {
         if (section.stream().noneMatch(DIGIT_PLACEHOLDERS::contains)) {
             return formatLiterals(section, number.toPlainString());
         }
-        int point = section.contains(".") ? section.indexOf(".") : section.size();
-        List<String> decimals = section.subList(point, section.size());
+        int decimalPointIndex = section.contains(".") ? section.indexOf(".") : section.size();
+        List<String> decimals = section.subList(decimalPointIndex, section.size());
         String[] digits = number.setScale(
                         (int) decimals.stream()
                                 .filter(DIGIT_PLACEHOLDERS::contains)
@@ -94,9 +94,9 @@ final class NumberFormatCode {
                         RoundingMode.HALF_UP)
                 .toPlainString()
                 .split("\\.");
-        String whole = fillPlaceholders(
-                section.subList(0, point).reversed(), reversed(digits[0].replaceFirst("^0$", "")), true);
-        return reversed(whole)
+        String integerPart = fillPlaceholders(
+                section.subList(0, decimalPointIndex).reversed(), reverse(digits[0].replaceFirst("^0$", "")), true);
+        return reverse(integerPart)
                 + fillPlaceholders(decimals, digits.length == 1 ? "" : digits[1].replaceFirst("0+$", ""), false);
     }
 
@@ -106,24 +106,28 @@ final class NumberFormatCode {
      */
     private static String fillPlaceholders(List<String> tokens, String digits, boolean isReversed) {
         var result = new StringBuilder();
-        long placeholders = tokens.stream().filter(DIGIT_PLACEHOLDERS::contains).count();
-        int used = 0;
+        long placeholderCount =
+                tokens.stream().filter(DIGIT_PLACEHOLDERS::contains).count();
+        int filledCount = 0;
         for (String token : tokens) {
             if (DIGIT_PLACEHOLDERS.contains(token)) {
-                if (used < digits.length()) {
-                    result.append(digits, used, used + 1 == placeholders ? digits.length() : used + 1);
+                if (filledCount < digits.length()) {
+                    result.append(
+                            digits,
+                            filledCount,
+                            filledCount + 1 == placeholderCount ? digits.length() : filledCount + 1);
                 } else if (token.equals("0")) {
                     result.append('0');
                 }
-                used += 1;
+                filledCount += 1;
             } else {
-                result.append(isReversed ? reversed(literal(token)) : literal(token));
+                result.append(isReversed ? reverse(literalText(token)) : literalText(token));
             }
         }
-        return placeholders == 0 ? digits + result : result.toString();
+        return placeholderCount == 0 ? digits + result : result.toString();
     }
 
-    private static String reversed(String text) {
+    private static String reverse(String text) {
         return new StringBuilder(text).reverse().toString();
     }
 
@@ -131,11 +135,11 @@ final class NumberFormatCode {
     private static String formatLiterals(List<String> section, String value) {
         var result = new StringBuilder();
         section.forEach(token ->
-                result.append(token.equals("@") || token.equalsIgnoreCase("General") ? value : literal(token)));
+                result.append(token.equals("@") || token.equalsIgnoreCase("General") ? value : literalText(token)));
         return result.toString();
     }
 
-    private static String literal(String token) {
+    private static String literalText(String token) {
         return switch (token.charAt(0)) {
             case '"' -> token.replace("\"", "");
             case '\\' -> token.substring(1);

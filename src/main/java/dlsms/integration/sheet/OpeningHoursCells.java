@@ -62,16 +62,17 @@ public final class OpeningHoursCells {
             Pattern.CASE_INSENSITIVE);
 
     /**
-     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #PLAUSIBLE_END_MIN} is the
-     * equivalent threshold for end times.
+     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #EARLIEST_LIKELY_CLOSING} is
+     * the equivalent threshold for end times.
      */
-    private static final int PLAUSIBLE_START_MIN =
+    private static final int EARLIEST_LIKELY_OPENING =
             ClockTime.parseMinutes("6:00").orElseThrow();
 
-    private static final int PLAUSIBLE_END_MIN = ClockTime.parseMinutes("10:00").orElseThrow();
+    private static final int EARLIEST_LIKELY_CLOSING =
+            ClockTime.parseMinutes("10:00").orElseThrow();
 
-    private static final int NOON = ClockTime.parseMinutes("12:00").orElseThrow();
-    private static final int ONE_PM = ClockTime.parseMinutes("13:00").orElseThrow();
+    private static final int NOON_MINUTES = ClockTime.parseMinutes("12:00").orElseThrow();
+    private static final int ONE_PM_MINUTES = ClockTime.parseMinutes("13:00").orElseThrow();
 
     private OpeningHoursCells() {}
 
@@ -95,17 +96,17 @@ public final class OpeningHoursCells {
     public record Invalid(boolean isInEndCell, String message) implements ParseResult {}
 
     /**
-     * @param opens the cell with the start time, or with the complete opening times
-     * @param closes the cell with the end time, which may be empty
+     * @param openingTime the cell with the start time, or with the complete opening times
+     * @param closingTime the cell with the end time, which may be empty
      */
-    public static ParseResult parse(String opens, String closes) {
-        String first = normalize(opens);
-        String second = normalize(closes);
+    public static ParseResult parse(String openingTime, String closingTime) {
+        String first = normalize(openingTime);
+        String second = normalize(closingTime);
         if (isClosed(first) && isClosed(second)) {
             return new Parsed(List.of(), !first.isEmpty() || !second.isEmpty());
         }
         if (!second.isEmpty()) {
-            return parseSpan(opens, closes);
+            return parseSpan(openingTime, closingTime);
         }
         if (ALL_DAY_WORDS.contains(first)) {
             return new Parsed(List.of(OpenSpan.of(0, 0)), true);
@@ -118,26 +119,28 @@ public final class OpeningHoursCells {
                     : new Invalid(
                             TimeCells.parseTime(part).isPresent(),
                             TimeCells.parseTime(part).isPresent()
-                                    ? "'" + opens + "' has no end, such as 22:00"
-                                    : "'" + opens
+                                    ? "'" + openingTime + "' has no end, such as 22:00"
+                                    : "'" + openingTime
                                             + "' is no time of day, such as 08:30, and no time of opening, such as"
                                             + " 08:00-22:00");
-            if (!(result instanceof Parsed open)) {
+            if (!(result instanceof Parsed parsedHours)) {
                 return result;
             }
-            spans.addAll(open.spans());
+            spans.addAll(parsedHours.spans());
         }
         return new Parsed(List.copyOf(spans), true);
     }
 
     /** Returns whether hours that are read as ending on the next day, such as 09:00 to 5:00, may lack a "pm". */
-    public static boolean mayEndInAfternoon(String opens, String closes) {
-        return parse(opens, closes) instanceof Parsed open
-                && !AM_MARKER.matcher(closes.isEmpty() ? opens : closes).find()
-                && open.spans().stream()
-                        .anyMatch(span -> span.from() < NOON
-                                && span.until() - NOON >= ONE_PM
-                                && span.until() - span.from() < 2 * NOON);
+    public static boolean mayEndInAfternoon(String openingTime, String closingTime) {
+        return parse(openingTime, closingTime) instanceof Parsed parsedHours
+                && !AM_MARKER
+                        .matcher(closingTime.isEmpty() ? openingTime : closingTime)
+                        .find()
+                && parsedHours.spans().stream()
+                        .anyMatch(span -> span.from() < NOON_MINUTES
+                                && span.until() - NOON_MINUTES >= ONE_PM_MINUTES
+                                && span.until() - span.from() < 2 * NOON_MINUTES);
     }
 
     private static String normalize(String cell) {
@@ -156,11 +159,11 @@ public final class OpeningHoursCells {
     }
 
     private static ParseResult parseSpan(String from, String until) {
-        Optional<TimeCells.TimeOfDay> opens = TimeCells.parseTime(from);
-        Optional<TimeCells.TimeOfDay> closes = TimeCells.parseTime(until);
-        return opens.isPresent() && closes.isPresent()
-                ? parseSpan(opens.get(), closes.get(), from + " to " + until)
-                : new Invalid(opens.isPresent(), invalidTimeMessage(opens.isPresent() ? until : from));
+        Optional<TimeCells.TimeOfDay> openingTime = TimeCells.parseTime(from);
+        Optional<TimeCells.TimeOfDay> closingTime = TimeCells.parseTime(until);
+        return openingTime.isPresent() && closingTime.isPresent()
+                ? parseSpan(openingTime.get(), closingTime.get(), from + " to " + until)
+                : new Invalid(openingTime.isPresent(), invalidTimeMessage(openingTime.isPresent() ? until : from));
     }
 
     private static String invalidTimeMessage(String time) {
@@ -170,27 +173,30 @@ public final class OpeningHoursCells {
                         .orElse("is no time of day, such as 08:30");
     }
 
-    private static ParseResult parseSpan(TimeCells.TimeOfDay opens, TimeCells.TimeOfDay closes, String input) {
-        if (opens.minutes() == ClockTime.parseMinutes("24:00").orElseThrow()) {
+    private static ParseResult parseSpan(
+            TimeCells.TimeOfDay openingTime, TimeCells.TimeOfDay closingTime, String input) {
+        if (openingTime.minutes() == ClockTime.parseMinutes("24:00").orElseThrow()) {
             return new Invalid(false, "a day begins at 00:00");
         }
-        if (opens.minutes() == 0 && closes.minutes() == 0) {
+        if (openingTime.minutes() == 0 && closingTime.minutes() == 0) {
             return new Invalid(true, "'" + input + "' can be closed or open all day: write closed, or 00:00 to 24:00");
         }
-        return isAmbiguous(opens, closes)
+        return isAmbiguous(openingTime, closingTime)
                 ? new Invalid(true, "'" + input + "' can be morning or afternoon: write times such as 08:00 and 17:00")
-                : new Parsed(List.of(OpenSpan.of(opens.minutes(), closes.minutes())), true);
+                : new Parsed(List.of(OpenSpan.of(openingTime.minutes(), closingTime.minutes())), true);
     }
 
-    private static boolean isAmbiguous(TimeCells.TimeOfDay opens, TimeCells.TimeOfDay closes) {
-        if (closes.hasAmPm()) {
-            return opens.mayBePm() && opens.pmMinutes() < closes.minutes(); // such as 8:00 to 10:00 pm
+    private static boolean isAmbiguous(TimeCells.TimeOfDay openingTime, TimeCells.TimeOfDay closingTime) {
+        if (closingTime.hasAmPm()) {
+            return openingTime.mayBePm() && openingTime.pmMinutes() < closingTime.minutes(); // such as 8:00 to 10:00 pm
         }
-        boolean endsEarly = closes.minutes() < opens.minutes() && closes.minutes() < PLAUSIBLE_END_MIN; // 9:00 to 5:00
-        boolean isNoonHour = opens.minutes() >= NOON && opens.minutes() < ONE_PM; // 12:00 to 1:00
-        return closes.mayBePm()
-                && (opens.hasAmPm()
+        boolean endsEarly = closingTime.minutes() < openingTime.minutes()
+                && closingTime.minutes() < EARLIEST_LIKELY_CLOSING; // 9:00 to 5:00
+        boolean isNoonHour =
+                openingTime.minutes() >= NOON_MINUTES && openingTime.minutes() < ONE_PM_MINUTES; // 12:00 to 1:00
+        return closingTime.mayBePm()
+                && (openingTime.hasAmPm()
                         || isNoonHour
-                        || opens.mayBePm() && (endsEarly || opens.minutes() < PLAUSIBLE_START_MIN));
+                        || openingTime.mayBePm() && (endsEarly || openingTime.minutes() < EARLIEST_LIKELY_OPENING));
     }
 }

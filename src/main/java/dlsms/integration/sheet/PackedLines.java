@@ -48,15 +48,15 @@ final class PackedLines {
 
     void add(RawRows.Row row) {
         FileLimit.ROWS.check(rows.size() + 1);
-        var packed = new StringJoiner(SEPARATOR).add(Integer.toString(row.number()));
-        columns.keySet().forEach(position -> packed.add(row.cell(position)));
-        int knownChars = packed.length();
+        var packedRow = new StringJoiner(SEPARATOR).add(Integer.toString(row.number()));
+        columns.keySet().forEach(position -> packedRow.add(row.cell(position)));
+        int knownChars = packedRow.length();
         for (int position :
                 unknownColumnChars < UNKNOWN_COLUMN_CHARS_MAX ? allUnknownCells(row) : significantUnknownCells(row)) {
-            packed.add(Integer.toString(position)).add(row.cell(position));
+            packedRow.add(Integer.toString(position)).add(row.cell(position));
         }
-        unknownColumnChars += packed.length() - knownChars;
-        rows.add(packed.toString());
+        unknownColumnChars += packedRow.length() - knownChars;
+        rows.add(packedRow.toString());
     }
 
     private List<Integer> allUnknownCells(RawRows.Row row) {
@@ -71,19 +71,19 @@ final class PackedLines {
      * such cell, and further text cells until the row has {@link #DATA_ROW_TEXTS_MIN}.
      */
     private List<Integer> significantUnknownCells(RawRows.Row row) {
-        long texts = columns.keySet().stream()
+        long textCellCount = columns.keySet().stream()
                 .map(row::cell)
                 .filter(RemarkLines::isText)
                 .limit(DATA_ROW_TEXTS_MIN)
                 .count();
         List<Integer> positions = new ArrayList<>();
-        for (int position = 0; position < row.cells().size() && texts < DATA_ROW_TEXTS_MIN; position++) {
+        for (int position = 0; position < row.cells().size() && textCellCount < DATA_ROW_TEXTS_MIN; position++) {
             if (isUnknownCell(row, position)) {
                 boolean isText = RemarkLines.isText(row.cell(position));
                 if (isText || positions.isEmpty()) {
                     positions.add(position);
                 }
-                texts += isText ? 1 : 0;
+                textCellCount += isText ? 1 : 0;
             }
         }
         return positions;
@@ -105,25 +105,28 @@ final class PackedLines {
     }
 
     List<SheetFile.Line> lines() {
-        return new LineView(rows.size(), this::line);
+        return new LineView(rows.size(), this::unpackLine);
     }
 
-    private SheetFile.Line line(int index) {
+    private SheetFile.Line unpackLine(int index) {
         Iterator<String> fields =
                 Arrays.asList(rows.get(index).split(SEPARATOR, -1)).iterator();
-        int number = Integer.parseInt(fields.next());
+        int rowNumber = Integer.parseInt(fields.next());
         var cells = new HashMap<String, String>();
         columns.values().forEach(name -> cells.merge(name, fields.next(), PackedLines::join));
-        var others = new LinkedHashMap<String, String>();
+        var unknownCells = new LinkedHashMap<String, String>();
         while (fields.hasNext()) {
             int position = Integer.parseInt(fields.next());
-            others.putIfAbsent(title(position).isEmpty() ? placeholderTitle(position) : title(position), fields.next());
+            unknownCells.putIfAbsent(
+                    title(position).isEmpty() ? placeholderTitle(position) : title(position), fields.next());
         }
-        return new SheetFile.Line(number, cells, others);
+        return new SheetFile.Line(rowNumber, cells, unknownCells);
     }
 
     /** Joins two cells with the same name. An error value replaces the other cell, so that it is still recognized. */
-    private static String join(String one, String next) {
-        return ErrorValues.isError(one) ? one : ErrorValues.isError(next) ? next : (one + " " + next).strip();
+    private static String join(String first, String second) {
+        return ErrorValues.isError(first)
+                ? first
+                : ErrorValues.isError(second) ? second : (first + " " + second).strip();
     }
 }

@@ -30,15 +30,15 @@ final class PackedStrings {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         budget.consume(FileLimit.TEXT_BYTES, bytes.length + Integer.BYTES);
         int start = startOffset(size);
-        int copied = 0;
-        while (copied < bytes.length) {
-            int offset = (start + copied) % BLOCK_LENGTH;
+        int copiedBytes = 0;
+        while (copiedBytes < bytes.length) {
+            int offset = (start + copiedBytes) % BLOCK_LENGTH;
             if (offset == 0) {
                 blocks.add(new byte[BLOCK_LENGTH]);
             }
-            int length = Math.min(bytes.length - copied, BLOCK_LENGTH - offset);
-            System.arraycopy(bytes, copied, blocks.getLast(), offset, length);
-            copied += length;
+            int length = Math.min(bytes.length - copiedBytes, BLOCK_LENGTH - offset);
+            System.arraycopy(bytes, copiedBytes, blocks.getLast(), offset, length);
+            copiedBytes += length;
         }
         if (size % BLOCK_LENGTH == 0) {
             endOffsets.add(new int[BLOCK_LENGTH]);
@@ -50,12 +50,12 @@ final class PackedStrings {
     String get(int index) {
         int start = startOffset(Objects.checkIndex(index, size));
         byte[] bytes = new byte[startOffset(index + 1) - start];
-        int copied = 0;
-        while (copied < bytes.length) {
-            int offset = (start + copied) % BLOCK_LENGTH;
-            int length = Math.min(bytes.length - copied, BLOCK_LENGTH - offset);
-            System.arraycopy(blocks.get((start + copied) / BLOCK_LENGTH), offset, bytes, copied, length);
-            copied += length;
+        int copiedBytes = 0;
+        while (copiedBytes < bytes.length) {
+            int offset = (start + copiedBytes) % BLOCK_LENGTH;
+            int length = Math.min(bytes.length - copiedBytes, BLOCK_LENGTH - offset);
+            System.arraycopy(blocks.get((start + copiedBytes) / BLOCK_LENGTH), offset, bytes, copiedBytes, length);
+            copiedBytes += length;
         }
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -27,14 +27,14 @@ public record ProductMapping(
      */
     public record Replacement(Pattern cell, String meaning) {}
 
-    /** @param keys the {@link Column#key keys} of a file's titles */
-    boolean matches(List<String> keys) {
-        return titles.stream().allMatch(variants -> variants.stream().anyMatch(keys::contains));
+    /** @param normalizedTitles the {@link Column#key keys} of a file's titles */
+    boolean matches(List<String> normalizedTitles) {
+        return titles.stream().allMatch(variants -> variants.stream().anyMatch(normalizedTitles::contains));
     }
 
     /** Returns the text to read instead of a cell: without HTML escapes, and with this product's words replaced. */
-    String translate(String column, String escaped) {
-        String cell = CellText.unescapeHtml(escaped);
+    String translate(String column, String escapedCell) {
+        String cell = CellText.unescapeHtml(escapedCell);
         for (Replacement each : words.getOrDefault(column, List.of())) {
             Matcher matcher = each.cell().matcher(cell);
             if (cell.length() <= FileLimit.MAPPING_CHARS.max() && matcher.matches()) {

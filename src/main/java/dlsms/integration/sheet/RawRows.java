@@ -68,7 +68,7 @@ interface RawRows {
         private final ReadBudget budget;
         private final List<String> cells = new ArrayList<>();
         private final Map<Integer, Supplier<String>> formattedCells = new HashMap<>();
-        private int chars;
+        private int charCount;
         private int cellCount;
 
         RowBuilder(ReadBudget budget) {
@@ -82,8 +82,8 @@ interface RawRows {
                 return;
             }
             FileLimit.COLUMNS.check(position + 1L);
-            chars += text.length();
-            FileLimit.ROW_CHARS.check(chars);
+            charCount += text.length();
+            FileLimit.ROW_CHARS.check(charCount);
             while (cells.size() <= position) {
                 cells.add("");
             }

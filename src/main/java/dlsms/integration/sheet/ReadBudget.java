@@ -5,13 +5,13 @@ import java.util.concurrent.CancellationException;
 /** Tracks the usage of each {@link FileLimit} while one file is read. Not thread-safe. */
 final class ReadBudget {
 
-    private final long[] used = new long[FileLimit.values().length];
+    private final long[] usageByLimit = new long[FileLimit.values().length];
 
     /** Records work. Throws if the total exceeds the limit, or if the thread has been interrupted. */
     void consume(FileLimit limit, long amount) {
         throwIfInterrupted();
-        used[limit.ordinal()] += amount;
-        limit.check(used[limit.ordinal()]);
+        usageByLimit[limit.ordinal()] += amount;
+        limit.check(usageByLimit[limit.ordinal()]);
     }
 
     /** Throws a {@link CancellationException} if the thread has been interrupted. The interrupt status stays set. */

@@ -46,12 +46,12 @@ final class RecurringDays {
      *
      * @throws DateTimeException if the rule has a value that is out of range
      */
-    void expand(Recurrence original, LocalDate first, Consumer<LocalDate> consumer) {
-        if (original.getFrequency() == null || !FREQUENCIES.contains(original.getFrequency())) {
+    void expand(Recurrence originalRule, LocalDate firstDate, Consumer<LocalDate> consumer) {
+        if (originalRule.getFrequency() == null || !FREQUENCIES.contains(originalRule.getFrequency())) {
             return;
         }
-        Recurrence rule = toAllDayRule(original);
-        long monthSteps = 1
+        Recurrence rule = toAllDayRule(originalRule);
+        long stepsPerMonth = 1
                 + Stream.of(
                                 rule.getByDay(),
                                 rule.getByMonthDay(),
@@ -61,9 +61,9 @@ final class RecurringDays {
                         .mapToLong(List::size)
                         .sum();
         // Charge for one full search in advance. The last search may find nothing, and then its cost is unknown.
-        budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * monthSteps);
-        DateIterator dates = rule.getDateIterator(midnight(first), UTC);
-        LocalDate previous = first;
+        budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * stepsPerMonth);
+        DateIterator dates = rule.getDateIterator(toUtcMidnight(firstDate), UTC);
+        LocalDate previousDate = firstDate;
         for (int count = 1; dates.hasNext(); count++) {
             LocalDate date = LocalDate.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
             if (date.isAfter(window.last())) {
@@ -71,34 +71,35 @@ final class RecurringDays {
             }
             FileLimit.RULE_OCCURRENCES.check(count);
             budget.consume(
-                    FileLimit.CALENDAR_STEPS, monthSteps * (1 + Math.abs(ChronoUnit.MONTHS.between(previous, date))));
+                    FileLimit.CALENDAR_STEPS,
+                    stepsPerMonth * (1 + Math.abs(ChronoUnit.MONTHS.between(previousDate, date))));
             consumer.accept(date);
-            previous = date;
+            previousDate = date;
         }
     }
 
     /** Checks the rule and removes its times of day, which could repeat each day 86,400 times. */
-    private Recurrence toAllDayRule(Recurrence original) {
-        FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(original.getInterval(), 1));
+    private Recurrence toAllDayRule(Recurrence originalRule) {
+        FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(originalRule.getInterval(), 1));
         requireInRange(
-                original.getByDay().stream()
+                originalRule.getByDay().stream()
                         .map(ByDay::getNum)
                         .filter(Objects::nonNull)
                         .toList(),
                 -YEAR_WEEKS_MAX,
                 YEAR_WEEKS_MAX);
-        var rule = new Recurrence.Builder(original.getFrequency())
-                .interval(original.getInterval())
-                .count(original.getCount())
-                .workweekStarts(original.getWorkweekStarts())
-                .byMonth(requireInRange(original.getByMonth(), 1, MONTHS_PER_YEAR))
-                .byMonthDay(requireInRange(original.getByMonthDay(), -MONTH_DAYS_MAX, MONTH_DAYS_MAX))
-                .byYearDay(requireInRange(original.getByYearDay(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX))
-                .byWeekNo(requireInRange(original.getByWeekNo(), -YEAR_WEEKS_MAX, YEAR_WEEKS_MAX))
-                .bySetPos(requireInRange(original.getBySetPos(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX));
-        original.getByDay().forEach(day -> rule.byDay(day.getNum(), day.getDay()));
-        if (original.getUntil() != null) {
-            rule.until(midnight(WholeDays.toDate(original.getUntil(), window.zone())), true);
+        var rule = new Recurrence.Builder(originalRule.getFrequency())
+                .interval(originalRule.getInterval())
+                .count(originalRule.getCount())
+                .workweekStarts(originalRule.getWorkweekStarts())
+                .byMonth(requireInRange(originalRule.getByMonth(), 1, MONTHS_PER_YEAR))
+                .byMonthDay(requireInRange(originalRule.getByMonthDay(), -MONTH_DAYS_MAX, MONTH_DAYS_MAX))
+                .byYearDay(requireInRange(originalRule.getByYearDay(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX))
+                .byWeekNo(requireInRange(originalRule.getByWeekNo(), -YEAR_WEEKS_MAX, YEAR_WEEKS_MAX))
+                .bySetPos(requireInRange(originalRule.getBySetPos(), -YEAR_DAYS_MAX, YEAR_DAYS_MAX));
+        originalRule.getByDay().forEach(day -> rule.byDay(day.getNum(), day.getDay()));
+        if (originalRule.getUntil() != null) {
+            rule.until(toUtcMidnight(WholeDays.toDate(originalRule.getUntil(), window.zone())), true);
         }
         return rule.build();
     }
@@ -112,7 +113,7 @@ final class RecurringDays {
         return values;
     }
 
-    private static Date midnight(LocalDate date) {
+    private static Date toUtcMidnight(LocalDate date) {
         return Date.from(date.atStartOfDay(ZoneOffset.UTC).toInstant());
     }
 }

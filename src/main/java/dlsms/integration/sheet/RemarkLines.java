@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class RemarkLines {
 
     /** Matches a label such as "Total" in any column. The label must fill the whole cell, so that names don't match. */
-    private static final Pattern TOTAL = compileKeywords(
+    private static final Pattern TOTAL_LABEL = compileKeywords(
             "(?:grand[ -]?|sub[ -]?)?totals?|summen?|zwischensumme|gesamt(?:zahl|summe)?|insgesamt|anzahl"
                     + "|合计|总计|总数|小计|共计|人数|總計|合計",
             "\\s*[:：=]?");
@@ -43,8 +43,8 @@ public final class RemarkLines {
 
     private RemarkLines() {}
 
-    private static Pattern compileKeywords(String begin, String end) {
-        return Pattern.compile("(?:" + begin + ")" + end, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    private static Pattern compileKeywords(String keywords, String suffix) {
+        return Pattern.compile("(?:" + keywords + ")" + suffix, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
     /** Returns whether a cell has letters or digits and is not a number. A remark has at most one such cell. */
@@ -57,12 +57,12 @@ public final class RemarkLines {
     /**
      * Returns whether the line is a remark rather than a data row.
      *
-     * @param key the column that every data row must fill
+     * @param keyColumn the column that every data row must fill
      */
-    public static boolean isRemark(SheetFile.Line line, Column key) {
+    public static boolean isRemark(SheetFile.Line line, Column keyColumn) {
         List<String> texts = Stream.concat(
                         line.cells().entrySet().stream()
-                                .filter(cell -> !(cell.getKey().equals(key.name()) ? COUNT : NUMBER)
+                                .filter(cell -> !(cell.getKey().equals(keyColumn.name()) ? COUNT : NUMBER)
                                         .matcher(cell.getValue())
                                         .matches())
                                 .map(Map.Entry::getValue),
@@ -70,16 +70,16 @@ public final class RemarkLines {
                                 .filter(text -> !NUMBER.matcher(text).matches()))
                 .filter(text -> ALPHANUMERIC.matcher(text).find())
                 .toList();
-        boolean hasKey = ALPHANUMERIC.matcher(line.cell(key)).find();
+        boolean hasKey = ALPHANUMERIC.matcher(line.cell(keyColumn)).find();
         if (texts.isEmpty()) {
             return !hasKey;
         }
         String text = texts.getFirst();
         boolean mayBeRemark = hasKey
-                ? text.equals(line.cell(key))
+                ? text.equals(line.cell(keyColumn))
                 : !PERSONAL_NAME.matcher(text).matches();
         return texts.size() == 1
-                && (Stream.of(TOTAL, HORIZONTAL_RULE)
+                && (Stream.of(TOTAL_LABEL, HORIZONTAL_RULE)
                                 .anyMatch(each -> each.matcher(text).matches())
                         || mayBeRemark
                                 && Stream.of(REMARK, CHINESE_REMARK)

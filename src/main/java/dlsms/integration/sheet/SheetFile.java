@@ -1,6 +1,6 @@
 package dlsms.integration.sheet;
 
-import dlsms.integration.language.ShortList;
+import dlsms.integration.language.AbbreviatedList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ public sealed interface SheetFile {
 
     /** Lists the first items for a remark, and counts the rest. */
     static String formatList(Collection<?> items) {
-        return ShortList.of(items, LISTED_ITEMS_MAX);
+        return AbbreviatedList.of(items, LISTED_ITEMS_MAX);
     }
 
     /** Lists row numbers for a remark, such as "rows 2, 3". */
@@ -142,30 +142,34 @@ public sealed interface SheetFile {
         public Table withoutRows(Predicate<Line> isRemark) {
             return withoutRows(
                     isRemark,
-                    line -> line.firstText().map(text -> " '" + text + "'").orElse(""));
+                    line -> line.identifyingText()
+                            .map(text -> " '" + text + "'")
+                            .orElse(""));
         }
 
         /** @param description gives the text that follows the number of a skipped row */
         public Table withoutRows(Predicate<Line> isRemark, Function<Line, String> description) {
-            var remarks = new BitSet();
+            var remarkIndexes = new BitSet();
             for (int index = 0; index < lines.size(); index++) {
                 ReadBudget.throwIfInterrupted();
-                remarks.set(index, isRemark.test(lines.get(index)));
+                remarkIndexes.set(index, isRemark.test(lines.get(index)));
             }
-            if (remarks.isEmpty()) {
+            if (remarkIndexes.isEmpty()) {
                 return this;
             }
-            Stream<String> listed =
-                    remarks.stream().mapToObj(lines::get).map(line -> "row " + line.row() + description.apply(line));
-            int[] kept = IntStream.range(0, lines.size())
-                    .filter(index -> !remarks.get(index))
+            Stream<String> skippedRows = remarkIndexes.stream()
+                    .mapToObj(lines::get)
+                    .map(line -> "row " + line.row() + description.apply(line));
+            int[] keptIndexes = IntStream.range(0, lines.size())
+                    .filter(index -> !remarkIndexes.get(index))
                     .toArray();
             return new Table(
-                    format + ", without " + ShortList.of(listed, remarks.cardinality(), LISTED_ITEMS_MAX),
+                    format + ", without "
+                            + AbbreviatedList.of(skippedRows, remarkIndexes.cardinality(), LISTED_ITEMS_MAX),
                     columns,
                     titles,
                     product,
-                    new LineView(kept.length, index -> lines.get(kept[index])),
+                    new LineView(keptIndexes.length, index -> lines.get(keptIndexes[index])),
                     shiftedRows);
         }
     }
@@ -200,13 +204,13 @@ public sealed interface SheetFile {
 
         /** Returns a copy of this row with one cell replaced. */
         public Line with(Column column, String text) {
-            var changed = new HashMap<>(cells);
-            changed.replace(column.name(), text);
-            return new Line(row, changed, unknownCells);
+            var newCells = new HashMap<>(cells);
+            newCells.replace(column.name(), text);
+            return new Line(row, newCells, unknownCells);
         }
 
         /** Returns a cell that identifies this row in messages, preferring text to numbers. */
-        private Optional<String> firstText() {
+        private Optional<String> identifyingText() {
             return Stream.concat(cells.values().stream(), unknownCells.values().stream())
                     .filter(text -> !text.isEmpty())
                     .max(Comparator.comparing(text -> text.chars().anyMatch(Character::isLetter)));

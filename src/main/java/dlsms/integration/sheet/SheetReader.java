@@ -50,8 +50,8 @@ public final class SheetReader {
     }
 
     /** Returns a reader that finds columns with these mappings. {@link Mapping#applyTo} then changes the cells. */
-    public SheetReader withMappings(Mapping chosen, List<ProductMapping> stored) {
-        return new SheetReader(knownColumns, keyColumns, chosen, stored);
+    public SheetReader withMappings(Mapping chosen, List<ProductMapping> productMappings) {
+        return new SheetReader(knownColumns, keyColumns, chosen, productMappings);
     }
 
     /** Returns the names of the columns that a table may have. */
@@ -77,12 +77,12 @@ public final class SheetReader {
         }
 
         boolean hasData() throws IOException {
-            var found = new AtomicBoolean();
+            var hasRow = new AtomicBoolean();
             readData(row -> {
-                found.set(true);
+                hasRow.set(true);
                 return false;
             });
-            return found.get();
+            return hasRow.get();
         }
     }
 
@@ -113,7 +113,7 @@ public final class SheetReader {
     }
 
     /** Rereads the titles and rows that a table came from, applying number formats but no mapping. */
-    void readAgain(
+    void rereadRows(
             byte[] file,
             Optional<Charset> encoding,
             SheetFile.Table table,
@@ -122,7 +122,7 @@ public final class SheetReader {
         var budget = new ReadBudget();
         try {
             RawRows rows = (ZipParts.isArchive(file)
-                            ? XlsxWorkbook.sheets(new ZipParts(file, budget), budget)
+                            ? XlsxWorkbook.readVisibleSheets(new ZipParts(file, budget), budget)
                             : CsvRows.of(file, encoding, budget))
                     .stream()
                             .filter(each -> table.format().startsWith(each.format()))
@@ -137,8 +137,10 @@ public final class SheetReader {
     }
 
     private SheetFile readText(List<RawRows> separators, ReadBudget budget) throws IOException {
-        List<RawRows> best = bestMatches(separators);
-        return best.isEmpty() ? missingHeaderError(separators) : readTable(best.getFirst(), "", budget);
+        List<RawRows> bestCandidates = findBestCandidates(separators);
+        return bestCandidates.isEmpty()
+                ? missingHeaderError(separators)
+                : readTable(bestCandidates.getFirst(), "", budget);
     }
 
     /** Reads the sheet with the most recognized columns. Fails on a tie, as between the lists for two years. */
@@ -149,7 +151,7 @@ public final class SheetReader {
             return new SheetFile.Unreadable("this is " + UNSUPPORTED_WORKBOOKS.get(other.get())
                     + ", which can't be imported: open it, and save or export it as .xlsx or as CSV");
         }
-        List<RawRows> sheets = XlsxWorkbook.sheets(parts, budget);
+        List<RawRows> sheets = XlsxWorkbook.readVisibleSheets(parts, budget);
         List<RawRows> sheetsWithData = new ArrayList<>();
         for (RawRows sheet : sheets) {
             Optional<Header> header = findHeader(sheet);
@@ -157,16 +159,16 @@ public final class SheetReader {
                 sheetsWithData.add(sheet);
             }
         }
-        List<RawRows> best = bestMatches(sheetsWithData.isEmpty() ? sheets : sheetsWithData);
-        if (best.isEmpty()) {
+        List<RawRows> bestCandidates = findBestCandidates(sheetsWithData.isEmpty() ? sheets : sheetsWithData);
+        if (bestCandidates.isEmpty()) {
             return missingHeaderError(sheets);
         }
-        if (best.size() > 1 && !sheetsWithData.isEmpty()) {
+        if (bestCandidates.size() > 1 && !sheetsWithData.isEmpty()) {
             return new SheetFile.Unreadable("several sheets have such a table: "
-                    + best.stream().map(RawRows::format).collect(Collectors.joining("; "))
+                    + bestCandidates.stream().map(RawRows::format).collect(Collectors.joining("; "))
                     + ". Save the one that is meant as a file of its own");
         }
-        return readTable(best.getFirst(), unreadSheetsRemark(sheets, best.getFirst()), budget);
+        return readTable(bestCandidates.getFirst(), unreadSheetsRemark(sheets, bestCandidates.getFirst()), budget);
     }
 
     /** Returns a remark that names the other sheets, except empty ones. */
@@ -183,42 +185,42 @@ public final class SheetReader {
     }
 
     /** Returns the candidates with the most recognized columns. Their headers are not kept, as they may be large. */
-    private List<RawRows> bestMatches(List<RawRows> candidates) throws IOException {
-        var byColumns = new TreeMap<Integer, List<RawRows>>();
+    private List<RawRows> findBestCandidates(List<RawRows> candidates) throws IOException {
+        var byColumnCount = new TreeMap<Integer, List<RawRows>>();
         for (RawRows rows : candidates) {
             findHeader(rows)
-                    .ifPresent(header -> byColumns
+                    .ifPresent(header -> byColumnCount
                             .computeIfAbsent(header.headerRow().columns().size(), count -> new ArrayList<>())
                             .add(rows));
         }
-        return byColumns.isEmpty() ? List.of() : byColumns.lastEntry().getValue();
+        return byColumnCount.isEmpty() ? List.of() : byColumnCount.lastEntry().getValue();
     }
 
     /** Explains why no header was found, and guesses the titles by taking the fullest row near the top of the file. */
     private SheetFile missingHeaderError(List<RawRows> candidates) throws IOException {
-        List<String> fullest = List.of();
+        List<String> fullestRow = List.of();
         for (RawRows rows : candidates) {
             List<RawRows.Row> top = new ArrayList<>();
-            Optional<RawRows.Failure> failure = readTop(rows, top);
+            Optional<RawRows.Failure> failure = readFirstRows(rows, top);
             if (failure.filter(RawRows.Failure::isLimitExceeded).isPresent()) {
                 return new SheetFile.Unreadable(failure.get().message());
             }
-            fullest = top.stream()
+            fullestRow = top.stream()
                     .map(row -> row.cells().stream()
                             .filter(cell -> !cell.isEmpty())
                             .distinct()
                             .toList())
-                    .reduce(fullest, (most, next) -> next.size() > most.size() ? next : most);
+                    .reduce(fullestRow, (most, next) -> next.size() > most.size() ? next : most);
         }
         String name = keyColumns.getFirst().name();
         return new SheetFile.Unreadable(
                 "none of the first " + HEADER_SEARCH_ROWS + " rows has the title of a column"
                         + (mapping.fixedValues().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
                         + String.join(", ", columnNames()),
-                titleRow(fullest).namesByTitle());
+                parseHeaderRow(fullestRow).namesByTitle());
     }
 
-    private static Optional<RawRows.Failure> readTop(RawRows rows, List<RawRows.Row> top) throws IOException {
+    private static Optional<RawRows.Failure> readFirstRows(RawRows rows, List<RawRows.Row> top) throws IOException {
         return rows.read(row -> top.add(row) && top.size() < HEADER_SEARCH_ROWS);
     }
 
@@ -228,17 +230,18 @@ public final class SheetReader {
 
     private Optional<Header> findHeader(RawRows rows) throws IOException {
         List<RawRows.Row> top = new ArrayList<>();
-        readTop(rows, top); // a failure is reported only if this candidate is chosen
+        readFirstRows(rows, top); // a failure is reported only if this candidate is chosen
         return IntStream.range(0, top.size())
-                .mapToObj(at -> {
-                    HeaderRow titles = titleRow(top.get(at).cells());
-                    return new Header(rows, at, top.get(at), titles, positionsOf(Column.Content.AS_SHOWN, titles));
+                .mapToObj(index -> {
+                    HeaderRow titles = parseHeaderRow(top.get(index).cells());
+                    return new Header(
+                            rows, index, top.get(index), titles, positionsOf(Column.Content.AS_SHOWN, titles));
                 })
                 .filter(header -> isHeader(header.headerRow()))
                 .max(Comparator.comparing(header -> header.headerRow().columns().size()));
     }
 
-    private HeaderRow titleRow(List<String> titles) {
+    private HeaderRow parseHeaderRow(List<String> titles) {
         return new HeaderRow(titles, knownColumns, mapping, products);
     }
 
@@ -257,14 +260,14 @@ public final class SheetReader {
         HeaderRow top = header.headerRow();
         var lines = new PackedLines(top.titles(), top.columns(), top.ignoredTitles(), budget);
         List<Integer> datePositions = positionsOf(Column.Content.DATES, top);
-        var dates = new SwappedDateDetector();
-        List<Integer> hidden = new ArrayList<>();
+        var swapDetector = new SwappedDateDetector();
+        List<Integer> hiddenRows = new ArrayList<>();
         var extraCells = new ExtraCellDetector(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
-            datePositions.forEach(position -> dates.add(row.cell(position), row.number()));
+            datePositions.forEach(position -> swapDetector.add(row.cell(position), row.number()));
             if (row.isHidden()) {
-                hidden.add(row.number());
+                hiddenRows.add(row.number());
             }
             extraCells.add(row);
             return true;
@@ -272,14 +275,14 @@ public final class SheetReader {
         if (failure.isPresent()) {
             return new SheetFile.Unreadable(failure.get().message());
         }
-        String rowRemarks = rowsRemark("including the hidden or filtered", hidden)
-                + rowsRemark("with more cells than titles in", extraCells.suspiciousRows())
-                + dates.yearRemark();
+        String rowRemarks = formatRowsRemark("including the hidden or filtered", hiddenRows)
+                + formatRowsRemark("with more cells than titles in", extraCells.suspiciousRows())
+                + swapDetector.yearFirstWarning();
         return top.checkDuplicates()
-                .or(dates::refusal)
+                .or(swapDetector::findSwapError)
                 .<SheetFile>map(message -> new SheetFile.Unreadable(message, top.namesByTitle()))
                 .orElseGet(() -> new SheetFile.Table(
-                        rows.format() + remark + rowRemarks + top.remarks(),
+                        rows.format() + remark + rowRemarks + top.describeMapping(),
                         top.columns().values().stream().distinct().toList(),
                         top.namesByTitle(),
                         top.product(),
@@ -287,7 +290,7 @@ public final class SheetReader {
                         extraCells.shiftedRows()));
     }
 
-    private static String rowsRemark(String remark, List<Integer> rows) {
+    private static String formatRowsRemark(String remark, List<Integer> rows) {
         return rows.isEmpty() ? "" : ", " + remark + " " + SheetFile.formatRows(rows);
     }
 

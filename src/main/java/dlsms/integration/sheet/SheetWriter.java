@@ -25,14 +25,14 @@ public final class SheetWriter {
 
     private SheetWriter() {}
 
-    /** @param excel true for an Excel file, false for CSV */
-    public static byte[] write(Iterable<List<String>> rows, boolean excel) {
-        return write(rows, excel, column -> false);
+    /** @param isExcel true for an Excel file, false for CSV */
+    public static byte[] write(Iterable<List<String>> rows, boolean isExcel) {
+        return write(rows, isExcel, column -> false);
     }
 
-    /** @param hasNumbers selects the columns, counted from 0, whose cells below the title are numbers or empty */
-    public static byte[] write(Iterable<List<String>> rows, boolean excel, IntPredicate hasNumbers) {
-        return excel ? writeXlsx("DL-SMS", rows, hasNumbers) : writeCsv(rows);
+    /** @param isNumericColumn selects the columns, counted from 0, whose cells below the title are numbers or empty */
+    public static byte[] write(Iterable<List<String>> rows, boolean isExcel, IntPredicate isNumericColumn) {
+        return isExcel ? writeXlsx("DL-SMS", rows, isNumericColumn) : writeCsv(rows);
     }
 
     /** Writes the rows as CSV. */
@@ -56,7 +56,7 @@ public final class SheetWriter {
         return writeXlsx(name, rows, column -> false);
     }
 
-    private static byte[] writeXlsx(String name, Iterable<List<String>> rows, IntPredicate hasNumbers) {
+    private static byte[] writeXlsx(String name, Iterable<List<String>> rows, IntPredicate isNumericColumn) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {
             Worksheet sheet = workbook.newWorksheet(name);
@@ -64,7 +64,7 @@ public final class SheetWriter {
             for (List<String> cells : rows) {
                 for (int column = 0; column < cells.size(); column++) {
                     String cell = cells.get(column);
-                    if (row == 0 || !hasNumbers.test(column)) {
+                    if (row == 0 || !isNumericColumn.test(column)) {
                         // Shared strings would stay in memory until the workbook is closed.
                         sheet.inlineString(row, column, cell);
                     } else if (!cell.isEmpty()) {

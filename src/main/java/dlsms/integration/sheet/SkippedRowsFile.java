@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class SkippedRowsFile {
 
     /** Imports ignore this column. */
-    static final String REASON_TITLE = "import_problem";
+    static final String REASON_COLUMN_TITLE = "import_problem";
 
     private static final int CHARS_MAX = 12_000_000;
 
@@ -25,53 +25,53 @@ public final class SkippedRowsFile {
     /** No cell contains a tab, because {@link CellText#clean} replaces it. */
     private static final String SEPARATOR = "\t";
 
-    private final IntFunction<Optional<String>> reasons;
+    private final IntFunction<Optional<String>> reasonForRow;
     private final List<CopiedRow> rows = new ArrayList<>();
     private List<String> titles = List.of();
-    private int width;
-    private long chars;
+    private int columnCount;
+    private long charCount;
 
     /** @param cells the joined cells, which take far less memory than a list */
     private record CopiedRow(String cells, String reason) {}
 
-    /** @param reasons gives the reason for each row number that is to be copied */
-    public SkippedRowsFile(IntFunction<Optional<String>> reasons) {
-        this.reasons = reasons;
+    /** @param reasonForRow gives the reason for each row number that is to be copied */
+    public SkippedRowsFile(IntFunction<Optional<String>> reasonForRow) {
+        this.reasonForRow = reasonForRow;
     }
 
     /** Returns whether a table was read from a file of skipped rows. */
     public static boolean isSourceOf(SheetFile.Table table) {
-        return table.titles().containsKey(REASON_TITLE);
+        return table.titles().containsKey(REASON_COLUMN_TITLE);
     }
 
     /**
      * Returns the new file, or empty if it would be too large. Must be called once.
      *
      * @param table the table that was read from the file
-     * @param excel true for an Excel file, false for CSV
+     * @param isExcel true for an Excel file, false for CSV
      */
-    public Optional<byte[]> copy(
-            SheetReader reader, byte[] file, Optional<Charset> encoding, SheetFile.Table table, boolean excel) {
-        reader.readAgain(file, encoding, table, found -> titles = found, this::add);
-        width = Math.max(width, titles.size());
-        if (chars + (long) width * rows.size() > CHARS_MAX) {
+    public Optional<byte[]> copyRows(
+            SheetReader reader, byte[] file, Optional<Charset> encoding, SheetFile.Table table, boolean isExcel) {
+        reader.rereadRows(file, encoding, table, headerTitles -> titles = headerTitles, this::add);
+        columnCount = Math.max(columnCount, titles.size());
+        if (charCount + (long) columnCount * rows.size() > CHARS_MAX) {
             return Optional.empty();
         }
         Stream<List<String>> all = Stream.concat(
-                Stream.of(withReason(titles, REASON_TITLE)),
+                Stream.of(withReason(titles, REASON_COLUMN_TITLE)),
                 rows.stream().map(row -> withReason(Arrays.asList(row.cells().split(SEPARATOR)), row.reason())));
         return Optional.of(
-                SheetWriter.write((excel ? all.map(SkippedRowsFile::escapeForWorkbook) : all)::iterator, excel));
+                SheetWriter.write((isExcel ? all.map(SkippedRowsFile::escapeForWorkbook) : all)::iterator, isExcel));
     }
 
     private boolean add(RawRows.Row row) {
-        reasons.apply(row.number()).ifPresent(reason -> {
-            var copied = new CopiedRow(String.join(SEPARATOR, row.cells()), reason);
-            rows.add(copied);
-            width = Math.max(width, row.cells().size());
-            chars += copied.cells().length() + reason.length();
+        reasonForRow.apply(row.number()).ifPresent(reason -> {
+            var copiedRow = new CopiedRow(String.join(SEPARATOR, row.cells()), reason);
+            rows.add(copiedRow);
+            columnCount = Math.max(columnCount, row.cells().size());
+            charCount += copiedRow.cells().length() + reason.length();
         });
-        return chars <= CHARS_MAX;
+        return charCount <= CHARS_MAX;
     }
 
     /**
@@ -79,7 +79,7 @@ public final class SkippedRowsFile {
      * column stays first.
      */
     private List<String> withReason(List<String> cells, String reason) {
-        int position = titles.contains(REASON_TITLE) ? titles.indexOf(REASON_TITLE) : width;
+        int position = titles.contains(REASON_COLUMN_TITLE) ? titles.indexOf(REASON_COLUMN_TITLE) : columnCount;
         List<String> all = new ArrayList<>(cells);
         while (all.size() <= position) {
             all.add("");

@@ -25,57 +25,58 @@ final class SwappedDateDetector {
     /** Matches the forms whose meaning depends on the spreadsheet's language. */
     private static final Pattern UNCONVERTED_DATE = Pattern.compile("[0-9]{1,2}[-/][0-9]{1,2}[-/][0-9]{2,4}");
 
-    private static final Pattern SHORT_YEAR = Pattern.compile("[0-9]{2}/[0-9]{1,2}/[0-9]{2}");
+    private static final Pattern SHORT_YEAR_DATE = Pattern.compile("[0-9]{2}/[0-9]{1,2}/[0-9]{2}");
 
     private static final int MONTHS_PER_YEAR = 12;
     private static final int YEARS_PER_CENTURY = 100;
 
     /** A swap is still reported if one in this many converted dates contradicts it, to allow for manual corrections. */
-    private static final int DATES_PER_EXCEPTION = 10;
+    private static final int DATES_PER_OUTLIER = 10;
 
     /** The maximum number of distinct dates that are examined. This covers more than fifty years. */
-    private static final int DATES_MAX = 20_000;
+    private static final int DISTINCT_DATES_MAX = 20_000;
 
     private final Map<String, Integer> firstRowByDate = new LinkedHashMap<>();
 
     void add(String cell, int row) {
         Matcher date = LEADING_DATE.matcher(cell);
-        if (firstRowByDate.size() < DATES_MAX && date.lookingAt()) {
+        if (firstRowByDate.size() < DISTINCT_DATES_MAX && date.lookingAt()) {
             firstRowByDate.putIfAbsent(date.group(1) == null ? date.group(2) : date.group(1), row);
         }
     }
 
     /** Returns the refusal if day and month of some dates may have been swapped. */
-    Optional<String> refusal() {
-        List<String> texts = firstRowByDate.keySet().stream()
+    Optional<String> findSwapError() {
+        List<String> dateTexts = firstRowByDate.keySet().stream()
                 .filter(UNCONVERTED_DATE.asMatchPredicate())
                 .toList();
-        if (DateCells.inferOrder(texts) == DateCells.Order.UNKNOWN
-                || texts.stream().anyMatch(DateCells::isAmbiguous)) {
+        if (DateCells.inferOrder(dateTexts) == DateCells.Order.UNKNOWN
+                || dateTexts.stream().anyMatch(DateCells::isAmbiguous)) {
             return Optional.empty();
         }
-        Set<Integer> years = texts.stream()
+        Set<Integer> years = dateTexts.stream()
                 .flatMap(text -> DateCells.parseDate(text).stream())
                 .map(date -> date.getYear() % YEARS_PER_CENTURY)
                 .collect(Collectors.toSet());
-        List<String> swappable = new ArrayList<>();
-        int unswappable = 0;
+        List<String> swappableDates = new ArrayList<>();
+        int unswappableCount = 0;
         for (String cell : firstRowByDate.keySet()) {
             Optional<LocalDate> date =
                     UNCONVERTED_DATE.matcher(cell).matches() ? Optional.empty() : DateCells.parseDate(cell);
             if (date.isPresent() && date.get().getDayOfMonth() != date.get().getMonthValue()) {
                 if (canBeSwapped(date.get(), years)) {
-                    swappable.add(cell);
+                    swappableDates.add(cell);
                 } else {
-                    unswappable += 1;
+                    unswappableCount += 1;
                 }
             }
         }
-        if (swappable.isEmpty() || unswappable * DATES_PER_EXCEPTION > swappable.size() + unswappable) {
+        if (swappableDates.isEmpty()
+                || unswappableCount * DATES_PER_OUTLIER > swappableDates.size() + unswappableCount) {
             return Optional.empty();
         }
-        return Optional.of("a spreadsheet may have swapped day and month: " + describe(swappable.getFirst())
-                + ", but " + describe(texts.getFirst()) + ", which it could not convert. Import the original file"
+        return Optional.of("a spreadsheet may have swapped day and month: " + describe(swappableDates.getFirst())
+                + ", but " + describe(dateTexts.getFirst()) + ", which it could not convert. Import the original file"
                 + " without saving it in a spreadsheet, or check the dates and write them all like 2026-12-24");
     }
 
@@ -83,21 +84,21 @@ final class SwappedDateDetector {
      * Returns a warning if dates such as 26/11/03 may begin with the year. This is suspected if their first part varies
      * no more than their last.
      */
-    String yearRemark() {
-        List<String> texts = firstRowByDate.keySet().stream()
-                .filter(SHORT_YEAR.asMatchPredicate())
+    String yearFirstWarning() {
+        List<String> dateTexts = firstRowByDate.keySet().stream()
+                .filter(SHORT_YEAR_DATE.asMatchPredicate())
                 .toList();
         long distinctFirstParts =
-                texts.stream().map(text -> text.substring(0, 2)).distinct().count();
-        long distinctLastParts = texts.stream()
+                dateTexts.stream().map(text -> text.substring(0, 2)).distinct().count();
+        long distinctLastParts = dateTexts.stream()
                 .map(text -> text.substring(text.length() - 2))
                 .distinct()
                 .count();
-        if (distinctFirstParts > distinctLastParts || DateCells.inferOrder(texts) != DateCells.Order.DAY_FIRST) {
+        if (distinctFirstParts > distinctLastParts || DateCells.inferOrder(dateTexts) != DateCells.Order.DAY_FIRST) {
             return "";
         }
-        return DateCells.parseDate(texts.getFirst(), DateCells.Order.DAY_FIRST)
-                .map(date -> ", with '" + texts.getFirst() + "' read as " + date
+        return DateCells.parseDate(dateTexts.getFirst(), DateCells.Order.DAY_FIRST)
+                .map(date -> ", with '" + dateTexts.getFirst() + "' read as " + date
                         + " (if the year comes first, write it with four digits)")
                 .orElse("");
     }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 record TextFile(byte[] bytes, int start, Charset charset) {
 
     private static final Pattern NON_ASCII_WORD = Pattern.compile("[A-Za-z]{0,20}\\P{ASCII}[A-Za-z\\P{ASCII}]{0,20}");
-    private static final int EXAMPLES_MAX = 5;
+    private static final int SAMPLE_WORDS_MAX = 5;
 
     private static final int ASCII_MAX = 127;
 
@@ -76,17 +76,17 @@ record TextFile(byte[] bytes, int start, Charset charset) {
             return List.of();
         }
         int from = start;
-        for (int at = start; at < bytes.length && bytes[at] >= 0; at++) {
-            from = Character.isLetter(bytes[at]) ? from : at;
+        for (int offset = start; offset < bytes.length && bytes[offset] >= 0; offset++) {
+            from = Character.isLetter(bytes[offset]) ? from : offset;
         }
-        Set<Integer> seen = new HashSet<>();
+        Set<Integer> seenChars = new HashSet<>();
         return NON_ASCII_WORD
                 .matcher(new String(bytes, from, Math.min(CHUNK_CHARS, bytes.length - from), charset))
                 .results()
                 .map(MatchResult::group)
-                .filter(word -> seen.addAll(
+                .filter(word -> seenChars.addAll(
                         word.chars().filter(each -> each > ASCII_MAX).boxed().toList()))
-                .limit(EXAMPLES_MAX)
+                .limit(SAMPLE_WORDS_MAX)
                 .map(CellText::clean)
                 .toList();
     }
@@ -110,26 +110,26 @@ record TextFile(byte[] bytes, int start, Charset charset) {
         return sum;
     }
 
-    private static Optional<TextFile> detectBom(byte[] file, Charset charset, int... mark) {
-        for (int i = 0; i < mark.length; i++) {
-            if (file.length <= i || (file[i] & 0xFF) != mark[i]) {
+    private static Optional<TextFile> detectBom(byte[] file, Charset charset, int... bom) {
+        for (int i = 0; i < bom.length; i++) {
+            if (file.length <= i || (file[i] & 0xFF) != bom[i]) {
                 return Optional.empty();
             }
         }
-        return Optional.of(new TextFile(file, mark.length, charset));
+        return Optional.of(new TextFile(file, bom.length, charset));
     }
 
     /**
      * Detects UTF-16 without a byte order mark, by checking whether every second byte is zero, as in Western text.
      *
-     * @param at the position of the first byte to check
+     * @param offset the position of the first byte to check
      */
-    private static Optional<TextFile> detectUtf16WithoutBom(byte[] file, Charset charset, int at) {
-        int zeros = 0;
-        for (int i = at; i < file.length; i += 2) {
-            zeros += file[i] == 0 ? 1 : 0;
+    private static Optional<TextFile> detectUtf16WithoutBom(byte[] file, Charset charset, int offset) {
+        int zeroCount = 0;
+        for (int i = offset; i < file.length; i += 2) {
+            zeroCount += file[i] == 0 ? 1 : 0;
         }
-        return zeros > file.length / 4 ? Optional.of(new TextFile(file, charset)) : Optional.empty();
+        return zeroCount > file.length / 4 ? Optional.of(new TextFile(file, charset)) : Optional.empty();
     }
 
     /** Returns empty if the file has bytes that are invalid in this encoding. */
@@ -145,14 +145,14 @@ record TextFile(byte[] bytes, int start, Charset charset) {
     /** Detects damaged UTF-8, in which most non-ASCII characters are still valid. */
     private static Optional<TextFile> detectDamagedUtf8(byte[] file) {
         var text = new TextFile(file, StandardCharsets.UTF_8);
-        long invalid = text.sumOverChunks(chunk -> chunk.chars()
+        long invalidChars = text.sumOverChunks(chunk -> chunk.chars()
                 .filter(each -> each == CellText.REPLACEMENT_CHARACTER)
                 .count());
-        long valid = text.nonAsciiChars() - invalid;
-        return valid > 2 * invalid ? Optional.of(text) : Optional.empty();
+        long validChars = text.countNonAsciiChars() - invalidChars;
+        return validChars > 2 * invalidChars ? Optional.of(text) : Optional.empty();
     }
 
-    long nonAsciiChars() {
+    long countNonAsciiChars() {
         return sumOverChunks(
                 chunk -> chunk.chars().filter(each -> each > ASCII_MAX).count());
     }

@@ -28,9 +28,9 @@ public final class TimeCells {
     private static final Pattern LIST_SEPARATOR =
             Pattern.compile("\\s*(?:[,;/+&、，]|(?<=\\s)(?:and|und|u\\.)(?=\\s)|和|及)\\s*", Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> DAILY = Set.of("daily", "every day", "all days", "täglich", "每天", "每日");
-    private static final Set<String> WORKING_DAYS = Set.of("weekdays", "工作日");
-    private static final Set<String> WEEKEND = Set.of("weekend", "weekends", "wochenende", "周末");
+    private static final Set<String> DAILY_WORDS = Set.of("daily", "every day", "all days", "täglich", "每天", "每日");
+    private static final Set<String> WORKING_DAY_WORDS = Set.of("weekdays", "工作日");
+    private static final Set<String> WEEKEND_WORDS = Set.of("weekend", "weekends", "wochenende", "周末");
 
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
@@ -51,7 +51,7 @@ public final class TimeCells {
     private static final Pattern FOUR_DIGITS =
             Pattern.compile("([012][0-9])([0-5][0-9])\\s*(?:h|hrs|uhr)?", Pattern.CASE_INSENSITIVE);
 
-    private static final Set<String> MIDNIGHT = Set.of("midnight", "12 midnight", "mitternacht", "午夜", "零点");
+    private static final Set<String> MIDNIGHT_WORDS = Set.of("midnight", "12 midnight", "mitternacht", "午夜", "零点");
 
     private TimeCells() {}
 
@@ -93,13 +93,13 @@ public final class TimeCells {
      */
     public static List<DayOfWeek> parseWeekdays(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
-        if (DAILY.contains(text)) {
+        if (DAILY_WORDS.contains(text)) {
             return List.of(DayOfWeek.values());
         }
-        if (WORKING_DAYS.contains(text)) {
+        if (WORKING_DAY_WORDS.contains(text)) {
             return List.copyOf(EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY));
         }
-        if (WEEKEND.contains(text)) {
+        if (WEEKEND_WORDS.contains(text)) {
             return List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
         }
         List<List<DayOfWeek>> parts = Arrays.stream(LIST_SEPARATOR.split(text, -1))
@@ -111,10 +111,10 @@ public final class TimeCells {
     }
 
     private static List<DayOfWeek> parseWeekdayRange(String text) {
-        Optional<DayOfWeek> one = DayNames.parseWeekday(text);
+        Optional<DayOfWeek> singleDay = DayNames.parseWeekday(text);
         Matcher range = RANGE.matcher(text);
-        if (one.isPresent() || !range.matches()) {
-            return one.stream().toList();
+        if (singleDay.isPresent() || !range.matches()) {
+            return singleDay.stream().toList();
         }
         Optional<DayOfWeek> first = DayNames.parseWeekday(range.group(1));
         Optional<DayOfWeek> last = DayNames.parseWeekday(range.group(2));
@@ -147,7 +147,7 @@ public final class TimeCells {
 
     static Optional<TimeOfDay> parseTime(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
-        if (MIDNIGHT.contains(text)) {
+        if (MIDNIGHT_WORDS.contains(text)) {
             return Optional.of(new TimeOfDay(0, false, false));
         }
         if (DAY_FRACTION.matcher(text).matches()) {
@@ -179,7 +179,7 @@ public final class TimeCells {
         }
         boolean mayBePm = amPm.isEmpty() && hour > 0 && hour < HALF_DAY_HOURS && !hours.startsWith("0");
         return ClockTime.parseMinutes(hour + ":" + minutes).stream()
-                .mapToObj(all -> new TimeOfDay(all, !amPm.isEmpty(), mayBePm))
+                .mapToObj(totalMinutes -> new TimeOfDay(totalMinutes, !amPm.isEmpty(), mayBePm))
                 .findFirst();
     }
 }

@@ -9,12 +9,12 @@ final class TokenLimitReader extends Reader {
     /** The largest single read. A token can exceed the limit by about this much before it is detected. */
     private static final int READ_CHARS_MAX = 4_096;
 
-    private final Reader text;
+    private final Reader delegate;
     private final FileLimit limit;
     private int tokenChars;
 
-    TokenLimitReader(Reader text, FileLimit limit) {
-        this.text = text;
+    TokenLimitReader(Reader delegate, FileLimit limit) {
+        this.delegate = delegate;
         this.limit = limit;
     }
 
@@ -26,13 +26,13 @@ final class TokenLimitReader extends Reader {
     public int read(char[] buffer, int offset, int length) throws IOException {
         ReadBudget.throwIfInterrupted();
         limit.check(tokenChars);
-        int read = text.read(buffer, offset, Math.min(length, READ_CHARS_MAX));
-        tokenChars += Math.max(0, read);
-        return read;
+        int charsRead = delegate.read(buffer, offset, Math.min(length, READ_CHARS_MAX));
+        tokenChars += Math.max(0, charsRead);
+        return charsRead;
     }
 
     @Override
     public void close() throws IOException {
-        text.close();
+        delegate.close();
     }
 }

@@ -20,11 +20,11 @@ public final class WeekdayColumns {
             .map(name -> Column.withTitlesOnly(name))
             .toList();
 
-    private static final Map<Set<DayOfWeek>, String> NAMES =
+    private static final Map<Set<DayOfWeek>, String> NAMES_BY_WEEKDAYS =
             ALL.stream().collect(Collectors.toMap(column -> days(column.name()), Column::name));
 
     /** Matches the date in the titles of LibCal's weekly view, such as "Nov 05 Sunday". */
-    private static final Pattern DATE =
+    private static final Pattern DATE_PREFIX =
             Pattern.compile("^" + DayNames.MONTH_REGEX + " [0-9]{1,2}", Pattern.CASE_INSENSITIVE);
 
     private static final int TITLE_CHARS_MAX = 40;
@@ -40,20 +40,21 @@ public final class WeekdayColumns {
 
     /** Returns whether there are several weekday titles. A row with only one is a data row of an ordinary table. */
     static boolean isGrid(Collection<String> names) {
-        return NAMES.values().stream().filter(names::contains).count() > 1;
+        return NAMES_BY_WEEKDAYS.values().stream().filter(names::contains).count() > 1;
     }
 
     /** Returns the names of a grid's columns by position. Titles with dates count only if they cover a whole week. */
     static Map<Integer, String> detect(List<String> titles) {
-        boolean isDatedWeek = titles.stream().filter(DATE.asPredicate()).count() == DayOfWeek.values().length;
-        Map<Integer, String> found = new HashMap<>();
+        boolean isDatedWeek = titles.stream().filter(DATE_PREFIX.asPredicate()).count() == DayOfWeek.values().length;
+        Map<Integer, String> namesByPosition = new HashMap<>();
         for (int position = 0; position < titles.size(); position++) {
             String title = titles.get(position);
-            String name = NAMES.get(days(isDatedWeek ? DATE.matcher(title).replaceFirst("") : title));
+            String name = NAMES_BY_WEEKDAYS.get(
+                    days(isDatedWeek ? DATE_PREFIX.matcher(title).replaceFirst("") : title));
             if (name != null) {
-                found.put(position, name);
+                namesByPosition.put(position, name);
             }
         }
-        return isGrid(found.values()) ? found : Map.of();
+        return isGrid(namesByPosition.values()) ? namesByPosition : Map.of();
     }
 }

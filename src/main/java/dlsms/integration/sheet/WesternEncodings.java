@@ -30,21 +30,21 @@ final class WesternEncodings {
     /** Returns the most probable encoding, or Windows-1252 if the text gives no indication. */
     static Charset detect(byte[] file) {
         boolean isFromMac = hasMacLineEndings(file);
-        long windows = score(file, WINDOWS);
-        if (windows >= 0 && !isFromMac) {
+        long windowsScore = score(file, WINDOWS);
+        if (windowsScore >= 0 && !isFromMac) {
             return WINDOWS;
         }
-        List<Charset> likely = isFromMac ? List.of(MAC, WINDOWS, DOS) : List.of(WINDOWS, MAC, DOS);
-        return likely.stream()
+        List<Charset> candidates = isFromMac ? List.of(MAC, WINDOWS, DOS) : List.of(WINDOWS, MAC, DOS);
+        return candidates.stream()
                 .max(Comparator.<Charset>comparingLong(each -> score(file, each))
-                        .thenComparing(each -> -likely.indexOf(each)))
+                        .thenComparing(each -> -candidates.indexOf(each)))
                 .orElse(WINDOWS);
     }
 
     /** Returns whether a line ends with a lone carriage return, which only old Mac programs write. */
     private static boolean hasMacLineEndings(byte[] file) {
         return IntStream.range(0, file.length)
-                .anyMatch(at -> file[at] == '\r' && (at + 1 == file.length || file[at + 1] != '\n'));
+                .anyMatch(index -> file[index] == '\r' && (index + 1 == file.length || file[index + 1] != '\n'));
     }
 
     private static long score(byte[] file, Charset charset) {
@@ -53,28 +53,34 @@ final class WesternEncodings {
 
     private static int score(String text) {
         return IntStream.range(0, text.length())
-                .filter(at -> text.charAt(at) > ASCII_MAX)
-                .map(at -> score(text, at))
+                .filter(index -> text.charAt(index) > ASCII_MAX)
+                .map(index -> score(text, index))
                 .sum();
     }
 
     /** Scores how plausible a character is at this position: positive if likely, negative if unlikely. */
-    private static int score(String text, int at) {
-        char letter = text.charAt(at);
-        char before = at == 0 ? ' ' : text.charAt(at - 1);
-        char after = at + 1 == text.length() ? ' ' : text.charAt(at + 1);
-        boolean isInWord = Character.isLetter(before) || Character.isLetter(after);
-        if (letter == CellText.REPLACEMENT_CHARACTER || Character.isISOControl(letter)) {
+    private static int score(String text, int index) {
+        char character = text.charAt(index);
+        char previousChar = index == 0 ? ' ' : text.charAt(index - 1);
+        char nextChar = index + 1 == text.length() ? ' ' : text.charAt(index + 1);
+        boolean isInWord = Character.isLetter(previousChar) || Character.isLetter(nextChar);
+        if (character == CellText.REPLACEMENT_CHARACTER || Character.isISOControl(character)) {
             return -3;
         }
-        if (!Character.isLetter(letter)) {
-            boolean isInside =
-                    Character.isLetter(before) && Character.isLetter(after) && WORD_PUNCTUATION.indexOf(letter) < 0;
-            return isInside || Character.isLetter(before) && NEVER_AFTER_LETTER.indexOf(letter) >= 0 ? -1 : 0;
+        if (!Character.isLetter(character)) {
+            boolean isBetweenLetters = Character.isLetter(previousChar)
+                    && Character.isLetter(nextChar)
+                    && WORD_PUNCTUATION.indexOf(character) < 0;
+            return isBetweenLetters || Character.isLetter(previousChar) && NEVER_AFTER_LETTER.indexOf(character) >= 0
+                    ? -1
+                    : 0;
         }
-        if (Character.isUpperCase(letter)) {
-            return Character.isLowerCase(before) || Character.isLetter(before) && Character.isLowerCase(after) ? -1 : 0;
+        if (Character.isUpperCase(character)) {
+            return Character.isLowerCase(previousChar)
+                            || Character.isLetter(previousChar) && Character.isLowerCase(nextChar)
+                    ? -1
+                    : 0;
         }
-        return isInWord && COMMON_LETTERS.indexOf(letter) >= 0 ? 1 : 0;
+        return isInWord && COMMON_LETTERS.indexOf(character) >= 0 ? 1 : 0;
     }
 }

@@ -57,18 +57,19 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
         }
         LocalDateTime from = toLocal(start, zone);
         Optional<LocalDateTime> until = end.map(date -> toLocal(date, zone)).or(() -> length.map(from::plus));
-        Optional<WholeDays> local = until.flatMap(to -> between(from, to));
-        return local.filter(WholeDays::isExact)
+        Optional<WholeDays> localDays = until.flatMap(to -> between(from, to));
+        return localDays
+                .filter(WholeDays::hasOnlyFullDays)
                 .or(() -> isUtc(start)
                         ? until.flatMap(to -> between(toUtc(start), toUtc(start).plus(Duration.between(from, to))))
-                                .filter(WholeDays::isExact)
+                                .filter(WholeDays::hasOnlyFullDays)
                         : Optional.empty())
                 .or(() -> hasAllDayFlag(event)
                         ? until.map(to -> new WholeDays(
                                 roundToDay(from),
                                 Math.max(1, ChronoUnit.DAYS.between(roundToDay(from), roundToDay(to)))))
                         : Optional.empty())
-                .or(() -> local);
+                .or(() -> localDays);
     }
 
     private static Optional<WholeDays> between(LocalDateTime from, LocalDateTime to) {
@@ -81,13 +82,13 @@ record WholeDays(LocalDate first, long count, boolean beginsLate, boolean endsEa
                 : Optional.empty();
     }
 
-    private boolean isExact() {
+    private boolean hasOnlyFullDays() {
         return !beginsLate && !endsEarly;
     }
 
     /** Returns whether the event covers only part of the given day. The event's first day is 0. */
-    boolean isPartial(long day) {
-        return beginsLate && day == 0 || endsEarly && day == count - 1;
+    boolean isPartial(long dayIndex) {
+        return beginsLate && dayIndex == 0 || endsEarly && dayIndex == count - 1;
     }
 
     /** Returns whether the event has Outlook's all-day flag, which identifies all-day events from another time zone. */

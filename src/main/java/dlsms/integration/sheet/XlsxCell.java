@@ -32,7 +32,7 @@ final class XlsxCell {
             Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(:[0-9]{2}(\\.[0-9]+)?)?");
 
     /** A date before this year means that the cell holds only a time of day. */
-    private static final int FIRST_YEAR = 1905;
+    private static final int DATE_YEAR_MIN = 1905;
 
     private static final int MILLIS_PER_DAY = 86_400_000;
     private static final int MINUTES_PER_DAY = 1_440;
@@ -59,39 +59,40 @@ final class XlsxCell {
      * @param epoch the day with the serial number 0
      */
     static String ofNumber(String value, XlsxFormat format, LocalDate epoch) {
-        boolean isPlain =
+        boolean isPlainInteger =
                 value.length() <= EXCEL_PRECISION.getPrecision() && !value.startsWith("0") && CellText.isDigits(value);
-        if (isPlain && format.equals(XlsxFormat.GENERAL)) {
+        if (isPlainInteger && format.equals(XlsxFormat.GENERAL)) {
             return value;
         }
         if (value.length() > NUMBER_CHARS_MAX || !NUMBER.matcher(value).matches()) {
             return CellText.clean(value);
         }
-        var exact = new BigDecimal(value);
-        boolean isSerial = format.kind() != XlsxFormat.Kind.NUMBER && Math.abs(exact.doubleValue()) < SERIAL_DAYS_MAX;
-        if (!isSerial) {
-            return formatNumber(exact, format.paddedDigits());
+        var exactValue = new BigDecimal(value);
+        boolean isSerialDate =
+                format.kind() != XlsxFormat.Kind.NUMBER && Math.abs(exactValue.doubleValue()) < SERIAL_DAYS_MAX;
+        if (!isSerialDate) {
+            return formatNumber(exactValue, format.paddedDigits());
         }
         return format.kind() != XlsxFormat.Kind.DATE
-                ? formatTime(exact)
-                : formatDateTime(
-                        epoch.atStartOfDay().plus(Math.round(exact.doubleValue() * MILLIS_PER_DAY), ChronoUnit.MILLIS));
+                ? formatTime(exactValue)
+                : formatDateTime(epoch.atStartOfDay()
+                        .plus(Math.round(exactValue.doubleValue() * MILLIS_PER_DAY), ChronoUnit.MILLIS));
     }
 
     private static String formatDateTime(LocalDateTime moment) {
-        LocalDateTime minute = moment.plusSeconds(30).truncatedTo(ChronoUnit.MINUTES);
-        if (minute.getYear() < FIRST_YEAR) {
-            return minute.toLocalTime().toString();
+        LocalDateTime roundedTime = moment.plusSeconds(30).truncatedTo(ChronoUnit.MINUTES);
+        if (roundedTime.getYear() < DATE_YEAR_MIN) {
+            return roundedTime.toLocalTime().toString();
         }
-        return minute.toLocalTime().equals(LocalTime.MIDNIGHT)
-                ? minute.toLocalDate().toString()
-                : minute.toString().replace('T', ' ');
+        return roundedTime.toLocalTime().equals(LocalTime.MIDNIGHT)
+                ? roundedTime.toLocalDate().toString()
+                : roundedTime.toString().replace('T', ' ');
     }
 
     /** Formats a fraction of a day as a time; a whole day is 24:00. For a date with a time, formats only the time. */
     private static String formatTime(BigDecimal days) {
-        double shown = days.doubleValue() < 2 ? days.doubleValue() : days.doubleValue() % 1;
-        long minutes = Math.round(shown * MINUTES_PER_DAY);
+        double dayFraction = days.doubleValue() < 2 ? days.doubleValue() : days.doubleValue() % 1;
+        long minutes = Math.round(dayFraction * MINUTES_PER_DAY);
         return "%02d:%02d".formatted(minutes / MINUTES_PER_HOUR, minutes % MINUTES_PER_HOUR);
     }
 
@@ -99,13 +100,13 @@ final class XlsxCell {
      * Formats a number. If Excel has lost digits, keeps the scientific notation, such as 1.2E+16, so that the loss is
      * visible.
      */
-    private static String formatNumber(BigDecimal exact, int digits) {
-        BigDecimal rounded = exact.round(EXCEL_PRECISION).stripTrailingZeros();
+    private static String formatNumber(BigDecimal exactValue, int paddedDigits) {
+        BigDecimal rounded = exactValue.round(EXCEL_PRECISION).stripTrailingZeros();
         if (rounded.precision() - rounded.scale() > EXCEL_PRECISION.getPrecision()
                 || rounded.scale() > NUMBER_CHARS_MAX) {
             return rounded.toString();
         }
         String number = rounded.toPlainString();
-        return "0".repeat(Math.max(0, digits - number.length())) + number;
+        return "0".repeat(Math.max(0, paddedDigits - number.length())) + number;
     }
 }

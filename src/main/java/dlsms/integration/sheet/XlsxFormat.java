@@ -51,39 +51,42 @@ record XlsxFormat(Kind kind, int paddedDigits, String code) {
 
     /** Reads a workbook's styles, and returns the format of each cell style. */
     static List<XlsxFormat> readStyles(XmlPart xml) throws IOException {
-        var defined = new HashMap<Integer, XlsxFormat>();
-        List<Integer> styles = new ArrayList<>();
-        while (xml.nextInside(XmlPart.ROOT_DEPTH)) {
+        var formatsById = new HashMap<Integer, XlsxFormat>();
+        List<Integer> styleFormatIds = new ArrayList<>();
+        while (xml.nextElementWithin(XmlPart.ROOT_DEPTH)) {
             if (xml.hasName("numFmt")) {
-                defined.putIfAbsent(xml.number("numFmtId", 0), ofCode(xml.attribute("formatCode")));
-                FileLimit.STYLES.check(defined.size());
+                formatsById.putIfAbsent(xml.number("numFmtId", 0), ofCode(xml.attribute("formatCode")));
+                FileLimit.STYLES.check(formatsById.size());
             } else if (xml.hasName("cellXfs")) {
-                int list = xml.depth();
-                while (xml.nextInside(list, "xf")) {
-                    styles.add(xml.number("numFmtId", 0));
-                    FileLimit.STYLES.check(styles.size());
+                int listDepth = xml.depth();
+                while (xml.nextElementWithin(listDepth, "xf")) {
+                    styleFormatIds.add(xml.number("numFmtId", 0));
+                    FileLimit.STYLES.check(styleFormatIds.size());
                 }
             }
         }
-        TWO_DECIMAL_FORMAT_IDS.forEach(id -> defined.putIfAbsent(id, ofCode("0.00")));
-        DATE_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.DATE, 0, "")));
-        TIME_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.TIME, 0, "")));
-        SHORT_TIME_FORMAT_IDS.forEach(id -> defined.put(id, new XlsxFormat(Kind.SHORT_TIME, 0, "")));
-        return styles.stream().map(id -> defined.getOrDefault(id, GENERAL)).toList();
+        TWO_DECIMAL_FORMAT_IDS.forEach(id -> formatsById.putIfAbsent(id, ofCode("0.00")));
+        DATE_FORMAT_IDS.forEach(id -> formatsById.put(id, new XlsxFormat(Kind.DATE, 0, "")));
+        TIME_FORMAT_IDS.forEach(id -> formatsById.put(id, new XlsxFormat(Kind.TIME, 0, "")));
+        SHORT_TIME_FORMAT_IDS.forEach(id -> formatsById.put(id, new XlsxFormat(Kind.SHORT_TIME, 0, "")));
+        return styleFormatIds.stream()
+                .map(id -> formatsById.getOrDefault(id, GENERAL))
+                .toList();
     }
 
     /** Interprets the section of a format code that applies to positive numbers. */
     private static XlsxFormat ofCode(String code) {
-        String start = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
-        String section = DECORATION.matcher(start).replaceAll("").split(";", 2)[0];
+        String truncatedCode = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
+        String section = DECORATION.matcher(truncatedCode).replaceAll("").split(";", 2)[0];
         if (DATE_CODE.matcher(section).find()) {
             return new XlsxFormat(Kind.DATE, 0, "");
         }
         if (TIME_CODE.matcher(section).find()) {
             return new XlsxFormat(section.matches("h:mm(:ss)?") ? Kind.SHORT_TIME : Kind.TIME, 0, "");
         }
-        return start.equalsIgnoreCase("General")
+        return truncatedCode.equalsIgnoreCase("General")
                 ? GENERAL
-                : new XlsxFormat(Kind.NUMBER, ZERO_PADDING.matcher(section).matches() ? section.length() : 0, start);
+                : new XlsxFormat(
+                        Kind.NUMBER, ZERO_PADDING.matcher(section).matches() ? section.length() : 0, truncatedCode);
     }
 }

@@ -18,43 +18,43 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
     @Override
     public Optional<Failure> read(Predicate<Row> visitor) throws IOException {
         try (XmlPart xml = workbook.open(part)) {
-            boolean shouldContinue = xml.nextInside(XmlPart.ROOT_DEPTH, "sheetData");
+            boolean shouldContinue = xml.nextElementWithin(XmlPart.ROOT_DEPTH, "sheetData");
             int dataDepth = xml.depth();
-            int number = 0;
-            while (shouldContinue && xml.nextInside(dataDepth, "row")) {
-                number = xml.number("r", number + 1);
-                shouldContinue = visitor.test(readRow(xml, number));
+            int rowNumber = 0;
+            while (shouldContinue && xml.nextElementWithin(dataDepth, "row")) {
+                rowNumber = xml.number("r", rowNumber + 1);
+                shouldContinue = visitor.test(readRow(xml, rowNumber));
             }
         }
         return Optional.empty();
     }
 
     boolean isEmpty() throws IOException {
-        var found = new AtomicBoolean();
+        var hasCells = new AtomicBoolean();
         read(row -> {
-            found.set(!row.cells().isEmpty());
-            return !found.get();
+            hasCells.set(!row.cells().isEmpty());
+            return !hasCells.get();
         });
-        return !found.get();
+        return !hasCells.get();
     }
 
-    private Row readRow(XmlPart xml, int number) throws IOException {
+    private Row readRow(XmlPart xml, int rowNumber) throws IOException {
         var row = new RowBuilder(budget);
-        boolean isHidden = xml.isTrue("hidden");
+        boolean isHidden = xml.isAttributeTrue("hidden");
         int elementDepth = xml.depth();
         int position = -1;
-        while (xml.nextInside(elementDepth, "c")) {
+        while (xml.nextElementWithin(elementDepth, "c")) {
             position = columnIndex(xml.attribute("r"), position + 1);
             readCell(xml, row, position);
         }
-        return row.build(number, isHidden, 0);
+        return row.build(rowNumber, isHidden, 0);
     }
 
     /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */
     private static int columnIndex(String reference, int fallback) {
         int column = 0;
-        for (int at = 0; at < reference.length() && column <= FileLimit.COLUMNS.max(); at++) {
-            char letter = Character.toUpperCase(reference.charAt(at));
+        for (int index = 0; index < reference.length() && column <= FileLimit.COLUMNS.max(); index++) {
+            char letter = Character.toUpperCase(reference.charAt(index));
             if (letter >= 'A' && letter <= 'Z') {
                 column = column * ALPHABET_SIZE + letter - 'A' + 1;
             }
@@ -64,7 +64,7 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
 
     private void readCell(XmlPart xml, RowBuilder row, int position) throws IOException {
         String type = xml.attribute("t");
-        XlsxFormat format = workbook.format(xml.number("s", -1));
+        XlsxFormat format = workbook.formatOfStyle(xml.number("s", -1));
         Value value = readValue(xml);
         if (value.isFormula() && value.text().equals("0") && format.kind() == XlsxFormat.Kind.NUMBER) {
             row.set(
@@ -94,11 +94,11 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         boolean isFormula = false;
         String value = "";
         int elementDepth = xml.depth();
-        while (xml.nextInside(elementDepth)) {
+        while (xml.nextElementWithin(elementDepth)) {
             if (xml.hasName("f")) {
                 isFormula = true;
             } else if (xml.hasName("v")) {
-                value = xml.text();
+                value = xml.readText();
             } else if (xml.hasName("is")) {
                 value = xml.readRichText();
             }

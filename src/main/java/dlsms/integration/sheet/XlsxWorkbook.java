@@ -31,12 +31,12 @@ final class XlsxWorkbook {
     }
 
     /** Returns the visible sheets, without reading their rows yet. */
-    static List<RawRows> sheets(ZipParts parts, ReadBudget budget) throws IOException {
+    static List<RawRows> readVisibleSheets(ZipParts parts, ReadBudget budget) throws IOException {
         var workbook = new XlsxWorkbook(parts, budget);
         PartNames names = workbook.readPartNames();
         List<RawRows> sheets = workbook.readSheets(names.workbook());
         workbook.readStyles(names.styles());
-        workbook.readStrings(names.strings());
+        workbook.readSharedStrings(names.strings());
         return sheets;
     }
 
@@ -45,9 +45,9 @@ final class XlsxWorkbook {
         String stringsPart = "xl/sharedStrings.xml";
         String stylesPart = "xl/styles.xml";
         try (XmlPart xml = open("[Content_Types].xml")) {
-            while (xml.nextInside(XmlPart.ROOT_DEPTH, "Override")) {
+            while (xml.nextElementWithin(XmlPart.ROOT_DEPTH, "Override")) {
                 String type = xml.attribute("ContentType");
-                String part = resolve("", nameAttribute(xml, "PartName"));
+                String part = resolve("", readNameAttribute(xml, "PartName"));
                 if (type.endsWith(".sheet.main+xml") || type.endsWith(".sheet.macroEnabled.main+xml")) {
                     workbookPart = part;
                 } else if (type.endsWith(".spreadsheetml.sharedStrings+xml")) {
@@ -64,14 +64,14 @@ final class XlsxWorkbook {
         Map<String, String> targets = readRelationships(part);
         List<RawRows> sheets = new ArrayList<>();
         try (XmlPart xml = open(part)) {
-            while (xml.nextInside(XmlPart.ROOT_DEPTH)) {
-                if (xml.hasName("workbookPr") && xml.isTrue("date1904")) {
+            while (xml.nextElementWithin(XmlPart.ROOT_DEPTH)) {
+                if (xml.hasName("workbookPr") && xml.isAttributeTrue("date1904")) {
                     epoch = EPOCH_1904;
                 } else if (xml.hasName("sheet")
                         && !Set.of("hidden", "veryHidden").contains(xml.attribute("state"))) {
                     budget.consume(FileLimit.SHEETS, 1);
                     String target = targets.getOrDefault(xml.attribute("id"), "");
-                    sheets.add(new XlsxRows(this, nameAttribute(xml, "name"), target, budget));
+                    sheets.add(new XlsxRows(this, readNameAttribute(xml, "name"), target, budget));
                 }
             }
         }
@@ -86,15 +86,15 @@ final class XlsxWorkbook {
         String folder = part.substring(0, part.lastIndexOf('/') + 1);
         var targets = new HashMap<String, String>();
         try (XmlPart xml = open(folder + "_rels/" + part.substring(folder.length()) + ".rels")) {
-            while (xml.nextInside(XmlPart.ROOT_DEPTH, "Relationship")) {
-                targets.put(nameAttribute(xml, "Id"), resolve(folder, nameAttribute(xml, "Target")));
+            while (xml.nextElementWithin(XmlPart.ROOT_DEPTH, "Relationship")) {
+                targets.put(readNameAttribute(xml, "Id"), resolve(folder, readNameAttribute(xml, "Target")));
                 FileLimit.ZIP_ENTRIES.check(targets.size());
             }
         }
         return targets;
     }
 
-    private static String nameAttribute(XmlPart xml, String attribute) {
+    private static String readNameAttribute(XmlPart xml, String attribute) {
         String name = xml.attribute(attribute);
         FileLimit.NAME_CHARS.check(name.length());
         return name;
@@ -112,10 +112,10 @@ final class XlsxWorkbook {
         }
     }
 
-    private void readStrings(String part) throws IOException {
+    private void readSharedStrings(String part) throws IOException {
         if (parts.has(part)) {
             try (XmlPart xml = open(part)) {
-                while (xml.nextInside(XmlPart.ROOT_DEPTH, "si")) {
+                while (xml.nextElementWithin(XmlPart.ROOT_DEPTH, "si")) {
                     budget.consume(FileLimit.SHARED_STRINGS, 1);
                     sharedStrings.add(XlsxCell.ofText(xml.readRichText()));
                 }
@@ -136,7 +136,7 @@ final class XlsxWorkbook {
         return text;
     }
 
-    XlsxFormat format(int style) {
+    XlsxFormat formatOfStyle(int style) {
         return style >= 0 && style < styles.size() ? styles.get(style) : XlsxFormat.GENERAL;
     }
 

@@ -30,15 +30,15 @@ final class XmlPart implements Closeable {
     private static final int DECLARATION_BYTES_MAX = 128;
     private static final Pattern ENCODING = Pattern.compile("<\\?xml[^>]*encoding\\s*=\\s*[\"']([A-Za-z][\\w.-]*)");
 
-    private final TokenLimitReader text;
+    private final TokenLimitReader reader;
     private final XMLStreamReader parser;
-    private final Set<String> names = new HashSet<>();
-    private int namesChars;
+    private final Set<String> seenNames = new HashSet<>();
+    private int seenNameChars;
     private int depth;
 
     /** Opens the part and moves to its root element. */
     XmlPart(InputStream part) throws IOException {
-        text = new TokenLimitReader(openReader(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
+        reader = new TokenLimitReader(openReader(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty("jdk.xml.dtd.support", "deny");
         // These two limits also count each &amp; in the text. Without a DTD there are no other entities.
@@ -46,7 +46,7 @@ final class XmlPart implements Closeable {
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
         factory.setProperty("jdk.xml.elementAttributeLimit", "0"); // checked here, to name the limit
         try {
-            parser = factory.createXMLStreamReader(text);
+            parser = factory.createXMLStreamReader(reader);
         } catch (XMLStreamException e) {
             throw new IOException(e);
         }
@@ -65,8 +65,8 @@ final class XmlPart implements Closeable {
             part.skipNBytes(unicode.get().start());
             return new InputStreamReader(part, unicode.get().charset());
         }
-        Matcher declared = ENCODING.matcher(new String(start, StandardCharsets.ISO_8859_1));
-        return new InputStreamReader(part, declared.lookingAt() ? declared.group(1) : "UTF-8");
+        Matcher declaration = ENCODING.matcher(new String(start, StandardCharsets.ISO_8859_1));
+        return new InputStreamReader(part, declaration.lookingAt() ? declaration.group(1) : "UTF-8");
     }
 
     int depth() {
@@ -74,7 +74,7 @@ final class XmlPart implements Closeable {
     }
 
     /** Moves to the next descendant of the open element at {@code parentDepth}. Returns false if there is none. */
-    boolean nextInside(int parentDepth) throws IOException {
+    boolean nextElementWithin(int parentDepth) throws IOException {
         while (depth >= parentDepth) {
             if (advance() == XMLStreamConstants.START_ELEMENT) {
                 return true;
@@ -83,9 +83,9 @@ final class XmlPart implements Closeable {
         return false;
     }
 
-    /** Like {@link #nextInside(int)}, but passes over elements with other names. */
-    boolean nextInside(int parentDepth, String name) throws IOException {
-        while (nextInside(parentDepth)) {
+    /** Like {@link #nextElementWithin(int)}, but passes over elements with other names. */
+    boolean nextElementWithin(int parentDepth, String name) throws IOException {
+        while (nextElementWithin(parentDepth)) {
             if (hasName(name)) {
                 return true;
             }
@@ -102,7 +102,7 @@ final class XmlPart implements Closeable {
         return Objects.requireNonNullElse(parser.getAttributeValue(null, name), "");
     }
 
-    boolean isTrue(String attribute) {
+    boolean isAttributeTrue(String attribute) {
         return Set.of("1", "true").contains(attribute(attribute));
     }
 
@@ -120,34 +120,34 @@ final class XmlPart implements Closeable {
     }
 
     /** Reads to the end of the current element, and returns all text in it. */
-    String text() throws IOException {
-        var all = new StringBuilder();
+    String readText() throws IOException {
+        var content = new StringBuilder();
         int elementDepth = depth;
         while (depth >= elementDepth) {
             if (advance() == XMLStreamConstants.CHARACTERS) {
-                all.append(parser.getTextCharacters(), parser.getTextStart(), parser.getTextLength());
-                FileLimit.CELL_CHARS.check(all.length());
+                content.append(parser.getTextCharacters(), parser.getTextStart(), parser.getTextLength());
+                FileLimit.CELL_CHARS.check(content.length());
             }
         }
-        return all.toString();
+        return content.toString();
     }
 
     /** Reads to the end of a string element, and returns its formatted runs without the phonetic guides. */
     String readRichText() throws IOException {
-        var all = new StringBuilder();
+        var content = new StringBuilder();
         int elementDepth = depth;
-        while (nextInside(elementDepth)) {
+        while (nextElementWithin(elementDepth)) {
             if (hasName("t")) {
-                FileLimit.CELL_CHARS.check(all.append(text()).length());
+                FileLimit.CELL_CHARS.check(content.append(readText()).length());
             } else if (hasName("rPh")) {
-                text();
+                readText();
             }
         }
-        return all.toString();
+        return content.toString();
     }
 
     private int advance() throws IOException {
-        text.startToken();
+        reader.startToken();
         try {
             int event = parser.next();
             if (event == XMLStreamConstants.START_ELEMENT) {
@@ -176,16 +176,16 @@ final class XmlPart implements Closeable {
         }
     }
 
-    private void countName(String prefix, String local) {
-        String name = prefix == null || prefix.isEmpty() ? local : prefix + ":" + local;
-        if (names.add(name)) {
-            namesChars += name.length();
-            FileLimit.XML_NAMES_CHARS.check(namesChars);
+    private void countName(String prefix, String localName) {
+        String name = prefix == null || prefix.isEmpty() ? localName : prefix + ":" + localName;
+        if (seenNames.add(name)) {
+            seenNameChars += name.length();
+            FileLimit.XML_NAMES_CHARS.check(seenNameChars);
         }
     }
 
     @Override
     public void close() throws IOException {
-        text.close();
+        reader.close();
     }
 }

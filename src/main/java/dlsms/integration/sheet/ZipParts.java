@@ -19,11 +19,11 @@ final class ZipParts {
 
     // The signatures, lengths and field offsets of the ZIP format's records.
     private static final int END_SIGNATURE = 0x06054b50;
-    private static final int END_BYTES = 22;
+    private static final int END_RECORD_BYTES = 22;
     private static final int END_DIRECTORY_OFFSET = 16;
     private static final int LOCATOR_BYTES = 20;
-    private static final int LOCATOR_END64 = 8;
-    private static final int END64_DIRECTORY = 48;
+    private static final int LOCATOR_ZIP64_END_OFFSET = 8;
+    private static final int ZIP64_END_DIRECTORY_OFFSET = 48;
     private static final int ENTRY_SIGNATURE = 0x02014b50;
     private static final int ENTRY_BYTES = 46;
     private static final int ENTRY_METHOD = 10;
@@ -33,11 +33,11 @@ final class ZipParts {
     private static final int ENTRY_EXTRA_LENGTH = 30;
     private static final int ENTRY_COMMENT_LENGTH = 32;
     private static final int ENTRY_LOCAL_HEADER = 42;
-    private static final int LOCAL_BYTES = 30;
+    private static final int LOCAL_HEADER_BYTES = 30;
     private static final int LOCAL_NAME_LENGTH = 26;
     private static final int LOCAL_EXTRA_LENGTH = 28;
     private static final int EXTRA_HEADER_BYTES = 4;
-    private static final int EXTRA_ZIP64 = 1;
+    private static final int ZIP64_EXTRA_FIELD_ID = 1;
 
     /** Marks a field whose value is in a ZIP64 record. */
     private static final long ZIP64_MARKER = 0xFFFF_FFFFL;
@@ -49,14 +49,18 @@ final class ZipParts {
     ZipParts(byte[] file, ReadBudget budget) throws ZipException {
         this.file = file;
         this.budget = budget;
-        long entry = findDirectory();
-        while (read32(entry) == ENTRY_SIGNATURE) {
+        long entryOffset = findDirectory();
+        while (read32(entryOffset) == ENTRY_SIGNATURE) {
             budget.consume(FileLimit.ZIP_ENTRIES, 1);
-            int length = read16(entry + ENTRY_NAME_LENGTH);
+            int length = read16(entryOffset + ENTRY_NAME_LENGTH);
             FileLimit.NAME_CHARS.check(length);
-            String name = new String(file, checkBounds(entry + ENTRY_BYTES, length), length, StandardCharsets.UTF_8);
-            entryOffsets.putIfAbsent(name.replace('\\', '/'), entry);
-            entry += ENTRY_BYTES + length + read16(entry + ENTRY_EXTRA_LENGTH) + read16(entry + ENTRY_COMMENT_LENGTH);
+            String name =
+                    new String(file, checkBounds(entryOffset + ENTRY_BYTES, length), length, StandardCharsets.UTF_8);
+            entryOffsets.putIfAbsent(name.replace('\\', '/'), entryOffset);
+            entryOffset += ENTRY_BYTES
+                    + length
+                    + read16(entryOffset + ENTRY_EXTRA_LENGTH)
+                    + read16(entryOffset + ENTRY_COMMENT_LENGTH);
         }
     }
 
@@ -65,12 +69,14 @@ final class ZipParts {
     }
 
     private long findDirectory() throws ZipException {
-        long end = file.length - END_BYTES;
+        long end = file.length - END_RECORD_BYTES;
         while (read32(end) != END_SIGNATURE) {
             end -= 1; // a comment may follow the record
         }
         long start = read32(end + END_DIRECTORY_OFFSET);
-        return start == ZIP64_MARKER ? read64(read64(end - LOCATOR_BYTES + LOCATOR_END64) + END64_DIRECTORY) : start;
+        return start == ZIP64_MARKER
+                ? read64(read64(end - LOCATOR_BYTES + LOCATOR_ZIP64_END_OFFSET) + ZIP64_END_DIRECTORY_OFFSET)
+                : start;
     }
 
     boolean has(String name) {
@@ -82,12 +88,15 @@ final class ZipParts {
         if (!has(name)) {
             throw new ZipException("no entry " + name);
         }
-        long entry = entryOffsets.get(name);
-        long local = readWideField(entry, ENTRY_LOCAL_HEADER);
-        long size = readWideField(entry, ENTRY_COMPRESSED_SIZE);
-        long start = local + LOCAL_BYTES + read16(local + LOCAL_NAME_LENGTH) + read16(local + LOCAL_EXTRA_LENGTH);
+        long entryOffset = entryOffsets.get(name);
+        long localHeaderOffset = readZip64AwareField(entryOffset, ENTRY_LOCAL_HEADER);
+        long size = readZip64AwareField(entryOffset, ENTRY_COMPRESSED_SIZE);
+        long start = localHeaderOffset
+                + LOCAL_HEADER_BYTES
+                + read16(localHeaderOffset + LOCAL_NAME_LENGTH)
+                + read16(localHeaderOffset + LOCAL_EXTRA_LENGTH);
         var compressed = new ByteArrayInputStream(file, checkBounds(start, size), (int) size);
-        return switch (read16(entry + ENTRY_METHOD)) {
+        return switch (read16(entryOffset + ENTRY_METHOD)) {
             case ZipEntry.STORED -> {
                 budget.consume(FileLimit.UNPACKED_BYTES, size);
                 yield compressed;
@@ -98,20 +107,21 @@ final class ZipParts {
     }
 
     /** Reads a size or offset that may be stored in the ZIP64 extra field, which holds only oversized values. */
-    private long readWideField(long entry, int field) throws ZipException {
-        if (read32(entry + field) != ZIP64_MARKER) {
-            return read32(entry + field);
+    private long readZip64AwareField(long entryOffset, int field) throws ZipException {
+        if (read32(entryOffset + field) != ZIP64_MARKER) {
+            return read32(entryOffset + field);
         }
-        int skipped = read32(entry + ENTRY_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
-        skipped +=
-                field == ENTRY_LOCAL_HEADER && read32(entry + ENTRY_COMPRESSED_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
-        long extra = entry + ENTRY_BYTES + read16(entry + ENTRY_NAME_LENGTH);
-        long end = extra + read16(entry + ENTRY_EXTRA_LENGTH);
-        while (extra < end) {
-            if (read16(extra) == EXTRA_ZIP64) {
-                return read64(extra + EXTRA_HEADER_BYTES + skipped);
+        int skippedBytes = read32(entryOffset + ENTRY_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
+        skippedBytes += field == ENTRY_LOCAL_HEADER && read32(entryOffset + ENTRY_COMPRESSED_SIZE) == ZIP64_MARKER
+                ? Long.BYTES
+                : 0;
+        long extraFieldOffset = entryOffset + ENTRY_BYTES + read16(entryOffset + ENTRY_NAME_LENGTH);
+        long end = extraFieldOffset + read16(entryOffset + ENTRY_EXTRA_LENGTH);
+        while (extraFieldOffset < end) {
+            if (read16(extraFieldOffset) == ZIP64_EXTRA_FIELD_ID) {
+                return read64(extraFieldOffset + EXTRA_HEADER_BYTES + skippedBytes);
             }
-            extra += EXTRA_HEADER_BYTES + read16(extra + Short.BYTES);
+            extraFieldOffset += EXTRA_HEADER_BYTES + read16(extraFieldOffset + Short.BYTES);
         }
         throw new ZipException("no ZIP64 field");
     }
@@ -138,7 +148,7 @@ final class ZipParts {
 
     private final class BudgetedInflaterStream extends InflaterInputStream {
 
-        private long counted;
+        private long countedBytes;
 
         BudgetedInflaterStream(InputStream compressed) {
             super(compressed, new Inflater(true));
@@ -146,12 +156,12 @@ final class ZipParts {
 
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
-            int read = super.read(buffer, offset, length);
+            int bytesRead = super.read(buffer, offset, length);
             // Empty blocks take time although they produce no bytes.
             long total = Math.max(inf.getBytesRead(), inf.getBytesWritten());
-            budget.consume(FileLimit.UNPACKED_BYTES, total - counted);
-            counted = total;
-            return read;
+            budget.consume(FileLimit.UNPACKED_BYTES, total - countedBytes);
+            countedBytes = total;
+            return bytesRead;
         }
 
         @Override

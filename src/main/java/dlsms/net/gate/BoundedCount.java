@@ -21,8 +21,8 @@ final class BoundedCount {
 
     /** Increments the counter. Returns false, without incrementing, if the limit is reached. */
     boolean tryAcquire() {
-        int before = count.getAndUpdate(current -> current < max ? current + 1 : current);
-        return before < max;
+        int previousCount = count.getAndUpdate(current -> current < max ? current + 1 : current);
+        return previousCount < max;
     }
 
     void release() {

@@ -21,9 +21,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** The interval between checks of a connection. A new connection is closed if nothing arrives within this time. */
     static final long CHECK_INTERVAL_SECONDS = 10;
 
-    private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_CONNECTION);
-    private boolean receivedData;
-    private List<Http2Stream> halfClosed = List.of();
+    private final BoundedCount watchCounter = new BoundedCount(Limit.WATCHES_PER_CONNECTION);
+    private boolean hasReceivedData;
+    private List<Http2Stream> halfClosedStreams = List.of();
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -34,28 +34,31 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         http2.connection().addListener(new StreamListener(context, http2));
-        var checks = context.executor()
+        var periodicCheck = context.executor()
                 .scheduleWithFixedDelay(
-                        () -> check(context, http2), CHECK_INTERVAL_SECONDS, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
-        context.channel().closeFuture().addListener(closed -> checks.cancel(false));
+                        () -> checkConnection(context, http2),
+                        CHECK_INTERVAL_SECONDS,
+                        CHECK_INTERVAL_SECONDS,
+                        TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(closed -> periodicCheck.cancel(false));
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        receivedData = true;
+        hasReceivedData = true;
         context.fireChannelRead(message);
     }
 
-    private void check(ChannelHandlerContext context, Http2ConnectionHandler http2) {
-        if (!receivedData) {
+    private void checkConnection(ChannelHandlerContext context, Http2ConnectionHandler http2) {
+        if (!hasReceivedData) {
             context.close();
             return;
         }
-        List<Http2Stream> before = halfClosed;
-        halfClosed = halfClosed(http2.connection());
-        halfClosed.stream()
-                .filter(before::contains)
-                .forEach(stream -> reset(context, http2, stream, Http2Error.NO_ERROR));
+        List<Http2Stream> previousStreams = halfClosedStreams;
+        halfClosedStreams = findHalfClosedStreams(http2.connection());
+        halfClosedStreams.stream()
+                .filter(previousStreams::contains)
+                .forEach(stream -> resetStream(context, http2, stream, Http2Error.NO_ERROR));
         context.flush();
     }
 
@@ -63,22 +66,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
      * Returns the half-closed streams, which the server has closed but the client has not. They will see no further
      * activity.
      */
-    private static List<Http2Stream> halfClosed(Http2Connection connection) {
-        var found = new ArrayList<Http2Stream>();
+    private static List<Http2Stream> findHalfClosedStreams(Http2Connection connection) {
+        var streams = new ArrayList<Http2Stream>();
         try {
             connection.forEachActiveStream(stream -> {
                 if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
-                    found.add(stream);
+                    streams.add(stream);
                 }
                 return true;
             });
         } catch (Http2Exception e) {
             throw new IllegalStateException("the visitor throws nothing", e);
         }
-        return found;
+        return streams;
     }
 
-    private static void reset(
+    private static void resetStream(
             ChannelHandlerContext context, Http2ConnectionHandler http2, Http2Stream stream, Http2Error error) {
         var handlerContext = context.pipeline().context(http2);
         if (handlerContext != null) {
@@ -102,10 +105,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         @Override
         public void onStreamAdded(Http2Stream stream) {
             Runnable reset = () -> context.executor().execute(() -> {
-                reset(context, http2, stream, Http2Error.ENHANCE_YOUR_CALM);
+                resetStream(context, http2, stream, Http2Error.ENHANCE_YOUR_CALM);
                 context.flush();
             });
-            stream.setProperty(key, HttpStream.begin(context.channel().remoteAddress(), watches, reset));
+            stream.setProperty(key, HttpStream.begin(context.channel().remoteAddress(), watchCounter, reset));
         }
 
         @Override

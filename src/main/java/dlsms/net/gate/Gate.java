@@ -38,10 +38,10 @@ public final class Gate {
      */
     public Admission admit(Permits.Kind kind, Optional<String> forwardedFor) {
         Optional<HttpStream> stream = HttpStream.takeCurrent();
-        CallerAddress caller =
-                stream.map(known -> proxies.caller(known.peer(), forwardedFor)).orElse(CallerAddress.UNKNOWN);
-        Permit permit = permits.acquireStream(kind, caller, stream.map(HttpStream::watches));
-        stream.ifPresent(known -> known.onEnd(permit::release));
+        CallerAddress caller = stream.map(httpStream -> proxies.resolveCaller(httpStream.peer(), forwardedFor))
+                .orElse(CallerAddress.UNKNOWN);
+        Permit permit = permits.acquireStream(kind, caller, stream.map(HttpStream::watchCounter));
+        stream.ifPresent(httpStream -> httpStream.onEnd(permit::release));
         return new Admission(caller, permit, stream);
     }
 
@@ -51,25 +51,25 @@ public final class Gate {
      * @param peer remote address of the connection
      */
     public Admission admit(Permits.Kind kind, SocketAddress peer, Optional<String> forwardedFor) {
-        CallerAddress caller = proxies.caller(peer, forwardedFor);
+        CallerAddress caller = proxies.resolveCaller(peer, forwardedFor);
         return new Admission(caller, permits.acquireStream(kind, caller, Optional.empty()), Optional.empty());
     }
 
     /** Returns the caller's address, as reported by a trusted proxy if there is one. */
     public CallerAddress caller(SocketAddress peer, Optional<String> forwardedFor) {
-        return proxies.caller(peer, forwardedFor);
+        return proxies.resolveCaller(peer, forwardedFor);
     }
 
     /** Takes a permit for reading data from a caller that is not yet identified. Only the byte limits apply. */
     public Permit acquireRead(SocketAddress peer, Optional<String> forwardedFor) {
-        return permits.acquireRead(proxies.caller(peer, forwardedFor));
+        return permits.acquireRead(proxies.resolveCaller(peer, forwardedFor));
     }
 
     /**
      * Takes a permit for a connection, which must be released when the connection closes. The permit may be refused.
      */
     public Permit acquireConnection(SocketAddress peer) {
-        return permits.acquireConnection(proxies.caller(peer, Optional.empty()), isProxy(peer));
+        return permits.acquireConnection(proxies.resolveCaller(peer, Optional.empty()), isProxy(peer));
     }
 
     private boolean isProxy(SocketAddress peer) {

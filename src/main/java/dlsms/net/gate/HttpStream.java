@@ -14,28 +14,28 @@ public final class HttpStream {
     // The stream whose headers this thread is processing. gRPC creates the tracer of a new call on the same thread, but
     // doesn't say which stream the call belongs to. A test with real sockets fails if a new version of gRPC changes
     // this order.
-    private static final ThreadLocal<HttpStream> CURRENT = new ThreadLocal<>();
+    private static final ThreadLocal<HttpStream> CURRENT_STREAM = new ThreadLocal<>();
 
     private final SocketAddress peer;
-    private final BoundedCount watches;
-    private final Runnable reset;
+    private final BoundedCount watchCounter;
+    private final Runnable resetAction;
     private final List<Runnable> endCallbacks = new ArrayList<>(1);
 
-    private HttpStream(SocketAddress peer, BoundedCount watches, Runnable reset) {
+    private HttpStream(SocketAddress peer, BoundedCount watchCounter, Runnable resetAction) {
         this.peer = peer;
-        this.watches = watches;
-        this.reset = reset;
+        this.watchCounter = watchCounter;
+        this.resetAction = resetAction;
     }
 
     /**
      * Registers a stream whose headers are about to be processed.
      *
-     * @param watches the connection's counter of watch streams
-     * @param reset ends the stream immediately
+     * @param watchCounter the connection's counter of watch streams
+     * @param resetAction ends the stream immediately
      */
-    static HttpStream begin(SocketAddress peer, BoundedCount watches, Runnable reset) {
-        var stream = new HttpStream(peer, watches, reset);
-        CURRENT.set(stream);
+    static HttpStream begin(SocketAddress peer, BoundedCount watchCounter, Runnable resetAction) {
+        var stream = new HttpStream(peer, watchCounter, resetAction);
+        CURRENT_STREAM.set(stream);
         return stream;
     }
 
@@ -44,8 +44,8 @@ public final class HttpStream {
      * HTTP/2.
      */
     public static Optional<HttpStream> takeCurrent() {
-        Optional<HttpStream> current = Optional.ofNullable(CURRENT.get());
-        CURRENT.remove();
+        Optional<HttpStream> current = Optional.ofNullable(CURRENT_STREAM.get());
+        CURRENT_STREAM.remove();
         return current;
     }
 
@@ -53,8 +53,8 @@ public final class HttpStream {
         return peer;
     }
 
-    BoundedCount watches() {
-        return watches;
+    BoundedCount watchCounter() {
+        return watchCounter;
     }
 
     /** Runs a task when the stream ends, regardless of the cause. */
@@ -64,7 +64,7 @@ public final class HttpStream {
 
     /** Ends the stream immediately with an HTTP/2 error. Thread-safe. */
     public void reset() {
-        reset.run();
+        resetAction.run();
     }
 
     void notifyEnded() {

@@ -44,17 +44,17 @@ public enum Limit {
     CONNECTIONS_PER_PROXY("connectionsPerProxyMax", 10_240),
     CONNECTIONS("connectionsMax", 12_288);
 
-    private final String text;
+    private final String displayName;
     private final int max;
 
-    Limit(String text, int max) {
-        this.text = text;
+    Limit(String displayName, int max) {
+        this.displayName = displayName;
         this.max = max;
     }
 
     /** Returns the name of the limit as it appears in errors, the log and metrics. */
     public String text() {
-        return text;
+        return displayName;
     }
 
     public int max() {

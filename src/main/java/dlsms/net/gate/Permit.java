@@ -14,8 +14,8 @@ public final class Permit {
     private final List<BoundedCount> counters;
     private final Permits.Kind kind;
     private final Optional<Limit> refusingLimit;
-    private long bytes;
-    private boolean released;
+    private long bytesHeld;
+    private boolean isReleased;
 
     Permit(
             Permits permits,
@@ -39,10 +39,10 @@ public final class Permit {
     }
 
     /** Records that the stream has received or sent more bytes. They count as used until the stream ends. */
-    public synchronized void addBytes(long delta) {
-        if (!released) {
-            bytes += delta;
-            permits.addBytes(usage, kind, delta);
+    public synchronized void addBytes(long byteCount) {
+        if (!isReleased) {
+            bytesHeld += byteCount;
+            permits.addBytes(usage, kind, byteCount);
         }
     }
 
@@ -53,17 +53,17 @@ public final class Permit {
 
     /** Returns the byte limit that has been reached, if any. Always empty while this stream is within its allowance. */
     public synchronized Optional<Limit> exceededByteLimit() {
-        Optional<Limit> reached =
-                released || bytes <= ALLOWANCE_BYTES ? Optional.empty() : permits.reachedByteLimit(usage, kind);
-        reached.ifPresent(permits::recordRefusal);
-        return reached;
+        Optional<Limit> reachedLimit =
+                isReleased || bytesHeld <= ALLOWANCE_BYTES ? Optional.empty() : permits.reachedByteLimit(usage, kind);
+        reachedLimit.ifPresent(permits::recordRefusal);
+        return reachedLimit;
     }
 
     /** Releases the permit and its bytes. Further calls have no effect. */
     public synchronized void release() {
-        if (!released) {
-            released = true;
-            permits.addBytes(usage, kind, -bytes);
+        if (!isReleased) {
+            isReleased = true;
+            permits.addBytes(usage, kind, -bytesHeld);
             counters.forEach(BoundedCount::release);
             permits.release(usage);
         }

@@ -16,14 +16,14 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Permits {
 
     private final Map<CallerAddress, AddressUsage> usageByAddress = new ConcurrentHashMap<>();
-    private final Map<Limit, LongAdder> refusals = new EnumMap<>(Limit.class);
+    private final Map<Limit, LongAdder> refusalCounts = new EnumMap<>(Limit.class);
     private final BoundedCount calls = new BoundedCount(Limit.CALLS);
     private final BoundedCount anonymousCalls = new BoundedCount(Limit.OPEN_CALLS);
     private final BoundedCount watches = new BoundedCount(Limit.WATCHES);
     private final BoundedCount liveStreams = new BoundedCount(Limit.LIVE);
     private final BoundedCount pictureDownloads = new BoundedCount(Limit.PICTURE_DOWNLOADS);
     private final BoundedCount connections;
-    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong bytesHeld = new AtomicLong();
     private final AtomicLong anonymousBytes = new AtomicLong();
     private final AtomicLong uploadBytes = new AtomicLong();
 
@@ -31,7 +31,7 @@ public final class Permits {
     Permits(long openFilesMax) {
         connections = new BoundedCount(Limit.CONNECTIONS, (int) Math.min(Limit.CONNECTIONS.max(), openFilesMax / 2));
         for (Limit limit : Limit.values()) {
-            refusals.put(limit, new LongAdder());
+            refusalCounts.put(limit, new LongAdder());
         }
     }
 
@@ -63,7 +63,7 @@ public final class Permits {
         private final BoundedCount liveStreams = new BoundedCount(Limit.LIVE_PER_ADDRESS);
         private final BoundedCount connections = new BoundedCount(Limit.CONNECTIONS_PER_ADDRESS);
         private final BoundedCount proxyConnections = new BoundedCount(Limit.CONNECTIONS_PER_PROXY);
-        private final AtomicLong bytes = new AtomicLong();
+        private final AtomicLong bytesHeld = new AtomicLong();
         private int referenceCount;
 
         private AddressUsage(CallerAddress address) {
@@ -127,20 +127,20 @@ public final class Permits {
     }
 
     private Permit acquire(AddressUsage usage, List<BoundedCount> counters, Kind kind, Optional<Limit> byteLimit) {
-        Optional<Limit> reached = byteLimit;
-        int taken = 0;
-        while (reached.isEmpty() && taken < counters.size()) {
-            if (counters.get(taken).tryAcquire()) {
-                taken += 1;
+        Optional<Limit> reachedLimit = byteLimit;
+        int acquiredCount = 0;
+        while (reachedLimit.isEmpty() && acquiredCount < counters.size()) {
+            if (counters.get(acquiredCount).tryAcquire()) {
+                acquiredCount += 1;
             } else {
-                reached = Optional.of(counters.get(taken).limit());
+                reachedLimit = Optional.of(counters.get(acquiredCount).limit());
             }
         }
-        if (reached.isPresent()) {
-            counters.subList(0, taken).forEach(BoundedCount::release);
-            refusals.get(reached.get()).increment();
+        if (reachedLimit.isPresent()) {
+            counters.subList(0, acquiredCount).forEach(BoundedCount::release);
+            refusalCounts.get(reachedLimit.get()).increment();
         }
-        return new Permit(this, usage, reached.isPresent() ? List.of() : counters, kind, reached);
+        return new Permit(this, usage, reachedLimit.isPresent() ? List.of() : counters, kind, reachedLimit);
     }
 
     /** Returns the byte limit that is reached, if any. */
@@ -148,13 +148,13 @@ public final class Permits {
         if (kind == Kind.UPLOAD) {
             return Optional.of(Limit.UPLOAD_BYTES).filter(limit -> uploadBytes.get() > limit.max());
         }
-        if (usage.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
+        if (usage.bytesHeld.get() > Limit.BYTES_PER_ADDRESS.max()) {
             return Optional.of(Limit.BYTES_PER_ADDRESS);
         }
         if (kind.isAnonymous() && anonymousBytes.get() > Limit.OPEN_BYTES.max()) {
             return Optional.of(Limit.OPEN_BYTES);
         }
-        return bytes.get() > Limit.BYTES.max() ? Optional.of(Limit.BYTES) : Optional.empty();
+        return bytesHeld.get() > Limit.BYTES.max() ? Optional.of(Limit.BYTES) : Optional.empty();
     }
 
     void addBytes(AddressUsage usage, Kind kind, long delta) {
@@ -162,35 +162,35 @@ public final class Permits {
             uploadBytes.addAndGet(delta);
             return;
         }
-        usage.bytes.addAndGet(delta);
-        bytes.addAndGet(delta);
+        usage.bytesHeld.addAndGet(delta);
+        bytesHeld.addAndGet(delta);
         if (kind.isAnonymous()) {
             anonymousBytes.addAndGet(delta);
         }
     }
 
     private AddressUsage retainUsage(CallerAddress address) {
-        return usageByAddress.compute(address, (key, known) -> {
-            AddressUsage usage = known == null ? new AddressUsage(key) : known;
+        return usageByAddress.compute(address, (key, existingUsage) -> {
+            AddressUsage usage = existingUsage == null ? new AddressUsage(key) : existingUsage;
             usage.referenceCount += 1;
             return usage;
         });
     }
 
     void release(AddressUsage usage) {
-        usageByAddress.computeIfPresent(usage.address, (key, known) -> {
-            known.referenceCount -= 1;
-            return known.referenceCount == 0 ? null : known;
+        usageByAddress.computeIfPresent(usage.address, (key, existingUsage) -> {
+            existingUsage.referenceCount -= 1;
+            return existingUsage.referenceCount == 0 ? null : existingUsage;
         });
     }
 
     void recordRefusal(Limit limit) {
-        refusals.get(limit).increment();
+        refusalCounts.get(limit).increment();
     }
 
     /** Returns the global limit that currently blocks all callers, if any. */
     public Optional<Limit> reachedGlobalLimit() {
-        if (bytes.get() > Limit.BYTES.max()) {
+        if (bytesHeld.get() > Limit.BYTES.max()) {
             return Optional.of(Limit.BYTES);
         }
         if (calls.isFull()) {
@@ -208,7 +208,7 @@ public final class Permits {
     }
 
     /** Returns the number of long-lived authenticated streams. */
-    public int liveStreams() {
+    public int liveStreamCount() {
         return liveStreams.count();
     }
 
@@ -217,7 +217,7 @@ public final class Permits {
     }
 
     public long bytesHeld() {
-        return bytes.get();
+        return bytesHeld.get();
     }
 
     /** Returns the number of addresses that hold a permit. */
@@ -227,6 +227,6 @@ public final class Permits {
 
     /** Returns the number of refusals caused by this limit since startup. */
     public long refusals(Limit limit) {
-        return refusals.get(limit).sum();
+        return refusalCounts.get(limit).sum();
     }
 }

@@ -20,7 +20,7 @@ public final class TrustedProxies {
     public static final String NONE = "none";
 
     private final List<Network> networks;
-    private final UntrustedProxies untrusted = new UntrustedProxies();
+    private final UntrustedProxies untrustedProxies = new UntrustedProxies();
 
     private TrustedProxies(List<Network> networks) {
         this.networks = List.copyOf(networks);
@@ -43,7 +43,7 @@ public final class TrustedProxies {
 
     /** Returns the addresses that have acted as a proxy since the node started, but are not trusted. */
     public List<String> untrusted() {
-        return untrusted.detected();
+        return untrustedProxies.detectedAddresses();
     }
 
     public boolean contains(InetAddress address) {
@@ -62,19 +62,19 @@ public final class TrustedProxies {
      * @param forwardedFor the {@code x-forwarded-for} header. Only its last address was added by the proxy; the earlier
      *     ones may be forged
      */
-    CallerAddress caller(SocketAddress peer, Optional<String> forwardedFor) {
+    CallerAddress resolveCaller(SocketAddress peer, Optional<String> forwardedFor) {
         if (!(peer instanceof InetSocketAddress inet) || inet.getAddress() == null) {
             return CallerAddress.UNKNOWN;
         }
-        CallerAddress direct = CallerAddress.of(inet.getAddress());
-        Optional<CallerAddress> claimed = forwardedFor
+        CallerAddress peerAddress = CallerAddress.of(inet.getAddress());
+        Optional<CallerAddress> forwardedAddress = forwardedFor
                 .flatMap(header -> Network.parseLiteral(
                         header.substring(header.lastIndexOf(',') + 1).strip()))
                 .map(CallerAddress::of);
-        if (claimed.isEmpty() || contains(inet.getAddress())) {
-            return claimed.orElse(direct);
+        if (forwardedAddress.isEmpty() || contains(inet.getAddress())) {
+            return forwardedAddress.orElse(peerAddress);
         }
-        untrusted.recordCaller(inet.getAddress(), claimed.get());
-        return direct;
+        untrustedProxies.recordCaller(inet.getAddress(), forwardedAddress.get());
+        return peerAddress;
     }
 }

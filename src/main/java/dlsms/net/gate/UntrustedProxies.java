@@ -25,35 +25,38 @@ final class UntrustedProxies {
 
     private static final Logger LOG = LoggerFactory.getLogger(UntrustedProxies.class);
 
-    private final Map<InetAddress, Set<CallerAddress>> callers = new HashMap<>();
-    private final Set<InetAddress> logged = new HashSet<>();
+    private final Map<InetAddress, Set<CallerAddress>> callersByProxy = new HashMap<>();
+    private final Set<InetAddress> reportedProxies = new HashSet<>();
 
     /**
      * Counts a caller whose request an untrusted address claims to be forwarding.
      *
      * @param caller the last address in {@code x-forwarded-for}
      */
-    synchronized void recordCaller(InetAddress from, CallerAddress caller) {
-        if (logged.size() == WARNINGS_MAX || logged.contains(from)) {
+    synchronized void recordCaller(InetAddress proxy, CallerAddress caller) {
+        if (reportedProxies.size() == WARNINGS_MAX || reportedProxies.contains(proxy)) {
             return;
         }
-        if (callers.size() == TRACKED_ADDRESSES_MAX && !callers.containsKey(from)) {
-            callers.clear();
+        if (callersByProxy.size() == TRACKED_ADDRESSES_MAX && !callersByProxy.containsKey(proxy)) {
+            callersByProxy.clear();
         }
-        Set<CallerAddress> forwardedCallers = callers.computeIfAbsent(from, first -> new HashSet<>());
+        Set<CallerAddress> forwardedCallers = callersByProxy.computeIfAbsent(proxy, first -> new HashSet<>());
         forwardedCallers.add(caller);
         if (forwardedCallers.size() == CALLERS_MIN) {
-            callers.remove(from);
-            logged.add(from);
+            callersByProxy.remove(proxy);
+            reportedProxies.add(proxy);
             LOG.warn(
                     "event=proxy-not-trusted address={} {} callers behind it share the limits of one address. If it is"
                             + " your proxy, add it to --trusted-proxies on all nodes",
-                    from.getHostAddress(),
+                    proxy.getHostAddress(),
                     CALLERS_MIN);
         }
     }
 
-    synchronized List<String> detected() {
-        return logged.stream().map(InetAddress::getHostAddress).sorted().toList();
+    synchronized List<String> detectedAddresses() {
+        return reportedProxies.stream()
+                .map(InetAddress::getHostAddress)
+                .sorted()
+                .toList();
     }
 }

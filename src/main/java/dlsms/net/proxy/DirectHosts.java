@@ -16,10 +16,10 @@ public final class DirectHosts {
     private static final String NONE = "none";
     private static final Pattern DOMAIN_PATTERN = Pattern.compile("([a-z0-9_-]+\\.)*[a-z][a-z0-9_-]*");
 
-    private final List<Predicate<String>> entries;
+    private final List<Predicate<String>> hostMatchers;
 
-    private DirectHosts(List<Predicate<String>> entries) {
-        this.entries = entries;
+    private DirectHosts(List<Predicate<String>> hostMatchers) {
+        this.hostMatchers = hostMatchers;
     }
 
     /**
@@ -53,6 +53,6 @@ public final class DirectHosts {
 
     boolean contains(String host) {
         String name = host.toLowerCase(Locale.ROOT);
-        return entries.stream().anyMatch(entry -> entry.test(name));
+        return hostMatchers.stream().anyMatch(entry -> entry.test(name));
     }
 }

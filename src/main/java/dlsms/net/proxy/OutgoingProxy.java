@@ -82,20 +82,20 @@ public final class OutgoingProxy extends ProxySelector {
      */
     public static HttpRequest.Builder newRequestBuilder(URI target) {
         HttpRequest.Builder request = HttpRequest.newBuilder(target);
-        installedFor(target)
+        findProxyFor(target)
                 .flatMap(proxy -> proxy.authenticator)
-                .ifPresent(credentials -> request.header("Proxy-Authorization", credentials.header()));
+                .ifPresent(credentials -> request.header("Proxy-Authorization", credentials.authorizationHeader()));
         return request;
     }
 
     /** Returns " (through the proxy HOST:PORT)" for an error message, or an empty string for a direct request. */
     public static String describeRoute(URI target) {
-        return installedFor(target)
+        return findProxyFor(target)
                 .map(proxy -> " (through the proxy " + proxy + ")")
                 .orElse("");
     }
 
-    private static Optional<OutgoingProxy> installedFor(URI target) {
+    private static Optional<OutgoingProxy> findProxyFor(URI target) {
         return ProxySelector.getDefault() instanceof OutgoingProxy proxy && proxy.isUsedFor(target)
                 ? Optional.of(proxy)
                 : Optional.empty();
@@ -145,7 +145,7 @@ public final class OutgoingProxy extends ProxySelector {
             this.password = password;
         }
 
-        String header() {
+        String authorizationHeader() {
             return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
         }
 

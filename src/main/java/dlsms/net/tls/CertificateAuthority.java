@@ -56,21 +56,21 @@ public final class CertificateAuthority {
         if (Files.exists(certificate)) {
             return open(folder, now);
         }
-        KeyAndCertificates created = Certificates.createAuthority(now);
+        KeyAndCertificates newKeys = Certificates.createAuthority(now);
         Files.createDirectories(folder);
-        write(folder.resolve(KEY_FILE), PRIVATE_PERMISSIONS, new JcaPKCS8Generator(created.key(), null));
-        write(certificate, PUBLIC_PERMISSIONS, created.chain().getFirst());
-        return new CertificateAuthority(folder, created);
+        writePem(folder.resolve(KEY_FILE), PRIVATE_PERMISSIONS, new JcaPKCS8Generator(newKeys.key(), null));
+        writePem(certificate, PUBLIC_PERMISSIONS, newKeys.chain().getFirst());
+        return new CertificateAuthority(folder, newKeys);
     }
 
     static CertificateAuthority open(Path folder, Instant now) throws IOException {
         Path certificate = folder.resolve(TlsFolder.AUTHORITY_FILE);
         KeyAndCertificates keys = KeyAndCertificates.read(certificate, folder.resolve(KEY_FILE));
         while (keys.chain().size() == 1
-                && Certificates.isOwnAuthority(keys.chain().getFirst())
+                && Certificates.isGeneratedAuthority(keys.chain().getFirst())
                 && keys.expiry().isBefore(now.plus(EXTENSION_WINDOW))) {
             keys = Certificates.extendAuthority(keys);
-            write(certificate, PUBLIC_PERMISSIONS, keys.chain().getFirst());
+            writePem(certificate, PUBLIC_PERMISSIONS, keys.chain().getFirst());
         }
         return new CertificateAuthority(folder, keys);
     }
@@ -86,14 +86,15 @@ public final class CertificateAuthority {
                 .flatMap(each -> Certificates.previousExpiry(each).stream())
                 .filter(now::isBefore)
                 .findFirst()
-                .map(end -> "The certificate authority was extended, but older copies of " + TlsFolder.AUTHORITY_FILE
-                        + " expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC)
-                        + ". Replace them in Prometheus, Apache, browsers and clients.");
+                .map(oldExpiry ->
+                        "The certificate authority was extended, but older copies of " + TlsFolder.AUTHORITY_FILE
+                                + " expire on " + LocalDate.ofInstant(oldExpiry, ZoneOffset.UTC)
+                                + ". Replace them in Prometheus, Apache, browsers and clients.");
     }
 
     /** Replaces a certificate that this authority has signed. The key stays, so no reader sees a mismatched pair. */
-    void extend(Path file, Instant now) throws IOException {
-        write(
+    void renewCertificate(Path file, Instant now) throws IOException {
+        writePem(
                 file,
                 PUBLIC_PERMISSIONS,
                 Certificates.extend(Pem.readCertificates(file).getFirst(), keys, now));
@@ -108,36 +109,40 @@ public final class CertificateAuthority {
     public Path issue(String node, Collection<String> hosts, Instant now) throws IOException {
         var nodeName = new GeneralName(GeneralName.uniformResourceIdentifier, CertificateNames.NODE_URI_PREFIX + node);
         List<GeneralName> names = Stream.concat(
-                        Stream.of(nodeName), hosts.stream().distinct().map(CertificateAuthority::generalName))
+                        Stream.of(nodeName), hosts.stream().distinct().map(CertificateAuthority::toGeneralName))
                 .toList();
-        KeyAndCertificates created = Certificates.issue(node, names, keys, now);
+        KeyAndCertificates newKeys = Certificates.issue(node, names, keys, now);
         Path nodeFolder = folder.resolve(node);
         Files.createDirectories(nodeFolder);
-        write(
+        writePem(
                 nodeFolder.resolve(TlsFolder.AUTHORITY_FILE),
                 PUBLIC_PERMISSIONS,
                 keys.chain().getFirst());
-        write(nodeFolder.resolve(TlsFolder.KEY_FILE), PRIVATE_PERMISSIONS, new JcaPKCS8Generator(created.key(), null));
-        write(
+        writePem(
+                nodeFolder.resolve(TlsFolder.KEY_FILE),
+                PRIVATE_PERMISSIONS,
+                new JcaPKCS8Generator(newKeys.key(), null));
+        writePem(
                 nodeFolder.resolve(TlsFolder.CERTIFICATE_FILE),
                 PUBLIC_PERMISSIONS,
-                created.chain().getFirst());
+                newKeys.chain().getFirst());
         return nodeFolder;
     }
 
-    private static GeneralName generalName(String host) {
+    private static GeneralName toGeneralName(String host) {
         return new GeneralName(CertificateNames.isAddress(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
-    private static void write(Path file, String permissions, Object content) throws IOException {
+    private static void writePem(Path file, String permissions, Object content) throws IOException {
         var text = new StringWriter();
         try (var writer = new JcaPEMWriter(text)) {
             writer.writeObject(content);
         }
-        Path temporary = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(temporary);
-        Files.createFile(temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
-        Files.writeString(temporary, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Path temporaryFile = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temporaryFile);
+        Files.createFile(
+                temporaryFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+        Files.writeString(temporaryFile, text.toString(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

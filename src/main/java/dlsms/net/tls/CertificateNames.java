@@ -21,7 +21,7 @@ final class CertificateNames {
 
     private CertificateNames() {}
 
-    static Optional<String> node(X509Certificate certificate) {
+    static Optional<String> readNodeId(X509Certificate certificate) {
         return alternativeNames(certificate).stream()
                 .filter(each -> each.get(0).equals(URI_TYPE))
                 .map(each -> each.get(1).toString())
@@ -30,7 +30,7 @@ final class CertificateNames {
                 .findFirst();
     }
 
-    static Set<String> hosts(X509Certificate certificate) {
+    static Set<String> readHosts(X509Certificate certificate) {
         Set<String> hosts = new TreeSet<>();
         alternativeNames(certificate).stream()
                 .filter(each -> HOST_TYPES.contains((Integer) each.get(0)))
@@ -40,14 +40,14 @@ final class CertificateNames {
 
     /** Normalizes a host name or address. */
     static String normalize(String host) {
-        return address(host).orElse(host.toLowerCase(Locale.ROOT));
+        return parseAddress(host).orElse(host.toLowerCase(Locale.ROOT));
     }
 
     static boolean isAddress(String host) {
-        return address(host).isPresent();
+        return parseAddress(host).isPresent();
     }
 
-    private static Optional<String> address(String host) {
+    private static Optional<String> parseAddress(String host) {
         try {
             return Optional.of(InetAddress.ofLiteral(host).getHostAddress());
         } catch (IllegalArgumentException e) {

@@ -44,7 +44,7 @@ final class Certificates {
 
     private static final String AUTHORITY_PREFIX = "DL-SMS ";
     private static final int SERIAL_BITS = 120;
-    private static final int NAME_BITS = 60;
+    private static final int NAME_SUFFIX_BITS = 60;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private Certificates() {}
@@ -54,7 +54,7 @@ final class Certificates {
      * clear error.
      */
     static KeyAndCertificates createAuthority(Instant now) {
-        String name = AUTHORITY_PREFIX + new BigInteger(NAME_BITS, RANDOM).toString(Character.MAX_RADIX);
+        String name = AUTHORITY_PREFIX + new BigInteger(NAME_SUFFIX_BITS, RANDOM).toString(Character.MAX_RADIX);
         return createSigned(Optional.empty(), name, now.plus(AUTHORITY_LIFETIME), now, builder -> {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
@@ -78,15 +78,15 @@ final class Certificates {
     }
 
     /** Returns whether {@link #createAuthority} has created this certificate. */
-    static boolean isOwnAuthority(X509Certificate certificate) {
+    static boolean isGeneratedAuthority(X509Certificate certificate) {
         return certificate.getSubjectX500Principal().getName().startsWith("CN=" + AUTHORITY_PREFIX);
     }
 
     /** Returns the expiry time that an authority had before its last extension, or empty if it was never extended. */
     static Optional<Instant> previousExpiry(X509Certificate authority) {
-        Instant end = authority.getNotAfter().toInstant().minus(AUTHORITY_LIFETIME);
-        boolean isExtended = end.isAfter(authority.getNotBefore().toInstant().plus(AUTHORITY_LIFETIME));
-        return isOwnAuthority(authority) && isExtended ? Optional.of(end) : Optional.empty();
+        Instant expiry = authority.getNotAfter().toInstant().minus(AUTHORITY_LIFETIME);
+        boolean isExtended = expiry.isAfter(authority.getNotBefore().toInstant().plus(AUTHORITY_LIFETIME));
+        return isGeneratedAuthority(authority) && isExtended ? Optional.of(expiry) : Optional.empty();
     }
 
     /**
@@ -94,27 +94,31 @@ final class Certificates {
      * has signed remain valid.
      */
     static KeyAndCertificates extendAuthority(KeyAndCertificates authority) {
-        X509Certificate old = authority.chain().getFirst();
-        X509Certificate extended = reissue(
-                old, old.getNotBefore().toInstant(), authority.expiry().plus(AUTHORITY_LIFETIME), authority.key());
-        return new KeyAndCertificates(authority.key(), List.of(extended));
+        X509Certificate oldCertificate = authority.chain().getFirst();
+        X509Certificate extendedCertificate = reissue(
+                oldCertificate,
+                oldCertificate.getNotBefore().toInstant(),
+                authority.expiry().plus(AUTHORITY_LIFETIME),
+                authority.key());
+        return new KeyAndCertificates(authority.key(), List.of(extendedCertificate));
     }
 
     /** Returns a certificate for the same names and key, with a full lifetime. */
-    static X509Certificate extend(X509Certificate old, KeyAndCertificates issuer, Instant now) {
-        return reissue(old, now.minus(BACKDATE_PERIOD), now.plus(LIFETIME), issuer.key());
+    static X509Certificate extend(X509Certificate oldCertificate, KeyAndCertificates issuer, Instant now) {
+        return reissue(oldCertificate, now.minus(BACKDATE_PERIOD), now.plus(LIFETIME), issuer.key());
     }
 
-    private static X509Certificate reissue(X509Certificate old, Instant start, Instant end, PrivateKey signer) {
+    private static X509Certificate reissue(
+            X509Certificate oldCertificate, Instant start, Instant expiry, PrivateKey signer) {
         try {
             var builder = new JcaX509v3CertificateBuilder(
-                    old.getIssuerX500Principal(),
+                    oldCertificate.getIssuerX500Principal(),
                     randomSerial(),
                     Date.from(start),
-                    Date.from(end),
-                    old.getSubjectX500Principal(),
-                    old.getPublicKey());
-            Extensions extensions = new JcaX509CertificateHolder(old).getExtensions();
+                    Date.from(expiry),
+                    oldCertificate.getSubjectX500Principal(),
+                    oldCertificate.getPublicKey());
+            Extensions extensions = new JcaX509CertificateHolder(oldCertificate).getExtensions();
             for (var id : extensions.getExtensionOIDs()) {
                 builder.addExtension(extensions.getExtension(id));
             }
@@ -140,7 +144,11 @@ final class Certificates {
 
     /** @param issuer empty for a self-signed certificate */
     private static KeyAndCertificates createSigned(
-            Optional<KeyAndCertificates> issuer, String subject, Instant end, Instant now, ExtensionWriter content) {
+            Optional<KeyAndCertificates> issuer,
+            String subject,
+            Instant expiry,
+            Instant now,
+            ExtensionWriter extensionWriter) {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
@@ -151,7 +159,7 @@ final class Certificates {
                     signer.map(X509Certificate::getSubjectX500Principal).orElse(name),
                     randomSerial(),
                     Date.from(now.minus(BACKDATE_PERIOD)),
-                    Date.from(end),
+                    Date.from(expiry),
                     name,
                     pair.getPublic());
             var identifiers = new JcaX509ExtensionUtils();
@@ -162,7 +170,7 @@ final class Certificates {
                             signer.map(X509Certificate::getPublicKey).orElse(pair.getPublic())));
             builder.addExtension(
                     Extension.subjectKeyIdentifier, false, identifiers.createSubjectKeyIdentifier(pair.getPublic()));
-            content.addTo(builder);
+            extensionWriter.addTo(builder);
             var certificate = sign(builder, issuer.map(KeyAndCertificates::key).orElse(pair.getPrivate()));
             return new KeyAndCertificates(pair.getPrivate(), List.of(certificate));
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {

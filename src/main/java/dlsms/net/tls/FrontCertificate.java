@@ -20,7 +20,7 @@ public final class FrontCertificate {
 
     private final Path file;
     private String lastFingerprint = "";
-    private Instant nextWarning = Instant.MIN;
+    private Instant nextWarningAt = Instant.MIN;
     private volatile Optional<Instant> expiry = Optional.empty();
 
     public FrontCertificate(Path file) {
@@ -37,13 +37,13 @@ public final class FrontCertificate {
         String fingerprint = TlsFolder.fingerprint(file);
         if (!fingerprint.equals(lastFingerprint)) {
             lastFingerprint = fingerprint;
-            expiry = read();
-            nextWarning = Instant.MIN;
+            expiry = tryReadExpiry();
+            nextWarningAt = Instant.MIN;
         }
         if (expiry.isPresent()
                 && now.isAfter(expiry.get().minus(TlsFolder.EXPIRY_WARNING_PERIOD))
-                && now.isAfter(nextWarning)) {
-            nextWarning = now.plus(TlsFolder.WARNING_INTERVAL);
+                && now.isAfter(nextWarningAt)) {
+            nextWarningAt = now.plus(TlsFolder.WARNING_INTERVAL);
             LOG.warn(
                     "event=certificate-ends folder={} file={} at={}",
                     file.getParent(),
@@ -52,7 +52,7 @@ public final class FrontCertificate {
         }
     }
 
-    private Optional<Instant> read() {
+    private Optional<Instant> tryReadExpiry() {
         try {
             return readExpiry(file);
         } catch (IllegalArgumentException e) {

@@ -27,11 +27,11 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
 
     /** @throws IllegalArgumentException if a file is invalid; the message names the file and the problem */
     static KeyAndCertificates read(Path certificate, Path key) {
-        var found = new KeyAndCertificates(Pem.key(key), Pem.readCertificates(certificate));
-        if (!found.keyMatchesCertificate()) {
+        var keys = new KeyAndCertificates(Pem.readPrivateKey(key), Pem.readCertificates(certificate));
+        if (!keys.keyMatchesCertificate()) {
             throw new IllegalArgumentException(key + " is not the key of " + certificate);
         }
-        return found;
+        return keys;
     }
 
     /** Returns the earliest expiry time of the certificates in the chain. */
@@ -60,7 +60,7 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** Returns key managers for servers that use the JDK's TLS interfaces. */
-    public KeyManagerFactory keyManagerFactory() {
+    public KeyManagerFactory createKeyManagerFactory() {
         try {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
@@ -88,9 +88,9 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
                         default -> publicKey.getAlgorithm(); // EdDSA
                     });
             signature.initSign(key);
-            byte[] signed = signature.sign();
+            byte[] signatureBytes = signature.sign();
             signature.initVerify(publicKey);
-            return signature.verify(signed);
+            return signature.verify(signatureBytes);
         } catch (GeneralSecurityException e) {
             return false;
         }

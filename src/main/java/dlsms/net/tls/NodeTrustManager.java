@@ -31,12 +31,12 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
      */
     NodeTrustManager(
             List<X509Certificate> authorities, Optional<String> targetNode, Supplier<Set<String>> memberHosts) {
-        this.delegate = trustManagerFor(authorities);
+        this.delegate = createTrustManager(authorities);
         this.targetNode = targetNode;
         this.memberHosts = memberHosts;
     }
 
-    static X509ExtendedTrustManager trustManagerFor(List<X509Certificate> authorities) {
+    static X509ExtendedTrustManager createTrustManager(List<X509Certificate> authorities) {
         try {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -59,8 +59,8 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
         delegate.checkClientTrusted(chain, type);
-        Set<String> certificateHosts = CertificateNames.hosts(chain[0]);
-        if (CertificateNames.node(chain[0]).isEmpty()
+        Set<String> certificateHosts = CertificateNames.readHosts(chain[0]);
+        if (CertificateNames.readNodeId(chain[0]).isEmpty()
                 && memberHosts.get().stream().map(CertificateNames::normalize).noneMatch(certificateHosts::contains)) {
             throw new CertificateException("its certificate names no node of this cluster, but " + certificateHosts);
         }
@@ -68,7 +68,7 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-        if (targetNode.isPresent() && targetNode.equals(CertificateNames.node(chain[0]))) {
+        if (targetNode.isPresent() && targetNode.equals(CertificateNames.readNodeId(chain[0]))) {
             // The certificate names the node, so it is accepted at any address.
             delegate.checkServerTrusted(chain, type);
         } else {

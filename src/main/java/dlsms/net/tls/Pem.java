@@ -39,22 +39,22 @@ final class Pem {
      * @throws IllegalArgumentException if the file contains no certificate
      */
     static List<X509Certificate> readCertificates(Path file) {
-        List<X509Certificate> found = new ArrayList<>();
+        List<X509Certificate> certificates = new ArrayList<>();
         var converter = new JcaX509CertificateConverter();
-        for (Object part : readObjects(file)) {
-            if (part instanceof X509CertificateHolder certificate) {
+        for (Object pemObject : readObjects(file)) {
+            if (pemObject instanceof X509CertificateHolder certificate) {
                 try {
-                    found.add(converter.getCertificate(certificate));
+                    certificates.add(converter.getCertificate(certificate));
                 } catch (GeneralSecurityException e) {
                     throw new IllegalArgumentException(file + " has a certificate that can't be read", e);
                 }
             }
         }
-        if (found.isEmpty()) {
+        if (certificates.isEmpty()) {
             throw new IllegalArgumentException(
                     file + " has no certificate in PEM form (" + BEGIN_MARKER + "CERTIFICATE-----)");
         }
-        return found;
+        return certificates;
     }
 
     /**
@@ -62,15 +62,15 @@ final class Pem {
      *
      * @throws IllegalArgumentException if the file contains no key, or the key is password-protected
      */
-    static PrivateKey key(Path file) {
-        for (Object part : readObjects(file)) {
+    static PrivateKey readPrivateKey(Path file) {
+        for (Object pemObject : readObjects(file)) {
             try {
-                switch (part) {
+                switch (pemObject) {
                     case PrivateKeyInfo key -> {
-                        return key(key);
+                        return readPrivateKey(key);
                     }
                     case PEMKeyPair pair -> {
-                        return key(pair.getPrivateKeyInfo());
+                        return readPrivateKey(pair.getPrivateKeyInfo());
                     }
                     case PEMEncryptedKeyPair encrypted -> throw encryptedKeyError(file);
                     case PKCS8EncryptedPrivateKeyInfo encrypted -> throw encryptedKeyError(file);
@@ -89,22 +89,22 @@ final class Pem {
                         + " OLD -out NEW writes the key without it");
     }
 
-    private static PrivateKey key(PrivateKeyInfo info) throws IOException, GeneralSecurityException {
-        String kind = info.getPrivateKeyAlgorithm().getAlgorithm().getId();
-        return KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
+    private static PrivateKey readPrivateKey(PrivateKeyInfo info) throws IOException, GeneralSecurityException {
+        String algorithmId = info.getPrivateKeyAlgorithm().getAlgorithm().getId();
+        return KeyFactory.getInstance(algorithmId).generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
     }
 
     private static List<Object> readObjects(Path file) {
         String text = readText(file);
-        List<Object> parts = new ArrayList<>();
+        List<Object> pemObjects = new ArrayList<>();
         try (var parser = new PEMParser(new StringReader(text.substring(Math.max(0, text.indexOf(BEGIN_MARKER)))))) {
-            for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
-                parts.add(part);
+            for (Object pemObject = parser.readObject(); pemObject != null; pemObject = parser.readObject()) {
+                pemObjects.add(pemObject);
             }
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " is damaged: " + e.getMessage(), e);
         }
-        return parts;
+        return pemObjects;
     }
 
     private static String readText(Path file) {

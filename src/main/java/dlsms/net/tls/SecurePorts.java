@@ -41,7 +41,7 @@ public final class SecurePorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SecurePorts.class);
 
     private final TlsFolder folder;
-    private final boolean allowsPlain;
+    private final boolean allowsPlainText;
     private final Supplier<Set<String>> memberHosts;
     private final Supplier<SslContext> clientContext = cachedContext(SecurePorts::forCallers);
     private final Supplier<SslContext> peerContext = cachedContext(this::forPeers);
@@ -51,23 +51,23 @@ public final class SecurePorts implements AutoCloseable {
             Executors.newFixedThreadPool(2, Threads.named("tls").factory());
 
     /**
-     * @param allowsPlain whether plain text is also allowed with other machines, while a cluster is migrated to TLS
+     * @param allowsPlainText whether plain text is also allowed with other machines, while a cluster is migrated to TLS
      * @param memberHosts hosts of the cluster's nodes
      */
-    public SecurePorts(TlsFolder folder, boolean allowsPlain, Supplier<Set<String>> memberHosts) {
+    public SecurePorts(TlsFolder folder, boolean allowsPlainText, Supplier<Set<String>> memberHosts) {
         this.folder = folder;
-        this.allowsPlain = allowsPlain;
+        this.allowsPlainText = allowsPlainText;
         this.memberHosts = memberHosts;
     }
 
     /** Secures the public port. Clients on this machine may use plain text. */
     public <C extends ServerChannel> C forCallers(C port) {
-        return installTls(port, clientContext, caller -> allowsPlain || isLocal(caller));
+        return installTls(port, clientContext, caller -> allowsPlainText || isLocal(caller));
     }
 
     /** Secures the peer port, where other nodes must present certificates. */
     public <C extends ServerChannel> C forPeers(C port) {
-        return installTls(port, peerContext, caller -> allowsPlain);
+        return installTls(port, peerContext, caller -> allowsPlainText);
     }
 
     /** Returns the settings for connections to another node. */
@@ -76,7 +76,7 @@ public final class SecurePorts implements AutoCloseable {
     }
 
     /** Returns the number of failed handshakes, incoming and outgoing. */
-    public long failedHandshakes() {
+    public long failedHandshakeCount() {
         return failedHandshakes.get();
     }
 
@@ -93,19 +93,19 @@ public final class SecurePorts implements AutoCloseable {
     }
 
     private <C extends ServerChannel> C installTls(
-            C port, Supplier<SslContext> keys, Predicate<Channel> isPlainAllowed) {
+            C port, Supplier<SslContext> contextSupplier, Predicate<Channel> isPlainAllowed) {
         port.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {
                 Channel connection = (Channel) message;
-                Function<Channel, SslHandler> secure =
-                        channel -> configureHandler(keys.get().newHandler(channel.alloc(), handshakeExecutor), channel);
+                Function<Channel, SslHandler> handlerFactory = channel ->
+                        configureHandler(contextSupplier.get().newHandler(channel.alloc(), handshakeExecutor), channel);
                 connection
                         .pipeline()
                         .addFirst(
                                 isPlainAllowed.test(connection)
-                                        ? new OptionalTlsHandler(secure)
-                                        : secure.apply(connection));
+                                        ? new OptionalTlsHandler(handlerFactory)
+                                        : handlerFactory.apply(connection));
                 context.fireChannelRead(connection);
             }
         });
@@ -125,12 +125,12 @@ public final class SecurePorts implements AutoCloseable {
 
         private Peer(String node, InetSocketAddress address) {
             this.address = address;
-            this.sslContext = cachedContext(material -> forPeer(material, node));
+            this.sslContext = cachedContext(material -> outgoingContextBuilder(material, node));
         }
 
         /** Adds TLS to an outgoing connection before it connects, unless this attempt uses plain text. */
         public <C extends Channel> C secure(C connection) {
-            usesPlainText = allowsPlain && usesPlainText == lastAttemptSucceeded;
+            usesPlainText = allowsPlainText && usesPlainText == lastAttemptSucceeded;
             lastAttemptSucceeded = false;
             if (!usesPlainText) {
                 SslHandler handler = sslContext
@@ -149,9 +149,9 @@ public final class SecurePorts implements AutoCloseable {
 
     private SslHandler configureHandler(SslHandler sslHandler, Channel connection) {
         sslHandler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
-        sslHandler.handshakeFuture().addListener(done -> {
+        sslHandler.handshakeFuture().addListener(handshake -> {
             // Count only TLS errors. An unreachable peer or a closed connection is not a refusal.
-            if (done.cause() instanceof SSLException failure && connection.remoteAddress() != null) {
+            if (handshake.cause() instanceof SSLException failure && connection.remoteAddress() != null) {
                 recordFailure(connection.remoteAddress(), failure);
             }
         });
@@ -159,18 +159,18 @@ public final class SecurePorts implements AutoCloseable {
     }
 
     private void recordFailure(SocketAddress remoteAddress, SSLException failure) {
-        if (allowsPlain && failure instanceof NotSslRecordException) {
+        if (allowsPlainText && failure instanceof NotSslRecordException) {
             return; // the next attempt uses plain text
         }
         failedHandshakes.incrementAndGet();
-        long last = lastLogNanos.get();
+        long previousLogNanos = lastLogNanos.get();
         long now = System.nanoTime();
-        if (now - last >= LOG_INTERVAL_NANOS && lastLogNanos.compareAndSet(last, now)) {
-            LOG.warn("event=tls-refused with={} why=\"{}\"", remoteAddress, reason(failure));
+        if (now - previousLogNanos >= LOG_INTERVAL_NANOS && lastLogNanos.compareAndSet(previousLogNanos, now)) {
+            LOG.warn("event=tls-refused with={} why=\"{}\"", remoteAddress, describeFailure(failure));
         }
     }
 
-    private static String reason(SSLException failure) {
+    private static String describeFailure(SSLException failure) {
         if (failure instanceof NotSslRecordException) {
             return "it speaks plain text";
         }
@@ -184,15 +184,15 @@ public final class SecurePorts implements AutoCloseable {
     /** Returns a supplier that caches a TLS context, and rebuilds it whenever the certificates are renewed. */
     private Supplier<SslContext> cachedContext(Function<Material, SslContextBuilder> builderFactory) {
         return new Supplier<>() {
-            private Optional<Material> of = Optional.empty();
-            private SslContext cached;
+            private Optional<Material> cachedMaterial = Optional.empty();
+            private SslContext cachedSslContext;
 
             @Override
             public synchronized SslContext get() {
-                Material now = folder.current();
-                if (of.isEmpty() || of.get() != now) {
+                Material now = folder.currentMaterial();
+                if (cachedMaterial.isEmpty() || cachedMaterial.get() != now) {
                     try {
-                        cached = builderFactory
+                        cachedSslContext = builderFactory
                                 .apply(now)
                                 .sslProvider(SslProvider.JDK)
                                 .protocols(PROTOCOLS)
@@ -200,9 +200,9 @@ public final class SecurePorts implements AutoCloseable {
                     } catch (SSLException e) {
                         throw new IllegalStateException("these keys are of no use", e);
                     }
-                    of = Optional.of(now);
+                    cachedMaterial = Optional.of(now);
                 }
-                return cached;
+                return cachedSslContext;
             }
         };
     }
@@ -225,7 +225,7 @@ public final class SecurePorts implements AutoCloseable {
                 .clientAuth(ClientAuth.REQUIRE);
     }
 
-    private SslContextBuilder forPeer(Material material, String node) {
+    private SslContextBuilder outgoingContextBuilder(Material material, String node) {
         return SslContextBuilder.forClient()
                 .keyManager(material.node().key(), material.node().certificates())
                 .trustManager(new NodeTrustManager(material.authorities(), Optional.of(node), memberHosts))

@@ -21,8 +21,8 @@ public final class SelfRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(SelfRenewal.class);
 
     private final Path folder;
-    private Instant lastAttempt = Instant.EPOCH;
-    private Duration delay = Duration.ZERO;
+    private Instant lastAttemptAt = Instant.EPOCH;
+    private Duration nextAttemptDelay = Duration.ZERO;
 
     public SelfRenewal(Path folder) {
         this.folder = folder;
@@ -30,7 +30,7 @@ public final class SelfRenewal {
 
     /** Returns whether {@code dlsms certs} has issued the certificate. */
     public static boolean isSelfIssued(KeyAndCertificates node) {
-        return CertificateNames.node(node.chain().getFirst()).isPresent();
+        return CertificateNames.readNodeId(node.chain().getFirst()).isPresent();
     }
 
     public boolean hasAuthorityKey() {
@@ -38,25 +38,25 @@ public final class SelfRenewal {
     }
 
     /** Returns why the files in the folder don't allow a renewal. */
-    public Optional<String> obstacle() {
-        Path authority = folder.resolve(TlsFolder.AUTHORITY_FILE);
+    public Optional<String> findRenewalProblem() {
+        Path authorityFile = folder.resolve(TlsFolder.AUTHORITY_FILE);
         Path certificate = folder.resolve(TlsFolder.CERTIFICATE_FILE);
         try {
-            var signer = KeyAndCertificates.read(authority, folder.resolve(CertificateAuthority.KEY_FILE));
+            var signer = KeyAndCertificates.read(authorityFile, folder.resolve(CertificateAuthority.KEY_FILE));
             Pem.readCertificates(certificate)
                     .getFirst()
                     .verify(signer.chain().getFirst().getPublicKey());
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         } catch (GeneralSecurityException e) {
-            return Optional.of(authority + " has not signed " + certificate);
+            return Optional.of(authorityFile + " has not signed " + certificate);
         }
         return Files.isWritable(folder) ? Optional.empty() : Optional.of("the node may not write in " + folder);
     }
 
     /** Renews the certificate if it expires soon. Called periodically by one thread. */
     public void renewIfDue(Instant now) {
-        if (Duration.between(lastAttempt, now).abs().compareTo(delay) < 0 || !hasAuthorityKey()) {
+        if (Duration.between(lastAttemptAt, now).abs().compareTo(nextAttemptDelay) < 0 || !hasAuthorityKey()) {
             return;
         }
         Optional<String> failure;
@@ -66,22 +66,22 @@ public final class SelfRenewal {
             failure = Optional.of(e.toString());
         }
         failure.ifPresent(reason -> LOG.error("event=certificate-not-extended folder={} why=\"{}\"", folder, reason));
-        lastAttempt = now;
-        delay = failure.isPresent() ? RETRY_INTERVAL : CHECK_INTERVAL;
+        lastAttemptAt = now;
+        nextAttemptDelay = failure.isPresent() ? RETRY_INTERVAL : CHECK_INTERVAL;
     }
 
     private Optional<String> renew(Instant now) throws IOException {
         Path file = folder.resolve(TlsFolder.CERTIFICATE_FILE);
         X509Certificate certificate = Pem.readCertificates(file).getFirst();
-        if (CertificateNames.node(certificate).isEmpty() || !isDue(certificate, now)) {
+        if (CertificateNames.readNodeId(certificate).isEmpty() || !isDue(certificate, now)) {
             return Optional.empty();
         }
-        Optional<String> obstacle = obstacle();
-        if (obstacle.isEmpty()) {
-            CertificateAuthority.open(folder, now).extend(file, now);
+        Optional<String> problem = findRenewalProblem();
+        if (problem.isEmpty()) {
+            CertificateAuthority.open(folder, now).renewCertificate(file, now);
             LOG.info("event=certificate-extended folder={}", folder);
         }
-        return obstacle;
+        return problem;
     }
 
     /** Returns whether the certificate expires soon, or isn't valid yet because it was renewed with a wrong clock. */

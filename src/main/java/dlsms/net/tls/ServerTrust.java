@@ -18,7 +18,8 @@ public final class ServerTrust {
     public static SSLContext fromFile(Path file) {
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {NodeTrustManager.trustManagerFor(Pem.readCertificates(file))}, null);
+            context.init(
+                    null, new TrustManager[] {NodeTrustManager.createTrustManager(Pem.readCertificates(file))}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("TLS is in every JDK", e);

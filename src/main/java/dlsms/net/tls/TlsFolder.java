@@ -37,7 +37,7 @@ public final class TlsFolder {
     private final boolean hasPeers;
     private volatile Material material;
     private List<String> lastFingerprints;
-    private Instant nextWarning = Instant.MIN;
+    private Instant nextWarningAt = Instant.MIN;
 
     /**
      * The contents of the folder at one moment.
@@ -92,7 +92,7 @@ public final class TlsFolder {
         material = read();
     }
 
-    public Material current() {
+    public Material currentMaterial() {
         return material;
     }
 
@@ -103,7 +103,7 @@ public final class TlsFolder {
             lastFingerprints = fingerprints;
             try {
                 material = read();
-                nextWarning = Instant.MIN;
+                nextWarningAt = Instant.MIN;
                 LOG.info("event=tls-renewed folder={} ends={}", folder, material.expiry());
             } catch (IllegalArgumentException e) {
                 LOG.error(
@@ -112,8 +112,8 @@ public final class TlsFolder {
                         e.getMessage());
             }
         }
-        if (now.isAfter(material.expiry().minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(nextWarning)) {
-            nextWarning = now.plus(WARNING_INTERVAL);
+        if (now.isAfter(material.expiry().minus(EXPIRY_WARNING_PERIOD)) && now.isAfter(nextWarningAt)) {
+            nextWarningAt = now.plus(WARNING_INTERVAL);
             LOG.warn(
                     "event=certificate-ends folder={} file={} at={} renew it before: no restart is needed",
                     folder,

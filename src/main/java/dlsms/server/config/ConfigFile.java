@@ -14,7 +14,7 @@ final class ConfigFile {
 
     private ConfigFile() {}
 
-    static Map<NodeOption, String> options(Path file) {
+    static Map<NodeOption, String> readOptions(Path file) {
         Map<NodeOption, String> values = new EnumMap<>(NodeOption.class);
         Properties properties = load(file);
         for (String key : properties.stringPropertyNames().stream().sorted().toList()) {

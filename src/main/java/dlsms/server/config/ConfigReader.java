@@ -56,70 +56,70 @@ public final class ConfigReader {
 
     ConfigReader(Map<NodeOption, String> commandLine, Map<String, String> environment) {
         this.environment = environment;
-        values.putAll(Environment.options(environment));
+        values.putAll(Environment.readOptions(environment));
         values.putAll(commandLine);
         value(NodeOption.CONFIG)
-                .ifPresent(file ->
-                        ConfigFile.options(path(NodeOption.CONFIG, file)).forEach(values::putIfAbsent));
+                .ifPresent(file -> ConfigFile.readOptions(parsePath(NodeOption.CONFIG, file))
+                        .forEach(values::putIfAbsent));
     }
 
     ServerConfig read() {
-        NodeId id = id();
+        NodeId id = readNodeId();
         return new ServerConfig(
                 id,
-                peers(id),
-                path(NodeOption.DATA, value(NodeOption.DATA).orElse("data/" + id)),
-                listenAddresses(),
-                port(NodeOption.GRPC_PORT),
-                port(NodeOption.HTTP_PORT),
-                tls(),
-                limits(),
+                parsePeers(id),
+                parsePath(NodeOption.DATA, value(NodeOption.DATA).orElse("data/" + id)),
+                readListenAddresses(),
+                readPort(NodeOption.GRPC_PORT),
+                readPort(NodeOption.HTTP_PORT),
+                readTlsSettings(),
+                readLimits(),
                 isEnabled(NodeOption.SAMPLE_DATA),
-                access(),
+                readAccessSettings(),
                 new ServerConfig.ExternalServices(
-                        postgres(),
-                        redis(),
-                        SignInOptions.site(this),
+                        readPostgresUrl(),
+                        readRedisAddress(),
+                        SignInOptions.readSiteUrl(this),
                         new MailOptions(this).read(),
                         parse(NodeOption.PUSH_SERVICES, PushServices::parse).orElseThrow(),
-                        webhooks(),
-                        value(NodeOption.BACKUPS).map(text -> path(NodeOption.BACKUPS, text)),
-                        frontCertificate(),
-                        outgoingProxy()));
+                        readWebhookSettings(),
+                        value(NodeOption.BACKUPS).map(text -> parsePath(NodeOption.BACKUPS, text)),
+                        readFrontCertificatePath(),
+                        readOutgoingProxy()));
     }
 
-    private Optional<OutgoingProxy> outgoingProxy() {
+    private Optional<OutgoingProxy> readOutgoingProxy() {
         if (value(NodeOption.NO_PROXY).isPresent()
                 && value(NodeOption.OUTGOING_PROXY).isEmpty()) {
             throw FatalCondition.usage(NodeOption.NO_PROXY.flag() + " needs " + NodeOption.OUTGOING_PROXY.flag());
         }
-        Optional<String> password = password(NodeOption.OUTGOING_PROXY_PASSWORD_FILE, NodeOption.OUTGOING_PROXY);
-        DirectHosts direct = parse(NodeOption.NO_PROXY, DirectHosts::parse).orElseThrow();
-        return parse(NodeOption.OUTGOING_PROXY, url -> OutgoingProxy.parse(url, password, direct));
+        Optional<String> password = readPassword(NodeOption.OUTGOING_PROXY_PASSWORD_FILE, NodeOption.OUTGOING_PROXY);
+        DirectHosts directHosts = parse(NodeOption.NO_PROXY, DirectHosts::parse).orElseThrow();
+        return parse(NodeOption.OUTGOING_PROXY, url -> OutgoingProxy.parse(url, password, directHosts));
     }
 
-    private Optional<Path> frontCertificate() {
+    private Optional<Path> readFrontCertificatePath() {
         return value(NodeOption.FRONT_CERTIFICATE)
-                .map(text -> path(NodeOption.FRONT_CERTIFICATE, text))
-                .or(() -> tls().map(keys -> keys.folder().resolve(FrontCertificate.DEFAULT_FILE_NAME)));
+                .map(text -> parsePath(NodeOption.FRONT_CERTIFICATE, text))
+                .or(() -> readTlsSettings().map(keys -> keys.folder().resolve(FrontCertificate.DEFAULT_FILE_NAME)));
     }
 
-    private Optional<WebhookSettings> webhooks() {
+    private Optional<WebhookSettings> readWebhookSettings() {
         Optional<SSLContext> authority =
-                parse(NodeOption.WEBHOOK_CA, file -> ServerTrust.fromFile(path(NodeOption.WEBHOOK_CA, file)));
+                parse(NodeOption.WEBHOOK_CA, file -> ServerTrust.fromFile(parsePath(NodeOption.WEBHOOK_CA, file)));
         return value(NodeOption.WEBHOOK_HOSTS)
                 .map(hosts -> new WebhookSettings(
                         Set.of(hosts.toLowerCase(Locale.ROOT).split(" *, *")), authority));
     }
 
     /** Reads the listen addresses. With TLS, other machines can reach plain HTTP only if {@code --http-bind} is set. */
-    private ListenAddresses listenAddresses() {
+    private ListenAddresses readListenAddresses() {
         Optional<String> http = value(NodeOption.HTTP_BIND)
-                .or(() -> value(NodeOption.TLS).map(encrypted -> NodeOption.BIND.defaultValue()));
+                .or(() -> value(NodeOption.TLS).map(tlsFolder -> NodeOption.BIND.defaultValue()));
         return new ListenAddresses(value(NodeOption.BIND), value(NodeOption.PEER_BIND), http);
     }
 
-    private Optional<ServerConfig.Tls> tls() {
+    private Optional<ServerConfig.Tls> readTlsSettings() {
         Optional<String> folder = value(NodeOption.TLS);
         for (NodeOption option : List.of(NodeOption.HTTPS_PORT, NodeOption.ALLOW_PLAIN_TEXT)) {
             if (value(option).isPresent() && folder.isEmpty()) {
@@ -127,32 +127,34 @@ public final class ConfigReader {
             }
         }
         return folder.map(text -> new ServerConfig.Tls(
-                path(NodeOption.TLS, text), port(NodeOption.HTTPS_PORT), isEnabled(NodeOption.ALLOW_PLAIN_TEXT)));
+                parsePath(NodeOption.TLS, text),
+                readPort(NodeOption.HTTPS_PORT),
+                isEnabled(NodeOption.ALLOW_PLAIN_TEXT)));
     }
 
-    private ServerConfig.Access access() {
+    private ServerConfig.Access readAccessSettings() {
         return new ServerConfig.Access(
                 isEnabled(NodeOption.ALLOW_UNAUTHENTICATED),
-                tokenSecrets(),
-                firstStaff(),
-                trustedProxies(),
-                corsOrigins(),
+                readTokenSecrets(),
+                readFirstStaff(),
+                readTrustedProxies(),
+                readCorsOrigins(),
                 parse(NodeOption.OLD_CLIENTS, OldClients::checkRelease).orElseThrow(),
-                university(),
+                readOidcConfig(),
                 new DirectoryOptions(this).read(),
-                new SignInOptions(this).cas(),
-                new SignInOptions(this).proxy(),
-                passwords(),
+                new SignInOptions(this).readCasServer(),
+                new SignInOptions(this).readSignInProxy(),
+                readPasswordScope(),
                 isStrict(),
                 Duration.ofDays(number(NodeOption.STAY_SIGNED_IN_DAYS, 0, STAY_SIGNED_IN_DAYS_MAX)));
     }
 
-    private Optional<OidcClientConfig> university() {
-        Optional<String> secret = password(NodeOption.OIDC_SECRET_FILE, NodeOption.OIDC);
+    private Optional<OidcClientConfig> readOidcConfig() {
+        Optional<String> secret = readPassword(NodeOption.OIDC_SECRET_FILE, NodeOption.OIDC);
         var issuer = parse(NodeOption.OIDC, URI::create);
         var claims = parse(NodeOption.OIDC_CLAIMS, ClaimMapping::parse);
-        var scopes = parse(NodeOption.OIDC_SCOPES, OidcClientConfig::scopes);
-        var authority = parse(NodeOption.OIDC_CA, file -> ServerTrust.fromFile(path(NodeOption.OIDC_CA, file)));
+        var scopes = parse(NodeOption.OIDC_SCOPES, OidcClientConfig::parseScopes);
+        var authority = parse(NodeOption.OIDC_CA, file -> ServerTrust.fromFile(parsePath(NodeOption.OIDC_CA, file)));
         return issuer.map(url -> new OidcClientConfig(
                 url,
                 value(NodeOption.OIDC_CLIENT).orElse(NodeOption.OIDC_CLIENT.defaultValue()),
@@ -175,14 +177,16 @@ public final class ConfigReader {
 
     private boolean isStrict() {
         boolean isStrict = isEnabled(NodeOption.STRICT);
-        if (isStrict && (isEnabled(NodeOption.ALLOW_UNAUTHENTICATED) || passwords() == PasswordSignInScope.EVERYBODY)) {
+        if (isStrict
+                && (isEnabled(NodeOption.ALLOW_UNAUTHENTICATED)
+                        || readPasswordScope() == PasswordSignInScope.EVERYBODY)) {
             throw FatalCondition.usage("--strict excludes --allow-unauthenticated and --passwords everybody");
         }
         return isStrict;
     }
 
-    private PasswordSignInScope passwords() {
-        String who = value(NodeOption.PASSWORDS)
+    private PasswordSignInScope readPasswordScope() {
+        String scopeName = value(NodeOption.PASSWORDS)
                 .orElse(
                         Stream.of(NodeOption.OIDC, NodeOption.LDAP, NodeOption.CAS, NodeOption.SSO_PROXY)
                                                 .anyMatch(service ->
@@ -191,13 +195,13 @@ public final class ConfigReader {
                                 ? "known"
                                 : "everybody");
         return Stream.of(PasswordSignInScope.values())
-                .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(who))
+                .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(scopeName))
                 .findFirst()
-                .orElseThrow(() -> FatalCondition.usage(
-                        NodeOption.PASSWORDS.flag() + " must be everybody, known, staff or nobody, not '" + who + "'"));
+                .orElseThrow(() -> FatalCondition.usage(NodeOption.PASSWORDS.flag()
+                        + " must be everybody, known, staff or nobody, not '" + scopeName + "'"));
     }
 
-    private TrustedProxies trustedProxies() {
+    private TrustedProxies readTrustedProxies() {
         var option = NodeOption.TRUSTED_PROXIES;
         try {
             return TrustedProxies.parse(value(option).orElse(option.defaultValue()));
@@ -206,7 +210,7 @@ public final class ConfigReader {
         }
     }
 
-    private List<String> corsOrigins() {
+    private List<String> readCorsOrigins() {
         List<String> origins = value(NodeOption.CORS_ORIGINS)
                 .map(text -> Stream.of(text.split(",")).map(String::strip).toList())
                 .orElse(List.of());
@@ -220,28 +224,31 @@ public final class ConfigReader {
         return origins;
     }
 
-    private Optional<PostgresUrl> postgres() {
-        Optional<String> password = password(NodeOption.POSTGRES_PASSWORD_FILE, NodeOption.POSTGRES);
+    private Optional<PostgresUrl> readPostgresUrl() {
+        Optional<String> password = readPassword(NodeOption.POSTGRES_PASSWORD_FILE, NodeOption.POSTGRES);
         try {
-            Optional<PostgresUrl> parsed = value(NodeOption.POSTGRES).map(PostgresUrl::parse);
-            return password.isPresent() ? parsed.map(found -> found.withPassword(password.get())) : parsed;
+            Optional<PostgresUrl> parsedUrl = value(NodeOption.POSTGRES).map(PostgresUrl::parse);
+            return password.isPresent()
+                    ? parsedUrl.map(postgresUrl -> postgresUrl.withPassword(password.get()))
+                    : parsedUrl;
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage(NodeOption.POSTGRES.flag() + ": " + e.getMessage());
         }
     }
 
-    private Optional<RedisAddress> redis() {
-        Optional<String> password = password(NodeOption.REDIS_PASSWORD_FILE, NodeOption.REDIS);
+    private Optional<RedisAddress> readRedisAddress() {
+        Optional<String> password = readPassword(NodeOption.REDIS_PASSWORD_FILE, NodeOption.REDIS);
         try {
             Optional<RedisAddress> address = value(NodeOption.REDIS).map(text -> RedisAddress.of(text, password));
-            Optional<Path> authority = value(NodeOption.REDIS_CA).map(file -> readablePath(NodeOption.REDIS_CA, file));
+            Optional<Path> authority =
+                    value(NodeOption.REDIS_CA).map(file -> requireReadablePath(NodeOption.REDIS_CA, file));
             return address.map(each -> authority.map(each::withCaFile).orElse(each));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage(NodeOption.REDIS.flag() + ": " + e.getMessage());
         }
     }
 
-    Optional<String> password(NodeOption file, NodeOption url) {
+    Optional<String> readPassword(NodeOption file, NodeOption url) {
         Optional<String> password = value(file).map(path -> readFirstLine(file, path));
         if (password.isPresent() && value(url).isEmpty()) {
             throw FatalCondition.usage(file.flag() + " needs " + url.flag());
@@ -252,30 +259,30 @@ public final class ConfigReader {
         return password;
     }
 
-    private ServerConfig.Limits limits() {
+    private ServerConfig.Limits readLimits() {
         return new ServerConfig.Limits(
-                mebibytes(NodeOption.DISK_RESERVE, 0),
+                readSizeInBytes(NodeOption.DISK_RESERVE, 0),
                 number(NodeOption.LOG_ENTRIES_MAX, LOG_ENTRIES_OPTION_MIN, LOG_ENTRIES_OPTION_MAX),
-                mebibytes(NodeOption.LOG_BYTES_MAX, 1),
-                mebibytes(NodeOption.SNAPSHOT_RATE, 1));
+                readSizeInBytes(NodeOption.LOG_BYTES_MAX, 1),
+                readSizeInBytes(NodeOption.SNAPSHOT_RATE, 1));
     }
 
-    private NodeId id() {
+    private NodeId readNodeId() {
         String text = value(NodeOption.ID)
                 .orElseThrow(() -> FatalCondition.usage(NodeOption.ID.flag() + " is missing: this node's name"));
-        return nodeId(NodeOption.ID.flag(), text);
+        return parseNodeId(NodeOption.ID.flag(), text);
     }
 
-    private SortedMap<NodeId, HostPort> peers(NodeId self) {
+    private SortedMap<NodeId, HostPort> parsePeers(NodeId self) {
         SortedMap<NodeId, HostPort> peers =
-                value(NodeOption.PEERS).map(ConfigReader::peers).orElseGet(Collections::emptySortedMap);
+                value(NodeOption.PEERS).map(ConfigReader::parsePeers).orElseGet(Collections::emptySortedMap);
         if (!peers.isEmpty() && !peers.containsKey(self)) {
             throw FatalCondition.usage("--peers must name this node too, and has no '" + self + "'");
         }
         return peers;
     }
 
-    public static SortedMap<NodeId, HostPort> peers(String list) {
+    public static SortedMap<NodeId, HostPort> parsePeers(String list) {
         SortedMap<NodeId, HostPort> peers = new TreeMap<>();
         Set<String> addresses = new HashSet<>();
         for (String member : list.split(",", -1)) {
@@ -288,12 +295,12 @@ public final class ConfigReader {
     }
 
     private static void addPeer(String member, SortedMap<NodeId, HostPort> peers, Set<String> addresses) {
-        int at = member.indexOf('@');
-        if (at < 0) {
+        int atSignIndex = member.indexOf('@');
+        if (atSignIndex < 0) {
             throw FatalCondition.usage("--peers must be ID@HOST:PORT,ID@HOST:PORT,..., not '" + member + "'");
         }
-        NodeId id = nodeId("--peers", member.substring(0, at));
-        HostPort address = HostPort.parse("the address of " + id + " in --peers", member.substring(at + 1));
+        NodeId id = parseNodeId("--peers", member.substring(0, atSignIndex));
+        HostPort address = HostPort.parse("the address of " + id + " in --peers", member.substring(atSignIndex + 1));
         if (peers.put(id, address) != null) {
             throw FatalCondition.usage("--peers names '" + id + "' twice");
         }
@@ -302,7 +309,7 @@ public final class ConfigReader {
         }
     }
 
-    private TokenSecrets tokenSecrets() {
+    private TokenSecrets readTokenSecrets() {
         Optional<TokenSecrets> fromFile = value(NodeOption.JWT_SECRET_FILE)
                 .map(file -> TokenSecrets.parse(readLines(NodeOption.JWT_SECRET_FILE, file)));
         return fromFile.or(() -> Optional.ofNullable(environment.get(Environment.JWT_SECRET))
@@ -311,19 +318,19 @@ public final class ConfigReader {
                 .orElse(TokenSecrets.DEFAULT);
     }
 
-    private Optional<ServerConfig.FirstStaff> firstStaff() {
+    private Optional<ServerConfig.FirstStaff> readFirstStaff() {
         Optional<String> id = value(NodeOption.FIRST_STAFF);
         Optional<String> file = value(NodeOption.FIRST_STAFF_PASSWORD_FILE);
         if (id.isPresent() != file.isPresent()) {
             throw FatalCondition.usage("--first-staff and --first-staff-password-file belong together");
         }
-        return id.map(studentId -> new ServerConfig.FirstStaff(studentId, password(studentId, file.orElseThrow())));
+        return id.map(studentId -> new ServerConfig.FirstStaff(studentId, readPassword(studentId, file.orElseThrow())));
     }
 
-    private String password(String studentId, String file) {
+    private String readPassword(String studentId, String file) {
         String password = readFirstLine(NodeOption.FIRST_STAFF_PASSWORD_FILE, file);
-        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
-        if (bytes < PASSWORD_BYTES_MIN || bytes > PASSWORD_BYTES_MAX) {
+        int byteCount = password.getBytes(StandardCharsets.UTF_8).length;
+        if (byteCount < PASSWORD_BYTES_MIN || byteCount > PASSWORD_BYTES_MAX) {
             throw FatalCondition.usage("the first staff's password must have " + PASSWORD_BYTES_MIN + " to "
                     + PASSWORD_BYTES_MAX + " bytes");
         }
@@ -344,12 +351,12 @@ public final class ConfigReader {
         return text.equals("true");
     }
 
-    private int port(NodeOption option) {
-        return HostPort.port(option.flag(), value(option).orElse(option.defaultValue()), 0);
+    private int readPort(NodeOption option) {
+        return HostPort.parsePort(option.flag(), value(option).orElse(option.defaultValue()), 0);
     }
 
     /** Parses an option that is given in MiB, and returns it in bytes. */
-    private long mebibytes(NodeOption option, int min) {
+    private long readSizeInBytes(NodeOption option, int min) {
         return (long) number(option, min, MEBIBYTES_MAX) << 20;
     }
 
@@ -372,7 +379,7 @@ public final class ConfigReader {
         return value;
     }
 
-    private static NodeId nodeId(String optionName, String text) {
+    private static NodeId parseNodeId(String optionName, String text) {
         try {
             return new NodeId(text);
         } catch (IllegalArgumentException e) {
@@ -380,7 +387,7 @@ public final class ConfigReader {
         }
     }
 
-    static Path path(NodeOption option, String text) {
+    static Path parsePath(NodeOption option, String text) {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
@@ -388,9 +395,9 @@ public final class ConfigReader {
         }
     }
 
-    static Path readablePath(NodeOption option, String file) {
+    static Path requireReadablePath(NodeOption option, String file) {
         readLines(option, file);
-        return path(option, file);
+        return parsePath(option, file);
     }
 
     private static String readFirstLine(NodeOption option, String file) {
@@ -399,7 +406,7 @@ public final class ConfigReader {
 
     static List<String> readLines(NodeOption option, String file) {
         try {
-            Path path = path(option, file);
+            Path path = parsePath(option, file);
             if (Files.size(path) > SMALL_FILE_BYTES_MAX) {
                 throw FatalCondition.usage(
                         option.flag() + ": " + file + " is larger than " + SMALL_FILE_BYTES_MAX + " bytes");

@@ -50,24 +50,26 @@ final class DirectoryOptions {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    new DirectorySettings(servers(url.get()), userLookup(), attributes(), wrongPasswordLimit()));
+            return Optional.of(new DirectorySettings(
+                    readServers(url.get()), readUserLookup(), readAttributeMapping(), readFailureLimit()));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage("--ldap and its options: " + e.getMessage());
         }
     }
 
-    private DirectorySettings.Servers servers(String url) {
+    private DirectorySettings.Servers readServers(String url) {
         return DirectorySettings.Servers.of(
                 url,
-                reader.value(NodeOption.LDAP_CA).map(file -> ConfigReader.readablePath(NodeOption.LDAP_CA, file)),
+                reader.value(NodeOption.LDAP_CA)
+                        .map(file -> ConfigReader.requireReadablePath(NodeOption.LDAP_CA, file)),
                 reader.isEnabled(NodeOption.LDAP_STARTTLS));
     }
 
-    private DirectorySettings.Lookup userLookup() {
+    private DirectorySettings.Lookup readUserLookup() {
         Optional<String> login = reader.value(NodeOption.LDAP_LOGIN);
         Optional<String> account = reader.value(NodeOption.LDAP_SEARCH_LOGIN);
-        Optional<String> password = reader.password(NodeOption.LDAP_SEARCH_PASSWORD_FILE, NodeOption.LDAP_SEARCH_LOGIN);
+        Optional<String> password =
+                reader.readPassword(NodeOption.LDAP_SEARCH_PASSWORD_FILE, NodeOption.LDAP_SEARCH_LOGIN);
         Optional<String> filter = reader.value(NodeOption.LDAP_FILTER);
         if (login.isPresent() == (account.isPresent() || filter.isPresent())) {
             throw FatalCondition.usage("--ldap needs either --ldap-login, or --ldap-search-login or --ldap-filter");
@@ -82,17 +84,17 @@ final class DirectoryOptions {
                                 .orElse(NodeOption.LDAP_FILTER.defaultValue())));
     }
 
-    private DirectorySettings.AttributeMapping attributes() {
+    private DirectorySettings.AttributeMapping readAttributeMapping() {
         return new DirectorySettings.AttributeMapping(
                 reader.value(NodeOption.LDAP_ID),
                 reader.value(NodeOption.LDAP_GROUP),
                 reader.value(NodeOption.LDAP_STAFF),
                 reader.value(NodeOption.LDAP_OPERATOR),
                 reader.isEnabled(NodeOption.LDAP_NESTED_GROUPS),
-                roles());
+                readRoleGroups());
     }
 
-    private RoleGroups roles() {
+    private RoleGroups readRoleGroups() {
         return new RoleGroups(reader.value(NodeOption.LDAP_ROLES).stream()
                 .flatMap(text -> Stream.of(text.split(";")))
                 .map(DirectoryOptions::parseGroup)
@@ -100,13 +102,13 @@ final class DirectoryOptions {
     }
 
     private static RoleGroups.Group parseGroup(String text) {
-        String form = "ROLE=DN or ROLE@BRANCH=DN with the role desk, analyst, manager or administrator";
+        String expectedFormat = "ROLE=DN or ROLE@BRANCH=DN with the role desk, analyst, manager or administrator";
         return RoleGroups.Group.parse(text)
-                .orElseThrow(
-                        () -> FatalCondition.usage(NodeOption.LDAP_ROLES.flag() + ": '" + text + "' is not " + form));
+                .orElseThrow(() -> FatalCondition.usage(
+                        NodeOption.LDAP_ROLES.flag() + ": '" + text + "' is not " + expectedFormat));
     }
 
-    private DirectorySettings.FailureLimit wrongPasswordLimit() {
+    private DirectorySettings.FailureLimit readFailureLimit() {
         var option = NodeOption.LDAP_WRONG_PASSWORDS;
         String text = reader.value(option).orElse(option.defaultValue());
         Matcher parts = WRONG_PASSWORDS_PATTERN.matcher(text);

@@ -40,7 +40,7 @@ public final class Environment {
      *
      * @throws FatalCondition if an unknown variable starts with {@code DLSMS_}, or the log format is unknown
      */
-    static Map<NodeOption, String> options(Map<String, String> variables) {
+    static Map<NodeOption, String> readOptions(Map<String, String> variables) {
         String format = variables.getOrDefault(LOG_FORMAT, "");
         if (!format.matches("text|json|")) {
             throw FatalCondition.usage(LOG_FORMAT + " must be text or json, not '" + format + "'");

@@ -16,20 +16,20 @@ public record HostPort(String host, int port) {
      * @throws FatalCondition if the string is not a valid address
      */
     public static HostPort parse(String optionName, String text) {
-        int colon = text.lastIndexOf(':');
-        String host = colon < 0 ? "" : text.substring(0, colon);
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        if (bracketed) {
+        int colonIndex = text.lastIndexOf(':');
+        String host = colonIndex < 0 ? "" : text.substring(0, colonIndex);
+        boolean isBracketed = host.startsWith("[") && host.endsWith("]");
+        if (isBracketed) {
             host = host.substring(1, host.length() - 1);
         }
-        if (host.isBlank() || (host.contains(":") && !bracketed)) {
+        if (host.isBlank() || (host.contains(":") && !isBracketed)) {
             throw FatalCondition.usage(optionName + " must be HOST:PORT, not '" + text + "'");
         }
-        return new HostPort(host, port(optionName, text.substring(colon + 1), 1));
+        return new HostPort(host, parsePort(optionName, text.substring(colonIndex + 1), 1));
     }
 
     /** @param portMin 0 if any free port is allowed, otherwise 1 */
-    static int port(String optionName, String text, int portMin) {
+    static int parsePort(String optionName, String text, int portMin) {
         if (text.matches("[0-9]{1,5}")) {
             int port = Integer.parseInt(text);
             if (port >= portMin && port <= 65_535) {
@@ -44,7 +44,7 @@ public record HostPort(String host, int port) {
      *
      * @throws FatalCondition if the host is unknown
      */
-    public InetSocketAddress resolved(String option) {
+    public InetSocketAddress resolve(String option) {
         var address = new InetSocketAddress(host, port);
         if (address.isUnresolved()) {
             throw FatalCondition.usage("can't listen on " + this + " (" + option + "): unknown host");
@@ -53,7 +53,7 @@ public record HostPort(String host, int port) {
     }
 
     /** Returns an unresolved address, so that the host name is looked up again for each connection. */
-    public InetSocketAddress unresolved() {
+    public InetSocketAddress toUnresolvedAddress() {
         return InetSocketAddress.createUnresolved(host, port);
     }
 

@@ -8,39 +8,40 @@ import java.util.Optional;
 /**
  * The local addresses on which the ports listen. Each is empty if its option is not set.
  *
- * @param all the default address, for ports without their own option
- * @param peers the address for the peer port, whose callers can act as nodes
- * @param http the address for the HTTP port, which monitoring uses
+ * @param defaultAddress the default address, for ports without their own option
+ * @param peerAddress the address for the peer port, whose callers can act as nodes
+ * @param httpAddress the address for the HTTP port, which monitoring uses
  */
-public record ListenAddresses(Optional<String> all, Optional<String> peers, Optional<String> http) {
+public record ListenAddresses(
+        Optional<String> defaultAddress, Optional<String> peerAddress, Optional<String> httpAddress) {
 
     String grpcHost() {
-        return all.orElse(NodeOption.BIND.defaultValue());
+        return defaultAddress.orElse(NodeOption.BIND.defaultValue());
     }
 
     String httpHost() {
-        return http.orElseGet(this::grpcHost);
+        return httpAddress.orElseGet(this::grpcHost);
     }
 
-    /** @param advertised this node's advertised address */
-    String peerHost(String advertised) {
-        return peers.or(() -> all).orElse(advertised);
+    /** @param advertisedHost this node's advertised address */
+    String peerHost(String advertisedHost) {
+        return peerAddress.or(() -> defaultAddress).orElse(advertisedHost);
     }
 
     /**
      * Returns the host on which the peer port listens. Unless {@code --peer-bind} is set, a wildcard is replaced by
      * {@code memberHost} if that is an address of this machine. This keeps the port closed on other interfaces.
      */
-    String peerHost(String advertised, Optional<String> memberHost) {
-        String host = peerHost(advertised);
-        return peers.isEmpty() && isWildcard(host)
+    String peerHost(String advertisedHost, Optional<String> memberHost) {
+        String host = peerHost(advertisedHost);
+        return peerAddress.isEmpty() && isWildcard(host)
                 ? memberHost.filter(ListenAddresses::isLocalAddress).orElse(host)
                 : host;
     }
 
     /** Returns whether the peer port listens on all interfaces although {@code --peer-bind} is not set. */
     public boolean exposesPeerPortImplicitly(String host) {
-        return peers.isEmpty() && isWildcard(host);
+        return peerAddress.isEmpty() && isWildcard(host);
     }
 
     private static boolean isWildcard(String host) {

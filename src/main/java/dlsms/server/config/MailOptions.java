@@ -42,39 +42,40 @@ final class MailOptions {
                         throw FatalCondition.usage(option.flag() + " needs " + NodeOption.MAIL_SERVER.flag());
                     });
         }
-        return server.map(this::settings);
+        return server.map(this::readSettings);
     }
 
-    private MailSettings settings(MailSettings.Server server) {
+    private MailSettings readSettings(MailSettings.Server server) {
         String from = reader.value(NodeOption.MAIL_FROM)
                 .orElseThrow(() ->
                         FatalCondition.usage(NodeOption.MAIL_SERVER.flag() + " needs " + NodeOption.MAIL_FROM.flag()));
         try {
             return new MailSettings(
                     server,
-                    reader.password(NodeOption.MAIL_PASSWORD_FILE, NodeOption.MAIL_SERVER),
+                    reader.readPassword(NodeOption.MAIL_PASSWORD_FILE, NodeOption.MAIL_SERVER),
                     from,
                     reader.value(NodeOption.MAIL_REPLY_TO),
                     reader.parse(
                                     NodeOption.MAIL_CA,
-                                    file -> ServerTrust.fromFile(ConfigReader.path(NodeOption.MAIL_CA, file)))
+                                    file -> ServerTrust.fromFile(ConfigReader.parsePath(NodeOption.MAIL_CA, file)))
                             .map(SSLContext::getSocketFactory),
                     reader.number(NodeOption.MAIL_PER_HOUR, 1, MAILS_PER_HOUR_MAX),
-                    mailbox(),
+                    readBounceMailbox(),
                     new EhloName(
                             reader.value(NodeOption.MAIL_EHLO),
-                            SignInOptions.site(reader).map(URI::getHost)),
+                            SignInOptions.readSiteUrl(reader).map(URI::getHost)),
                     reader.value(NodeOption.OPERATOR_EMAIL));
         } catch (IllegalArgumentException e) {
             throw FatalCondition.usage("--mail-server and its options: " + e.getMessage());
         }
     }
 
-    private Optional<MailSettings.Mailbox> mailbox() {
-        Optional<String> password = reader.password(NodeOption.MAIL_BOUNCES_PASSWORD_FILE, NodeOption.MAIL_BOUNCES);
-        String missing = NodeOption.MAIL_BOUNCES.flag() + " needs " + NodeOption.MAIL_BOUNCES_PASSWORD_FILE.flag();
+    private Optional<MailSettings.Mailbox> readBounceMailbox() {
+        Optional<String> password = reader.readPassword(NodeOption.MAIL_BOUNCES_PASSWORD_FILE, NodeOption.MAIL_BOUNCES);
+        String missingPasswordMessage =
+                NodeOption.MAIL_BOUNCES.flag() + " needs " + NodeOption.MAIL_BOUNCES_PASSWORD_FILE.flag();
         return reader.parse(NodeOption.MAIL_BOUNCES, MailSettings.Server::parseMailbox)
-                .map(server ->
-                        new MailSettings.Mailbox(server, password.orElseThrow(() -> FatalCondition.usage(missing))));
+                .map(server -> new MailSettings.Mailbox(
+                        server, password.orElseThrow(() -> FatalCondition.usage(missingPasswordMessage))));
     }
 }

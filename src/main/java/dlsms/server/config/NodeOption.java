@@ -290,7 +290,7 @@ public enum NodeOption {
 
     static Optional<NodeOption> fromVariable(String variable) {
         return Stream.of(values())
-                .filter(option -> option.variable().equals(variable))
+                .filter(option -> option.environmentVariable().equals(variable))
                 .findFirst();
     }
 
@@ -305,7 +305,7 @@ public enum NodeOption {
     }
 
     /** Returns the option's environment variable. */
-    public String variable() {
+    public String environmentVariable() {
         return Environment.PREFIX + name();
     }
 

@@ -37,24 +37,24 @@ import java.util.stream.Stream;
 public record ServerConfig(
         NodeId id,
         SortedMap<NodeId, HostPort> peers,
-        Path data,
-        ListenAddresses bind,
+        Path dataDir,
+        ListenAddresses listenAddresses,
         int grpcPort,
         int httpPort,
         Optional<Tls> tls,
         Limits limits,
-        boolean sampleData,
+        boolean loadsSampleData,
         Access access,
-        ExternalServices external) {
+        ExternalServices externalServices) {
 
     /**
      * The TLS settings.
      *
      * @param folder the node's key folder
      * @param httpsPort the port for browsers
-     * @param allowsPlain whether unencrypted connections with other machines are also allowed
+     * @param allowsPlainText whether unencrypted connections with other machines are also allowed
      */
-    public record Tls(Path folder, int httpsPort, boolean allowsPlain) {}
+    public record Tls(Path folder, int httpsPort, boolean allowsPlainText) {}
 
     /**
      * Disk and network limits.
@@ -71,7 +71,7 @@ public record ServerConfig(
      *
      * @param corsOrigins other sites whose pages may call the API
      * @param oldClientsRelease the release from which old Java clients were generated
-     * @param university client settings for signing in with a university account
+     * @param oidc client settings for signing in with a university account
      * @param staySignedInMax how long people can stay signed in on their own device, or zero if they can't
      */
     public record Access(
@@ -81,18 +81,18 @@ public record ServerConfig(
             TrustedProxies trustedProxies,
             List<String> corsOrigins,
             String oldClientsRelease,
-            Optional<OidcClientConfig> university,
+            Optional<OidcClientConfig> oidc,
             Optional<DirectorySettings> directory,
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
-            PasswordSignInScope passwords,
+            PasswordSignInScope passwordScope,
             boolean isStrict,
             Duration staySignedInMax) {
 
         /** Returns a connection check for each configured sign-in service. */
         public List<SignInCheck> signInChecks() {
             return Stream.of(
-                            university.<SignInCheck>map(OidcCheck::new),
+                            oidc.<SignInCheck>map(OidcCheck::new),
                             cas.<SignInCheck>map(server -> server),
                             proxy.<SignInCheck>map(server -> server),
                             directory.<SignInCheck>map(DirectoryCheck::new))
@@ -108,7 +108,7 @@ public record ServerConfig(
      * @param mail empty if no emails are sent
      * @param pushServices the allowed browser push services
      * @param webhooks empty if no webhooks are sent
-     * @param backups the folder to which an external program writes backups
+     * @param backupFolder the folder to which an external program writes backups
      * @param frontCertificate the reverse proxy's certificate file
      * @param outgoingProxy the proxy for HTTP requests. It takes effect with {@link OutgoingProxy#install}
      */
@@ -119,7 +119,7 @@ public record ServerConfig(
             Optional<MailSettings> mail,
             PushServices pushServices,
             Optional<WebhookSettings> webhooks,
-            Optional<Path> backups,
+            Optional<Path> backupFolder,
             Optional<Path> frontCertificate,
             Optional<OutgoingProxy> outgoingProxy) {}
 
@@ -147,14 +147,15 @@ public record ServerConfig(
      */
     public static SortedMap<String, String> parsePeerHosts(String peers) {
         SortedMap<String, String> hosts = new TreeMap<>();
-        ConfigReader.peers(peers).forEach((id, address) -> hosts.put(id.value(), address.host()));
+        ConfigReader.parsePeers(peers).forEach((id, address) -> hosts.put(id.value(), address.host()));
         return hosts;
     }
 
     /** Returns this node's peer address according to {@code --peers}, for use before the members are known. */
     public Optional<HostPort> peerAddress() {
         return Optional.ofNullable(peers.get(id))
-                .map(advertised -> new HostPort(bind.peerHost(advertised.host()), advertised.port()));
+                .map(advertisedAddress ->
+                        new HostPort(listenAddresses.peerHost(advertisedAddress.host()), advertisedAddress.port()));
     }
 
     /** Returns this node's peer address, or empty if the cluster has never had more than one node. */
@@ -165,19 +166,20 @@ public record ServerConfig(
                 .map(address -> HostPort.parse("the own address in the members", address));
         return Optional.ofNullable(peers.get(id))
                 .or(() -> memberAddress)
-                .map(advertised -> new HostPort(
-                        bind.peerHost(advertised.host(), memberAddress.map(HostPort::host)), advertised.port()));
+                .map(advertisedAddress -> new HostPort(
+                        listenAddresses.peerHost(advertisedAddress.host(), memberAddress.map(HostPort::host)),
+                        advertisedAddress.port()));
     }
 
     public HostPort grpcAddress() {
-        return new HostPort(bind.grpcHost(), grpcPort);
+        return new HostPort(listenAddresses.grpcHost(), grpcPort);
     }
 
     public HostPort httpsAddress() {
-        return new HostPort(bind.grpcHost(), tls.orElseThrow().httpsPort());
+        return new HostPort(listenAddresses.grpcHost(), tls.orElseThrow().httpsPort());
     }
 
     public HostPort httpAddress() {
-        return new HostPort(bind.httpHost(), httpPort);
+        return new HostPort(listenAddresses.httpHost(), httpPort);
     }
 }

@@ -23,18 +23,18 @@ final class SignInOptions {
     }
 
     /** Returns the site's public URL. */
-    static Optional<URI> site(ConfigReader options) {
+    static Optional<URI> readSiteUrl(ConfigReader options) {
         return options.parse(NodeOption.SITE, SignInOptions::parseUrl);
     }
 
-    Optional<CasServer> cas() {
+    Optional<CasServer> readCasServer() {
         var server = options.parse(NodeOption.CAS, SignInOptions::parseUrl);
-        Optional<URI> site = site(options);
+        Optional<URI> site = readSiteUrl(options);
         var attributes = options.parse(
                 NodeOption.CAS_ATTRIBUTES,
                 text -> ClaimMapping.parse(CasServer.DEFAULT_ATTRIBUTES, NodeOption.CAS_ATTRIBUTES.flag(), text));
         var authority = options.parse(
-                NodeOption.CAS_CA, file -> ServerTrust.fromFile(ConfigReader.path(NodeOption.CAS_CA, file)));
+                NodeOption.CAS_CA, file -> ServerTrust.fromFile(ConfigReader.parsePath(NodeOption.CAS_CA, file)));
         if (server.isPresent() && site.isEmpty()) {
             throw FatalCondition.usage(NodeOption.CAS.flag() + " needs " + NodeOption.SITE.flag());
         }
@@ -42,7 +42,7 @@ final class SignInOptions {
                 url, site.orElseThrow(), attributes.orElseThrow(), authority.map(SSLContext::getSocketFactory)));
     }
 
-    Optional<SignInProxy> proxy() {
+    Optional<SignInProxy> readSignInProxy() {
         var addresses = options.parse(NodeOption.SSO_PROXY, TrustedProxies::parse);
         var secrets = options.parse(
                 NodeOption.SSO_SECRET_FILE,
@@ -50,13 +50,15 @@ final class SignInOptions {
         var attributes = options.parse(
                 NodeOption.SSO_ATTRIBUTES,
                 text -> ClaimMapping.parse(SignInProxy.DEFAULT_ATTRIBUTES, NodeOption.SSO_ATTRIBUTES.flag(), text));
-        Optional<String> signOut = options.parse(NodeOption.SSO_SIGN_OUT, text -> text);
+        Optional<String> signOutUrl = options.parse(NodeOption.SSO_SIGN_OUT, text -> text);
         requireBothOrNeither(addresses, NodeOption.SSO_PROXY, secrets, NodeOption.SSO_SECRET_FILE);
-        return addresses.map(known -> new SignInProxy(known, secrets.orElseThrow(), attributes.orElseThrow(), signOut));
+        return addresses.map(
+                proxies -> new SignInProxy(proxies, secrets.orElseThrow(), attributes.orElseThrow(), signOutUrl));
     }
 
-    private static void requireBothOrNeither(Optional<?> one, NodeOption first, Optional<?> other, NodeOption second) {
-        if (one.isPresent() != other.isPresent()) {
+    private static void requireBothOrNeither(
+            Optional<?> firstValue, NodeOption first, Optional<?> secondValue, NodeOption second) {
+        if (firstValue.isPresent() != secondValue.isPresent()) {
             throw FatalCondition.usage(first.flag() + " and " + second.flag() + " belong together");
         }
     }

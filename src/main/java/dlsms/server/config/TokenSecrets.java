@@ -13,10 +13,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The configured token secrets. The first secret signs tokens, and all are accepted for verification.
  *
- * @param configured the secrets; an empty array stands for the cluster-generated secret
- * @param ignoredLines number of lines in the file that are not valid secrets
+ * @param configuredSecrets the secrets; an empty array stands for the cluster-generated secret
+ * @param ignoredLineCount number of lines in the file that are not valid secrets
  */
-public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
+public record TokenSecrets(List<byte[]> configuredSecrets, int ignoredLineCount) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenSecrets.class);
 
@@ -38,7 +38,7 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
      */
     static TokenSecrets parse(List<String> lines) {
         List<byte[]> secrets = new ArrayList<>();
-        int ignored = 0;
+        int ignoredCount = 0;
         for (String line : lines.isEmpty() ? List.of("") : lines) {
             byte[] secret = line.strip().getBytes(StandardCharsets.UTF_8);
             if (line.strip().equals(CLUSTER_KEYWORD)) {
@@ -48,10 +48,10 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
             } else if (secret.length >= SECRET_BYTES_MIN && secrets.size() < SECRETS_MAX) {
                 secrets.add(secret);
             } else if (secret.length > 0) {
-                ignored += 1;
+                ignoredCount += 1;
             }
         }
-        return new TokenSecrets(List.copyOf(secrets), ignored);
+        return new TokenSecrets(List.copyOf(secrets), ignoredCount);
     }
 
     /**
@@ -73,11 +73,11 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
 
     /** Returns a supplier of the node's secrets, including the one that the cluster generates at its first start. */
     public Supplier<List<byte[]>> resolve(Supplier<Optional<Cluster>> cluster) {
-        if (ignoredLines > 0) {
+        if (ignoredLineCount > 0) {
             LOG.warn(
                     "event=token-secrets-ignored lines={} a further secret is a line of at least {} bytes, and"
                             + " there are at most {}",
-                    ignoredLines,
+                    ignoredLineCount,
                     SECRET_BYTES_MIN,
                     SECRETS_MAX);
         }
@@ -89,12 +89,12 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
      * signing secret but doesn't exist yet.
      */
     List<byte[]> resolve(Optional<byte[]> clusterSecret) {
-        if (configured.getFirst().length == 0 && clusterSecret.isEmpty()) {
+        if (configuredSecrets.getFirst().length == 0 && clusterSecret.isEmpty()) {
             return List.of();
         }
         // A plain loop, because this runs on every call and a stream took 2% of the I/O thread's time.
-        var secrets = new ArrayList<byte[]>(configured.size());
-        for (byte[] secret : configured) {
+        var secrets = new ArrayList<byte[]>(configuredSecrets.size());
+        for (byte[] secret : configuredSecrets) {
             if (secret.length > 0) {
                 secrets.add(secret);
             } else if (clusterSecret.isPresent()) {
@@ -106,6 +106,6 @@ public record TokenSecrets(List<byte[]> configured, int ignoredLines) {
 
     @Override
     public String toString() {
-        return "TokenSecrets(" + configured.size() + ")";
+        return "TokenSecrets(" + configuredSecrets.size() + ")";
     }
 }

@@ -31,7 +31,7 @@ public final class FailureExplainer {
 
     public static FatalCondition explain(Throwable failure) {
         return switch (failure) {
-            case FatalCondition known -> known;
+            case FatalCondition condition -> condition;
             case DataFolderLockedException e -> new FatalCondition(ExitCode.DATA_LOCKED, e.getMessage(), e);
             case WrongDataFolderException e -> new FatalCondition(ExitCode.DATA_OF_ANOTHER, e.getMessage(), e);
             case CorruptDataException e -> new FatalCondition(ExitCode.DATA_UNREADABLE, e.getMessage(), e);

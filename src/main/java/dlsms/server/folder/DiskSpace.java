@@ -19,8 +19,8 @@ public final class DiskSpace {
     private final Disk disk;
     private final long reserveBytes;
     private final Consumer<DiskHealth> healthListener;
-    private boolean full;
-    private boolean unknown;
+    private boolean isFull;
+    private boolean hasLastCheckFailed;
     private volatile long usableBytes;
 
     /** Reports the free disk space. */
@@ -51,29 +51,29 @@ public final class DiskSpace {
     public void checkFreeSpace() {
         try {
             usableBytes = disk.usableBytes();
-            unknown = false;
+            hasLastCheckFailed = false;
             updateHealth(usableBytes);
         } catch (IOException e) {
             // If even this query fails, the node's next write will fail too, and the error is handled there.
-            if (!unknown) {
+            if (!hasLastCheckFailed) {
                 LOG.warn("event=disk-space-unknown why=\"{}\"", e.toString());
             }
-            unknown = true;
+            hasLastCheckFailed = true;
         }
     }
 
     // Updates the disk's health. Uses two thresholds (hysteresis), so that the node doesn't flap between refusing and
     // accepting writes.
-    private void updateHealth(long usable) {
-        if (usable < reserveBytes) {
-            if (!full) {
-                LOG.warn("event=disk-full usable={} reserve={} nothing new is taken", usable, reserveBytes);
+    private void updateHealth(long freeBytes) {
+        if (freeBytes < reserveBytes) {
+            if (!isFull) {
+                LOG.warn("event=disk-full usable={} reserve={} nothing new is taken", freeBytes, reserveBytes);
             }
-            full = true;
+            isFull = true;
             healthListener.accept(DiskHealth.FULL);
-        } else if (full && usable >= 2 * reserveBytes) {
-            LOG.info("event=disk-has-space usable={} reserve={}", usable, reserveBytes);
-            full = false;
+        } else if (isFull && freeBytes >= 2 * reserveBytes) {
+            LOG.info("event=disk-has-space usable={} reserve={}", freeBytes, reserveBytes);
+            isFull = false;
             healthListener.accept(DiskHealth.GOOD);
         }
     }

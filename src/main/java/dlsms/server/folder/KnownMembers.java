@@ -20,19 +20,19 @@ import java.util.TreeMap;
  * The cluster's members and their addresses. Each node keeps them in a small file in its data folder, because {@code
  * bin/dlsms rebuild} needs them even when the database is unreadable.
  *
- * @param cluster the cluster id, or empty if unknown
+ * @param clusterId the cluster id, or empty if unknown
  * @param addresses the members' known peer addresses
  * @param tls the node's key folder, or empty if the nodes don't use TLS
  */
 public record KnownMembers(
-        NodeId self, Optional<String> cluster, SortedMap<NodeId, HostPort> addresses, Optional<Path> tls) {
+        NodeId self, Optional<String> clusterId, SortedMap<NodeId, HostPort> addresses, Optional<Path> tls) {
 
     public static final String FILE_NAME = "members";
 
     private static final String MEMBER_PREFIX = "member.";
 
     /** Returns a running node's view of the members. */
-    static KnownMembers of(ServerConfig config, Optional<String> cluster, Membership members) {
+    static KnownMembers of(ServerConfig config, Optional<String> clusterId, Membership members) {
         SortedMap<NodeId, HostPort> addresses = new TreeMap<>();
         for (Member member : members.members()) {
             Optional.of(member.address())
@@ -41,8 +41,8 @@ public record KnownMembers(
                     .or(() -> Optional.ofNullable(config.peers().get(member.id())))
                     .ifPresent(address -> addresses.put(member.id(), address));
         }
-        Optional<Path> keys = config.tls().map(tls -> tls.folder().toAbsolutePath());
-        return new KnownMembers(config.id(), cluster, addresses, keys);
+        Optional<Path> tlsFolder = config.tls().map(tls -> tls.folder().toAbsolutePath());
+        return new KnownMembers(config.id(), clusterId, addresses, tlsFolder);
     }
 
     /** Returns the members that are stored in a stopped node's database. */
@@ -57,20 +57,20 @@ public record KnownMembers(
     /** Reads the members file. Returns empty if it is missing or unreadable. */
     public static Optional<KnownMembers> read(Path dataDir) {
         try {
-            var lines = new Properties();
-            lines.load(new StringReader(Files.readString(dataDir.resolve(FILE_NAME))));
+            var properties = new Properties();
+            properties.load(new StringReader(Files.readString(dataDir.resolve(FILE_NAME))));
             SortedMap<NodeId, HostPort> addresses = new TreeMap<>();
-            for (String key : lines.stringPropertyNames()) {
+            for (String key : properties.stringPropertyNames()) {
                 if (key.startsWith(MEMBER_PREFIX)) {
                     var id = new NodeId(key.substring(MEMBER_PREFIX.length()));
-                    addresses.put(id, HostPort.parse(key, lines.getProperty(key)));
+                    addresses.put(id, HostPort.parse(key, properties.getProperty(key)));
                 }
             }
             return Optional.of(new KnownMembers(
-                    new NodeId(lines.getProperty("self", "")),
-                    Optional.ofNullable(lines.getProperty("cluster")),
+                    new NodeId(properties.getProperty("self", "")),
+                    Optional.ofNullable(properties.getProperty("cluster")),
                     addresses,
-                    Optional.ofNullable(lines.getProperty("tls")).map(Path::of)));
+                    Optional.ofNullable(properties.getProperty("tls")).map(Path::of)));
         } catch (IOException | IllegalArgumentException | FatalCondition e) {
             return Optional.empty();
         }
@@ -79,7 +79,7 @@ public record KnownMembers(
     /** Returns the file contents in the format that {@link #read} parses. */
     public String format() {
         var text = new StringBuilder("# Written by the node, for bin/dlsms rebuild\nself=" + self + "\n");
-        cluster.ifPresent(id -> text.append("cluster=").append(id).append('\n'));
+        clusterId.ifPresent(id -> text.append("cluster=").append(id).append('\n'));
         tls.ifPresent(folder -> text.append("tls=").append(folder).append('\n'));
         addresses.forEach((id, address) -> text.append(MEMBER_PREFIX)
                 .append(id)
@@ -89,11 +89,11 @@ public record KnownMembers(
         return text.toString();
     }
 
-    public KnownMembers withAddresses(SortedMap<NodeId, HostPort> others) {
-        return new KnownMembers(self, cluster, others, tls);
+    public KnownMembers withAddresses(SortedMap<NodeId, HostPort> newAddresses) {
+        return new KnownMembers(self, clusterId, newAddresses, tls);
     }
 
-    public KnownMembers withTlsFolder(Path keys) {
-        return new KnownMembers(self, cluster, addresses, Optional.of(keys));
+    public KnownMembers withTlsFolder(Path tlsFolder) {
+        return new KnownMembers(self, clusterId, addresses, Optional.of(tlsFolder));
     }
 }

@@ -18,28 +18,28 @@ public final class MembersFile {
 
     private final ServerConfig config;
     private final Node node;
-    private final Supplier<Optional<String>> cluster;
-    private String lastWritten = "";
+    private final Supplier<Optional<String>> clusterId;
+    private String lastWrittenText = "";
 
-    public MembersFile(ServerConfig config, Node node, Supplier<Optional<String>> cluster) {
+    public MembersFile(ServerConfig config, Node node, Supplier<Optional<String>> clusterId) {
         this.config = config;
         this.node = node;
-        this.cluster = cluster;
+        this.clusterId = clusterId;
     }
 
     /** Rewrites the file if the members have changed. Called periodically. */
     public void writeIfChanged() {
         String text = KnownMembers.of(
-                        config, cluster.get(), node.status().membership().membership())
+                        config, clusterId.get(), node.status().membership().membership())
                 .format();
-        if (text.equals(lastWritten)) {
+        if (text.equals(lastWrittenText)) {
             return;
         }
-        lastWritten = text; // a failed write is retried at the next change
-        Path file = config.data().resolve(KnownMembers.FILE_NAME);
+        lastWrittenText = text; // a failed write is retried at the next change
+        Path file = config.dataDir().resolve(KnownMembers.FILE_NAME);
         try {
-            Path temporary = Files.writeString(file.resolveSibling(KnownMembers.FILE_NAME + ".new"), text);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Path temporaryFile = Files.writeString(file.resolveSibling(KnownMembers.FILE_NAME + ".new"), text);
+            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn("event=members-file-failed file={} why=\"{}\"", file, e.toString());
         }

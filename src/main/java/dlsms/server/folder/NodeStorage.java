@@ -26,8 +26,8 @@ public record NodeStorage(RocksDatabase database, RocksLogStore log, LibraryMach
 
     /** Opens the data folder, creating it if necessary. */
     public static NodeStorage open(ServerConfig config) {
-        DataFolder.create(config.data());
-        var database = new RocksDatabase(config.data(), config.id());
+        DataFolder.create(config.dataDir());
+        var database = new RocksDatabase(config.dataDir(), config.id());
         try {
             return new NodeStorage(
                     database,
@@ -40,7 +40,7 @@ public record NodeStorage(RocksDatabase database, RocksLogStore log, LibraryMach
     }
 
     /** Returns a search over the recent events, which serves as the audit log of a node without PostgreSQL. */
-    public OutboxSearch events() {
+    public OutboxSearch outboxSearch() {
         return new OutboxSearch(new Outbox(database()));
     }
 
@@ -63,7 +63,7 @@ public record NodeStorage(RocksDatabase database, RocksLogStore log, LibraryMach
      *
      * @param logDecorator wraps the log, for example to time its writes
      */
-    public NodePorts ports(Peers peers, IoThread io, UnaryOperator<LogStore> logDecorator) {
+    public NodePorts createNodePorts(Peers peers, IoThread io, UnaryOperator<LogStore> logDecorator) {
         return new NodePorts(logDecorator.apply(log), database, machine, peers, Clock.system(), io);
     }
 
@@ -73,7 +73,7 @@ public record NodeStorage(RocksDatabase database, RocksLogStore log, LibraryMach
         return new Backups.Source() {
             @Override
             public Optional<byte[]> next() {
-                return backup.next();
+                return backup.nextPiece();
             }
 
             @Override

@@ -32,13 +32,13 @@ public final class OperatorToken implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorToken.class);
 
     private final Path file;
-    private final Supplier<Optional<String>> issuer;
+    private final Supplier<Optional<String>> tokenIssuer;
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
             Threads.named("operator-token").factory());
 
-    public OperatorToken(Path dataFolder, Supplier<Optional<String>> issuer) {
+    public OperatorToken(Path dataFolder, Supplier<Optional<String>> tokenIssuer) {
         this.file = dataFolder.resolve(FILE_NAME);
-        this.issuer = issuer;
+        this.tokenIssuer = tokenIssuer;
         // Signing the first token is slow, so do it in the background to avoid delaying startup.
         scheduleRenewal(RETRY_INTERVAL);
     }
@@ -60,20 +60,20 @@ public final class OperatorToken implements AutoCloseable {
 
     private synchronized boolean tryToWrite() {
         try {
-            return !executor.isShutdown() && issuer.get().map(this::write).orElse(false);
+            return !executor.isShutdown() && tokenIssuer.get().map(this::write).orElse(false);
         } catch (RuntimeException e) {
             return logFailure(e);
         }
     }
 
     private boolean write(String token) {
-        Path temporary = file.resolveSibling(FILE_NAME + ".new");
+        Path temporaryFile = file.resolveSibling(FILE_NAME + ".new");
         try {
-            Files.deleteIfExists(temporary);
+            Files.deleteIfExists(temporaryFile);
             Files.createFile(
-                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(temporary, (token + "\n").getBytes(StandardCharsets.UTF_8));
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                    temporaryFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.write(temporaryFile, (token + "\n").getBytes(StandardCharsets.UTF_8));
+            Files.move(temporaryFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             return logFailure(e);
         }

@@ -29,36 +29,37 @@ public final class CacheMetrics {
     }
 
     public void register(Supplier<CacheStatistics> cache) {
-        counter("dlsms.cache.hits.local", cache, CacheStatistics::localHits);
-        counter("dlsms.cache.hits.redis", cache, CacheStatistics::redisHits);
-        counter("dlsms.cache.joined", cache, CacheStatistics::joined);
-        counter("dlsms.cache.misses", cache, CacheStatistics::misses);
-        gauge("dlsms.cache.local.bytes", cache, CacheStatistics::localBytes);
+        registerCounter("dlsms.cache.hits.local", cache, CacheStatistics::localHits);
+        registerCounter("dlsms.cache.hits.redis", cache, CacheStatistics::redisHits);
+        registerCounter("dlsms.cache.joined", cache, CacheStatistics::coalescedLookups);
+        registerCounter("dlsms.cache.misses", cache, CacheStatistics::misses);
+        registerGauge("dlsms.cache.local.bytes", cache, CacheStatistics::localBytes);
         registerRedis(cache);
     }
 
     private void registerRedis(Supplier<CacheStatistics> cache) {
-        gauge("dlsms.cache.redis.connected", cache, redisValue(r -> r.connected() ? 1 : 0));
-        gauge("dlsms.cache.redis.reads.breaker", cache, redisValue(r -> r.readsBreaker()));
-        gauge("dlsms.cache.redis.stores.breaker", cache, redisValue(r -> r.storesBreaker()));
-        counter("dlsms.cache.redis.not.asked", cache, redisValue(r -> r.lookupsSkipped()));
-        counter("dlsms.cache.redis.errors", cache, redisValue(r -> r.errors()));
-        counter("dlsms.cache.redis.bad.values", cache, redisValue(r -> r.invalidValues()));
-        counter("dlsms.cache.redis.stores", cache, redisValue(r -> r.stores()));
-        counter("dlsms.cache.redis.stores.dropped", cache, redisValue(r -> r.storesDropped()));
-        counter("dlsms.cache.redis.unlinked", cache, redisValue(r -> r.keysDeleted()));
-        counter("dlsms.cache.invalidations.heard", cache, redisValue(r -> r.invalidationsReceived()));
+        registerGauge("dlsms.cache.redis.connected", cache, redisValue(r -> r.isConnected() ? 1 : 0));
+        registerGauge("dlsms.cache.redis.reads.breaker", cache, redisValue(r -> r.readBreakerState()));
+        registerGauge("dlsms.cache.redis.stores.breaker", cache, redisValue(r -> r.writeBreakerState()));
+        registerCounter("dlsms.cache.redis.not.asked", cache, redisValue(r -> r.lookupsSkipped()));
+        registerCounter("dlsms.cache.redis.errors", cache, redisValue(r -> r.errors()));
+        registerCounter("dlsms.cache.redis.bad.values", cache, redisValue(r -> r.invalidValues()));
+        registerCounter("dlsms.cache.redis.stores", cache, redisValue(r -> r.writes()));
+        registerCounter("dlsms.cache.redis.stores.dropped", cache, redisValue(r -> r.writesDropped()));
+        registerCounter("dlsms.cache.redis.unlinked", cache, redisValue(r -> r.keysDeleted()));
+        registerCounter("dlsms.cache.invalidations.heard", cache, redisValue(r -> r.invalidationsReceived()));
     }
 
     private static ToDoubleFunction<CacheStatistics> redisValue(ToDoubleFunction<CacheStatistics.Redis> value) {
-        return figures -> value.applyAsDouble(figures.redis());
+        return statistics -> value.applyAsDouble(statistics.redis());
     }
 
-    private void gauge(String name, Supplier<CacheStatistics> cache, ToDoubleFunction<CacheStatistics> value) {
+    private void registerGauge(String name, Supplier<CacheStatistics> cache, ToDoubleFunction<CacheStatistics> value) {
         Gauge.builder(name, () -> value.applyAsDouble(cache.get())).register(registry);
     }
 
-    private void counter(String name, Supplier<CacheStatistics> cache, ToDoubleFunction<CacheStatistics> value) {
+    private void registerCounter(
+            String name, Supplier<CacheStatistics> cache, ToDoubleFunction<CacheStatistics> value) {
         FunctionCounter.builder(name, cache, each -> value.applyAsDouble(each.get()))
                 .register(registry);
     }

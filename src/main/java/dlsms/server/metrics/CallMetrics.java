@@ -30,20 +30,20 @@ public final class CallMetrics implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-        long start = System.nanoTime();
+        long startNanos = System.nanoTime();
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
                     public void close(Status status, Metadata trailers) {
-                        timer(method.getFullMethodName(), status.getCode())
-                                .record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+                        timerFor(method.getFullMethodName(), status.getCode())
+                                .record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
                         super.close(status, trailers);
                     }
                 },
                 headers);
     }
 
-    private Timer timer(String method, Status.Code code) {
+    private Timer timerFor(String method, Status.Code code) {
         return timers.computeIfAbsent(
                 new TimerKey(method, code),
                 key -> Timer.builder("dlsms.grpc.calls")

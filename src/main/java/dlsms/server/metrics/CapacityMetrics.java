@@ -17,21 +17,21 @@ public final class CapacityMetrics {
     /** Registers the metrics, and returns the tasks that the caller must run periodically to update them. */
     public static List<Runnable> register(MeterRegistry registry, Gateway gateway) {
         var maintenance = new AccountMaintenance(gateway);
-        gauge(registry, "dlsms.accounts", maintenance, Capacity::users);
-        gauge(registry, "dlsms.accounts.expected", maintenance, Capacity::usersExpected);
-        gauge(registry, "dlsms.accounts.limit", maintenance, Capacity::usersMax);
-        gauge(registry, "dlsms.seats", maintenance, Capacity::seats);
-        gauge(registry, "dlsms.seats.limit", maintenance, Capacity::seatsMax);
-        gauge(registry, "dlsms.seats.reported", maintenance, Capacity::seatsReported);
-        var loans = new LoanBacklog(gateway);
-        Gauge.builder("dlsms.keys.overdue", loans::overdueKeys).register(registry);
-        Gauge.builder("dlsms.allocations.awaiting.number", loans::awaitingNumber)
+        registerGauge(registry, "dlsms.accounts", maintenance, Capacity::users);
+        registerGauge(registry, "dlsms.accounts.expected", maintenance, Capacity::usersExpected);
+        registerGauge(registry, "dlsms.accounts.limit", maintenance, Capacity::usersMax);
+        registerGauge(registry, "dlsms.seats", maintenance, Capacity::seats);
+        registerGauge(registry, "dlsms.seats.limit", maintenance, Capacity::seatsMax);
+        registerGauge(registry, "dlsms.seats.reported", maintenance, Capacity::seatsReported);
+        var loanBacklog = new LoanBacklog(gateway);
+        Gauge.builder("dlsms.keys.overdue", loanBacklog::overdueKeys).register(registry);
+        Gauge.builder("dlsms.allocations.awaiting.number", loanBacklog::awaitingNumber)
                 .register(registry);
-        return List.of(maintenance::startTasks, loans::countIfDue);
+        return List.of(maintenance::startTasks, loanBacklog::countIfDue);
     }
 
-    private static void gauge(
-            MeterRegistry registry, String name, AccountMaintenance maintenance, Function<Capacity, Integer> figure) {
-        Gauge.builder(name, () -> maintenance.capacity().map(figure).orElse(0)).register(registry);
+    private static void registerGauge(
+            MeterRegistry registry, String name, AccountMaintenance maintenance, Function<Capacity, Integer> valueOf) {
+        Gauge.builder(name, () -> maintenance.capacity().map(valueOf).orElse(0)).register(registry);
     }
 }

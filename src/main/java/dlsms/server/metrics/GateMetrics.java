@@ -15,16 +15,16 @@ public final class GateMetrics {
 
     private final MeterRegistry registry;
     private final GrpcApi api;
-    private final AttemptLimiter attempts;
+    private final AttemptLimiter attemptLimiter;
 
-    private GateMetrics(MeterRegistry registry, GrpcApi api, AttemptLimiter attempts) {
+    private GateMetrics(MeterRegistry registry, GrpcApi api, AttemptLimiter attemptLimiter) {
         this.registry = registry;
         this.api = api;
-        this.attempts = attempts;
+        this.attemptLimiter = attemptLimiter;
     }
 
-    public static void register(MeterRegistry registry, GrpcApi api, AttemptLimiter attempts, Sessions sessions) {
-        var metrics = new GateMetrics(registry, api, attempts);
+    public static void register(MeterRegistry registry, GrpcApi api, AttemptLimiter attemptLimiter, Sessions sessions) {
+        var metrics = new GateMetrics(registry, api, attemptLimiter);
         metrics.registerUsage();
         metrics.registerRefusals();
         FunctionCounter.builder("dlsms.sessions.renewed", sessions, Sessions::renewals)
@@ -32,13 +32,13 @@ public final class GateMetrics {
     }
 
     private void registerUsage() {
-        gauge("dlsms.grpc.takes.calls", a -> a.acceptsCalls() ? 1 : 0);
-        permitGauge("dlsms.grpc.calls.open", Permits::calls);
-        permitGauge("dlsms.grpc.watches.open", Permits::watches);
-        permitGauge("dlsms.grpc.live.open", Permits::liveStreams);
-        permitGauge("dlsms.grpc.connections", Permits::connections);
-        permitGauge("dlsms.grpc.addresses", Permits::addresses);
-        permitGauge("dlsms.grpc.bytes.held", Permits::bytesHeld);
+        registerGauge("dlsms.grpc.takes.calls", a -> a.acceptsCalls() ? 1 : 0);
+        registerPermitGauge("dlsms.grpc.calls.open", Permits::calls);
+        registerPermitGauge("dlsms.grpc.watches.open", Permits::watches);
+        registerPermitGauge("dlsms.grpc.live.open", Permits::liveStreamCount);
+        registerPermitGauge("dlsms.grpc.connections", Permits::connections);
+        registerPermitGauge("dlsms.grpc.addresses", Permits::addresses);
+        registerPermitGauge("dlsms.grpc.bytes.held", Permits::bytesHeld);
     }
 
     private void registerRefusals() {
@@ -46,7 +46,7 @@ public final class GateMetrics {
             registerRefusals(limit.text(), a -> a.gate().permits().refusals(limit));
         }
         for (AttemptLimiter.Limit limit : AttemptLimiter.Limit.values()) {
-            registerRefusals(limit.apiName(), a -> attempts.refusalCount(limit));
+            registerRefusals(limit.apiName(), a -> attemptLimiter.refusalCount(limit));
         }
         FunctionCounter.builder("dlsms.grpc.requests.unreadable", api, GrpcApi::unreadableRequests)
                 .register(registry);
@@ -58,11 +58,11 @@ public final class GateMetrics {
                 .register(registry);
     }
 
-    private void permitGauge(String name, ToDoubleFunction<Permits> value) {
-        gauge(name, a -> value.applyAsDouble(a.gate().permits()));
+    private void registerPermitGauge(String name, ToDoubleFunction<Permits> value) {
+        registerGauge(name, a -> value.applyAsDouble(a.gate().permits()));
     }
 
-    private void gauge(String name, ToDoubleFunction<GrpcApi> value) {
+    private void registerGauge(String name, ToDoubleFunction<GrpcApi> value) {
         Gauge.builder(name, api, value).register(registry);
     }
 }

@@ -26,9 +26,9 @@ public final class MessageMetrics implements DeliveryCounters {
         this.registry = registry;
         Gauge.builder("dlsms.messages.waiting", machine::queuedMessageCount).register(registry);
         Gauge.builder("dlsms.webhooks.off", machine::disabledWebhookCount).register(registry);
-        List.of(BounceReader.BounceKind.values()).forEach(this::counter);
+        List.of(BounceReader.BounceKind.values()).forEach(this::counterFor);
         for (MessageChannel channel : MessageChannel.values()) {
-            List.of(SENT, POSTPONED, REFUSED, DROPPED).forEach(result -> counter(channel, result));
+            List.of(SENT, POSTPONED, REFUSED, DROPPED).forEach(result -> counterFor(channel, result));
         }
     }
 
@@ -36,28 +36,28 @@ public final class MessageMetrics implements DeliveryCounters {
     public void recordAttempt(MessageChannel channel, DeliveryResult delivery) {
         String result = switch (delivery) {
             case DeliveryResult.Sent sent -> SENT;
-            case DeliveryResult.TemporaryFailure later -> POSTPONED;
-            case DeliveryResult.PermanentFailure never -> REFUSED;
+            case DeliveryResult.TemporaryFailure temporaryFailure -> POSTPONED;
+            case DeliveryResult.PermanentFailure permanentFailure -> REFUSED;
         };
-        counter(channel, result).increment();
+        counterFor(channel, result).increment();
     }
 
     @Override
-    public void recordDropped(MessageChannel channel, int messages) {
-        counter(channel, DROPPED).increment(messages);
+    public void recordDropped(MessageChannel channel, int messageCount) {
+        counterFor(channel, DROPPED).increment(messageCount);
     }
 
-    public void recordAttempt(BounceReader.BounceKind finding) {
-        counter(finding).increment();
+    public void recordBounce(BounceReader.BounceKind bounceKind) {
+        counterFor(bounceKind).increment();
     }
 
-    private Counter counter(BounceReader.BounceKind finding) {
+    private Counter counterFor(BounceReader.BounceKind bounceKind) {
         return Counter.builder("dlsms.mail.bounces")
-                .tag("result", finding.name().toLowerCase(Locale.ROOT))
+                .tag("result", bounceKind.name().toLowerCase(Locale.ROOT))
                 .register(registry);
     }
 
-    private Counter counter(MessageChannel channel, String result) {
+    private Counter counterFor(MessageChannel channel, String result) {
         return Counter.builder("dlsms.messages")
                 .tag("channel", channel.name().toLowerCase(Locale.ROOT))
                 .tag("result", result)

@@ -31,20 +31,20 @@ public final class NodeMetrics implements AutoCloseable {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final CallMetrics calls = new CallMetrics(registry);
+    private final CallMetrics callMetrics = new CallMetrics(registry);
 
     private Optional<JvmGcMetrics> gcMetrics = Optional.empty();
-    private boolean closed;
+    private boolean isClosed;
 
-    /** @param backups this machine's backup folder */
-    public NodeMetrics(Optional<Path> backups) {
+    /** @param backupFolder this machine's backup folder */
+    public NodeMetrics(Optional<Path> backupFolder) {
         registry.config().meterFilter(new MetricDescriptions(registry.config().namingConvention()));
-        BackupMetrics.register(registry, backups);
+        BackupMetrics.register(registry, backupFolder);
     }
 
     /** Registers the process metrics. This is slow, so it must not run on the startup thread. */
     public synchronized void registerProcessMetrics() {
-        if (closed) {
+        if (isClosed) {
             return;
         }
         Gauge.builder("dlsms.release", () -> 1)
@@ -62,8 +62,8 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** Returns the call metrics, which the gRPC and HTTP ports share. */
-    public CallMetrics calls() {
-        return calls;
+    public CallMetrics callMetrics() {
+        return callMetrics;
     }
 
     /** Returns the contents of {@code /metrics}. */
@@ -72,14 +72,14 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     public void register(Node node) {
-        gauge("dlsms.raft.term", node, n -> n.status().term());
-        gauge("dlsms.raft.leads", node, n -> n.isLeader() ? 1 : 0);
-        gauge("dlsms.raft.leader.known", node, n -> n.leader().isPresent() ? 1 : 0);
-        gauge("dlsms.log.last.index", node, n -> n.status().last().index());
-        gauge("dlsms.log.commit.index", node, n -> n.status().commitIndex());
-        gauge("dlsms.state.applied.index", node, n -> n.view().appliedIndex());
-        gauge("dlsms.clock.offset.seconds", node, n -> n.view().clock().offsetMicros() / 1e6);
-        gauge("dlsms.clock.agreed", node, n -> n.view().clock().agreed().equals("yes") ? 1 : 0);
+        registerGauge("dlsms.raft.term", node, n -> n.status().term());
+        registerGauge("dlsms.raft.leads", node, n -> n.isLeader() ? 1 : 0);
+        registerGauge("dlsms.raft.leader.known", node, n -> n.leader().isPresent() ? 1 : 0);
+        registerGauge("dlsms.log.last.index", node, n -> n.status().last().index());
+        registerGauge("dlsms.log.commit.index", node, n -> n.status().commitIndex());
+        registerGauge("dlsms.state.applied.index", node, n -> n.view().appliedIndex());
+        registerGauge("dlsms.clock.offset.seconds", node, n -> n.view().clock().offsetMicros() / 1e6);
+        registerGauge("dlsms.clock.agreed", node, n -> n.view().clock().agreed().equals("yes") ? 1 : 0);
         registerQueue("dlsms.node.proposals", node, n -> n.pressure().proposals());
         registerQueue("dlsms.node.reads", node, n -> n.pressure().reads());
         registerRefusals(node);
@@ -89,9 +89,9 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void registerQueue(String name, Node node, Function<Node, NodePressure.Queue> queue) {
-        gauge(name + ".waiting", node, n -> queue.apply(n).waiting());
-        gauge(name + ".waiting.limit", node, n -> queue.apply(n).waitingMax());
-        gauge(name + ".oldest.seconds", node, n -> queue.apply(n).longestWaitNanos() / NANOS_PER_SECOND);
+        registerGauge(name + ".waiting", node, n -> queue.apply(n).waiting());
+        registerGauge(name + ".waiting.limit", node, n -> queue.apply(n).waitingMax());
+        registerGauge(name + ".oldest.seconds", node, n -> queue.apply(n).longestWaitNanos() / NANOS_PER_SECOND);
     }
 
     private void registerRefusals(Node node) {
@@ -106,15 +106,15 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void registerLogAndMembers(Node node) {
-        gauge("dlsms.cluster.level", node, n -> n.stateReport().level());
-        gauge("dlsms.log.base.index", node, n -> baseIndex(n));
-        gauge("dlsms.log.entries", node, n -> n.status().last().index() - baseIndex(n));
-        gauge("dlsms.log.bytes", node, n -> n.view().disk().logBytes());
-        gauge("dlsms.members", node, n -> members(n).members().size());
-        gauge("dlsms.members.voting", node, n -> members(n).voters().size());
-        gauge("dlsms.members.answering", node, n -> n.majority().answering());
-        gauge("dlsms.majority.lost", node, n -> n.majority().lost() ? 1 : 0);
-        gauge("dlsms.disk.good", node, n -> n.view().disk().health().equals("good") ? 1 : 0);
+        registerGauge("dlsms.cluster.level", node, n -> n.stateReport().level());
+        registerGauge("dlsms.log.base.index", node, n -> baseIndex(n));
+        registerGauge("dlsms.log.entries", node, n -> n.status().last().index() - baseIndex(n));
+        registerGauge("dlsms.log.bytes", node, n -> n.view().disk().logBytes());
+        registerGauge("dlsms.members", node, n -> members(n).members().size());
+        registerGauge("dlsms.members.voting", node, n -> members(n).voters().size());
+        registerGauge("dlsms.members.answering", node, n -> n.majority().answering());
+        registerGauge("dlsms.majority.lost", node, n -> n.majority().lost() ? 1 : 0);
+        registerGauge("dlsms.disk.good", node, n -> n.view().disk().health().equals("good") ? 1 : 0);
     }
 
     private static long baseIndex(Node node) {
@@ -136,11 +136,11 @@ public final class NodeMetrics implements AutoCloseable {
                         links,
                         l -> l.snapshotTraffic().running().size())
                 .register(registry);
-        trafficCounter("dlsms.snapshots.sent.bytes", links, SnapshotTraffic::sentBytes);
-        trafficCounter("dlsms.snapshots.received.bytes", links, SnapshotTraffic::receivedBytes);
+        registerTrafficCounter("dlsms.snapshots.sent.bytes", links, SnapshotTraffic::sentBytes);
+        registerTrafficCounter("dlsms.snapshots.received.bytes", links, SnapshotTraffic::receivedBytes);
     }
 
-    private void trafficCounter(String name, PeerLinks links, ToDoubleFunction<SnapshotTraffic> value) {
+    private void registerTrafficCounter(String name, PeerLinks links, ToDoubleFunction<SnapshotTraffic> value) {
         FunctionCounter.builder(name, links, l -> value.applyAsDouble(l.snapshotTraffic()))
                 .register(registry);
     }
@@ -155,56 +155,56 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     public void register(Outbox outbox) {
-        outboxGauge("dlsms.outbox.entries", outbox, o -> o.size().entries());
-        outboxGauge("dlsms.outbox.bytes", outbox, o -> o.size().bytes());
-        outboxGauge("dlsms.outbox.complete.after", outbox, Outbox::completeAfter);
+        registerOutboxGauge("dlsms.outbox.entries", outbox, o -> o.size().entries());
+        registerOutboxGauge("dlsms.outbox.bytes", outbox, o -> o.size().bytes());
+        registerOutboxGauge("dlsms.outbox.complete.after", outbox, Outbox::completeAfter);
     }
 
-    private void outboxGauge(String name, Outbox outbox, ToDoubleFunction<Outbox> value) {
+    private void registerOutboxGauge(String name, Outbox outbox, ToDoubleFunction<Outbox> value) {
         Gauge.builder(name, outbox, value).strongReference(true).register(registry);
     }
 
     private void registerCounters(Node node) {
-        counter("dlsms.node.turns", node, NodeCounters::turns);
-        counter("dlsms.node.inputs", node, NodeCounters::inputs);
-        counter("dlsms.log.syncs", node, NodeCounters::writes);
-        counter("dlsms.log.entries.synced", node, NodeCounters::entriesWritten);
-        counter("dlsms.state.entries.applied", node, NodeCounters::entriesApplied);
-        counter("dlsms.node.messages.dropped", node, NodeCounters::messagesDropped);
+        registerCounter("dlsms.node.turns", node, NodeCounters::turns);
+        registerCounter("dlsms.node.inputs", node, NodeCounters::inputs);
+        registerCounter("dlsms.log.syncs", node, NodeCounters::writes);
+        registerCounter("dlsms.log.entries.synced", node, NodeCounters::entriesWritten);
+        registerCounter("dlsms.state.entries.applied", node, NodeCounters::entriesApplied);
+        registerCounter("dlsms.node.messages.dropped", node, NodeCounters::messagesDropped);
     }
 
     private void registerMaintenance(Node node) {
-        maintenanceCounter("dlsms.disk.sick", node, Maintenance::diskSick);
-        maintenanceCounter("dlsms.node.loop.hangs", node, Maintenance::loopHangs);
-        maintenanceCounter("dlsms.log.entries.compacted", node, Maintenance::entriesCompacted);
-        maintenanceCounter("dlsms.raft.leader.changes", node, Maintenance::leaderChanges);
-        maintenanceCounter("dlsms.snapshots.asked", node, Maintenance::snapshotsRequested);
-        maintenanceCounter("dlsms.snapshots.sent", node, Maintenance::snapshotsSent);
-        maintenanceCounter("dlsms.snapshots.installed", node, Maintenance::snapshotsInstalled);
+        registerMaintenanceCounter("dlsms.disk.sick", node, Maintenance::diskSick);
+        registerMaintenanceCounter("dlsms.node.loop.hangs", node, Maintenance::loopHangs);
+        registerMaintenanceCounter("dlsms.log.entries.compacted", node, Maintenance::entriesCompacted);
+        registerMaintenanceCounter("dlsms.raft.leader.changes", node, Maintenance::leaderChanges);
+        registerMaintenanceCounter("dlsms.snapshots.asked", node, Maintenance::snapshotsRequested);
+        registerMaintenanceCounter("dlsms.snapshots.sent", node, Maintenance::snapshotsSent);
+        registerMaintenanceCounter("dlsms.snapshots.installed", node, Maintenance::snapshotsInstalled);
     }
 
-    private void maintenanceCounter(String name, Node node, ToDoubleFunction<Maintenance> value) {
-        counter(name, node, counters -> value.applyAsDouble(counters.maintenance()));
+    private void registerMaintenanceCounter(String name, Node node, ToDoubleFunction<Maintenance> value) {
+        registerCounter(name, node, counters -> value.applyAsDouble(counters.maintenance()));
     }
 
-    private void gauge(String name, Node node, ToDoubleFunction<Node> value) {
+    private void registerGauge(String name, Node node, ToDoubleFunction<Node> value) {
         Gauge.builder(name, node, value).register(registry);
     }
 
-    private void counter(String name, Node node, ToDoubleFunction<NodeCounters> value) {
+    private void registerCounter(String name, Node node, ToDoubleFunction<NodeCounters> value) {
         FunctionCounter.builder(name, node, n -> value.applyAsDouble(n.counters()))
                 .register(registry);
     }
 
     @Override
     public synchronized void close() {
-        closed = true;
+        isClosed = true;
         gcMetrics.ifPresent(JvmGcMetrics::close);
         registry.close();
     }
 
     public void register(PresenceTracker presence) {
-        Gauge.builder("dlsms.presence.suspended.areas", presence::suspendedAreas)
+        Gauge.builder("dlsms.presence.suspended.areas", presence::offlineAreaCount)
                 .register(registry());
     }
 }

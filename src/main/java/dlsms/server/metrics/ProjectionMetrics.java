@@ -26,33 +26,36 @@ public final class ProjectionMetrics {
 
     public static void register(MeterRegistry registry, Optional<Projection> projection, InstantSource clock) {
         var metrics = new ProjectionMetrics(registry, projection, clock);
-        metrics.gauge("dlsms.projection.index", status -> status.index().orElse(0L));
-        metrics.gauge("dlsms.projection.lag.entries", ProjectionStatus::lagEntries);
-        metrics.gauge("dlsms.projection.lag.seconds", status -> status.lag().toMillis() / 1e3);
-        metrics.gauge("dlsms.projection.alarm", status -> status.state().isAlarm() ? 1 : 0);
-        metrics.gauge("dlsms.projection.away", status -> status.state() == ProjectionState.AWAY ? 1 : 0);
-        metrics.counter("dlsms.projection.batches", ProjectionStatistics::batches);
-        metrics.counter("dlsms.projection.events", ProjectionStatistics::events);
-        metrics.counter("dlsms.projection.failures", ProjectionStatistics::failures);
-        metrics.counter("dlsms.projection.rebuilds", ProjectionStatistics::rebuilds);
+        metrics.registerGauge("dlsms.projection.index", status -> status.index().orElse(0L));
+        metrics.registerGauge("dlsms.projection.lag.entries", ProjectionStatus::lagEntries);
+        metrics.registerGauge(
+                "dlsms.projection.lag.seconds", status -> status.lag().toMillis() / 1e3);
+        metrics.registerGauge("dlsms.projection.alarm", status -> status.state().isAlarm() ? 1 : 0);
+        metrics.registerGauge("dlsms.projection.away", status -> status.state() == ProjectionState.AWAY ? 1 : 0);
+        metrics.registerCounter("dlsms.projection.batches", ProjectionStatistics::batchCount);
+        metrics.registerCounter("dlsms.projection.events", ProjectionStatistics::eventCount);
+        metrics.registerCounter("dlsms.projection.failures", ProjectionStatistics::failureCount);
+        metrics.registerCounter("dlsms.projection.rebuilds", ProjectionStatistics::rebuildCount);
     }
 
-    private void gauge(String name, ToDoubleFunction<ProjectionStatus> value) {
+    private void registerGauge(String name, ToDoubleFunction<ProjectionStatus> value) {
         Gauge.builder(
                         name,
                         projection,
-                        found -> found.map(p -> p.status(clock))
+                        optionalProjection -> optionalProjection
+                                .map(p -> p.status(clock))
                                 .map(value::applyAsDouble)
                                 .orElse(0.0))
                 .strongReference(true)
                 .register(registry);
     }
 
-    private void counter(String name, ToDoubleFunction<ProjectionStatistics> value) {
+    private void registerCounter(String name, ToDoubleFunction<ProjectionStatistics> value) {
         FunctionCounter.builder(
                         name,
                         projection,
-                        found -> found.map(Projection::statistics)
+                        optionalProjection -> optionalProjection
+                                .map(Projection::statistics)
                                 .map(value::applyAsDouble)
                                 .orElse(0.0))
                 .register(registry);

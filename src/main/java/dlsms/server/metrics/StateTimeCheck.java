@@ -13,22 +13,22 @@ public final class StateTimeCheck {
     private static final Logger LOG = LoggerFactory.getLogger(StateTimeCheck.class);
 
     /** How far the state's time may be ahead of the clock. This allows for clock skew between leaders. */
-    private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
+    private static final Duration TIME_AHEAD_MAX = Duration.ofMinutes(1);
 
-    private final String node;
+    private final String nodeId;
     private final InstantSource clock;
     private final Supplier<Instant> stateTime;
     private boolean isAhead;
 
-    public StateTimeCheck(String node, InstantSource clock, Supplier<Instant> stateTime) {
-        this.node = node;
+    public StateTimeCheck(String nodeId, InstantSource clock, Supplier<Instant> stateTime) {
+        this.nodeId = nodeId;
         this.clock = clock;
         this.stateTime = stateTime;
     }
 
     /** Compares the state's time with the clock. Called periodically. */
     public void compareWithClock() {
-        boolean isAheadNow = aheadSeconds() > AHEAD_MAX.toSeconds();
+        boolean isAheadNow = aheadSeconds() > TIME_AHEAD_MAX.toSeconds();
         if (isAheadNow == isAhead) {
             return;
         }
@@ -37,10 +37,10 @@ public final class StateTimeCheck {
             LOG.warn(
                     "event=state-ahead node={} seconds={} the state's time lies in the future, for a clock was wrong:"
                             + " seats for now are refused until then; bin/dlsms clock set-back mends it",
-                    node,
+                    nodeId,
                     (long) aheadSeconds());
         } else {
-            LOG.info("event=state-in-time node={}", node);
+            LOG.info("event=state-in-time node={}", nodeId);
         }
     }
 

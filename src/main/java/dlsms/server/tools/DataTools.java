@@ -40,9 +40,9 @@ public final class DataTools {
     public record VerificationResult(List<String> lines, boolean isValid) {}
 
     /** Verifies the folder without changing anything. */
-    public static VerificationResult verify(Path data) {
+    public static VerificationResult verify(Path dataDir) {
         try {
-            FolderVerification.Report report = FolderVerification.verify(data, CommandCodec::decode);
+            FolderVerification.Report report = FolderVerification.verify(dataDir, CommandCodec::decode);
             return new VerificationResult(report.lines(), report.isHealthy());
         } catch (WrongDataFolderException e) {
             throw FatalCondition.usage(e.getMessage());
@@ -68,27 +68,28 @@ public final class DataTools {
      * @param overwrite whether existing data in the folder may be replaced
      */
     public record RestoreOptions(
-            Path file, Path data, Optional<String> id, Optional<String> peerAddress, boolean overwrite) {}
+            Path file, Path dataDir, Optional<String> id, Optional<String> peerAddress, boolean overwrite) {}
 
     /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
     public static String restore(RestoreOptions options) {
-        return restoreWith(options, new Restore.KeyOptions(false, List.of()));
+        return restoreWithKeyOptions(options, new Restore.KeyOptions(false, List.of()));
     }
 
-    private static String restoreWith(RestoreOptions options, Restore.KeyOptions secrets) {
-        NodeId id = parseNodeId(options.id().orElseGet(() -> sourceNodeOf(options.file())));
+    private static String restoreWithKeyOptions(RestoreOptions options, Restore.KeyOptions keyOptions) {
+        NodeId id = parseNodeId(options.id().orElseGet(() -> readSourceNodeId(options.file())));
         String address = options.peerAddress()
                 .map(text -> HostPort.parse("--peer-address", text).toString())
                 .orElse("");
         return readBackup(options.file(), input -> {
-            DataFolder.create(options.data());
-            var target = new Restore.Target(options.data(), id, address, options.overwrite());
-            Restore.Summary result = Restore.into(target, input, secrets);
+            DataFolder.create(options.dataDir());
+            var target = new Restore.Target(options.dataDir(), id, address, options.overwrite());
+            Restore.Summary result = Restore.into(target, input, keyOptions);
             // Otherwise the node would report READY before it has replaced the old cluster's token.
-            options.data().resolve(OperatorToken.FILE_NAME).toFile().delete();
-            return "cluster " + result.cluster() + " with node " + id + " in " + options.data() + ", of a backup of "
-                    + describe(result.backup()) + "\n" + describeNextIds(result.applied()) + "\n"
-                    + RestoreReport.of(result, secrets.withdrawAll());
+            options.dataDir().resolve(OperatorToken.FILE_NAME).toFile().delete();
+            return "cluster " + result.clusterId() + " with node " + id + " in " + options.dataDir()
+                    + ", of a backup of "
+                    + describe(result.backup()) + "\n" + describeNextIds(result.appliedState()) + "\n"
+                    + RestoreReport.of(result, keyOptions.withdrawAll());
         });
     }
 
@@ -105,41 +106,42 @@ public final class DataTools {
 
     /** @param renewSecrets whether all keys of the old cluster are withdrawn */
     public static String restore(RestoreOptions options, Optional<Path> erasuresFrom, boolean renewSecrets) {
-        Path source = erasuresFrom.orElse(options.data());
-        Optional<PostBackupErasures> known = readErasures(source, options.file());
-        if (known.isEmpty() && erasuresFrom.isPresent()) {
+        Path source = erasuresFrom.orElse(options.dataDir());
+        Optional<PostBackupErasures> erasures = readErasures(source, options.file());
+        if (erasures.isEmpty() && erasuresFrom.isPresent()) {
             checkBackup(options.file()); // the cause may be the backup rather than the folder
             throw FatalCondition.usage("--erasures-from: " + erasuresFrom.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
         }
-        List<Path> folders = Stream.of(source, options.data()).distinct().toList();
-        String restored = restoreWith(options, new Restore.KeyOptions(renewSecrets, folders));
-        if (known.isEmpty()) {
+        List<Path> folders = Stream.of(source, options.dataDir()).distinct().toList();
+        String restored = restoreWithKeyOptions(options, new Restore.KeyOptions(renewSecrets, folders));
+        if (erasures.isEmpty()) {
             return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
         }
         return restored + "\naccounts that were erased after the backup and are erased again at the start: "
-                + known.get().writePending(options.data());
+                + erasures.get().writePending(options.dataDir());
     }
 
     // Reads the erasures made after the backup from a data folder. Ignores an unreadable folder, because corruption is
     // a common reason for a restore.
-    private static Optional<PostBackupErasures> readErasures(Path data, Path backup) {
+    private static Optional<PostBackupErasures> readErasures(Path dataDir, Path backup) {
         try {
-            return PostBackupErasures.find(data, readBackup(backup, input -> new BackupReader(input).info()));
+            return PostBackupErasures.find(dataDir, readBackup(backup, input -> new BackupReader(input).info()));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
     }
 
     static String describeNextIds(AppliedState applied) {
-        var last = applied.lastIds();
+        var lastIds = applied.lastIds();
         return "what was given out after that does not come to mean something else: the log goes on after index "
-                + applied.position().index() + ", reservations after number " + last.reservation()
-                + ", waitlist entries after " + last.waitlist() + ", users after " + last.user() + ", seats after "
-                + last.seat();
+                + applied.position().index() + ", reservations after number " + lastIds.reservation()
+                + ", waitlist entries after " + lastIds.waitlist() + ", users after " + lastIds.user()
+                + ", seats after "
+                + lastIds.seat();
     }
 
-    private static String sourceNodeOf(Path file) {
+    private static String readSourceNodeId(Path file) {
         return readBackup(file, input -> new BackupReader(input).info().node());
     }
 

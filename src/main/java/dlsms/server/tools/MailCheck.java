@@ -31,10 +31,10 @@ public record MailCheck(String server, Optional<String> problem) {
      * @throws FatalCondition if an option is invalid, or no mail server is configured
      */
     public static MailCheck run(Map<NodeOption, String> options, Map<String, String> environment, String address) {
-        Map<String, String> all = new HashMap<>(environment);
-        all.putIfAbsent(NodeOption.ID.variable(), PLACEHOLDER_NODE_ID);
-        MailSettings settings = ServerConfig.read(options, all)
-                .external()
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.putIfAbsent(NodeOption.ID.environmentVariable(), PLACEHOLDER_NODE_ID);
+        MailSettings settings = ServerConfig.read(options, variables)
+                .externalServices()
                 .mail()
                 .orElseThrow(() -> FatalCondition.usage("no mail server is configured: see --mail-server"));
         // The result reports any failure, so the sender need not log it.
@@ -44,14 +44,14 @@ public record MailCheck(String server, Optional<String> problem) {
                     settings.server().toString(),
                     sender.sendTest(address)
                             .failure()
-                            .or(() -> mailboxProblem(settings).map(problem -> "The mail was sent. " + problem)));
+                            .or(() -> checkBounceMailbox(settings).map(problem -> "The mail was sent. " + problem)));
         }
     }
 
-    public static Optional<String> mailboxProblem(MailSettings settings) {
-        return settings.bounces().flatMap(bounces -> {
-            try (var mailbox = new BounceMailbox(bounces, settings.trust())) {
-                return mailbox.test();
+    public static Optional<String> checkBounceMailbox(MailSettings settings) {
+        return settings.bounceMailbox().flatMap(bounces -> {
+            try (var mailbox = new BounceMailbox(bounces, settings.sslSocketFactory())) {
+                return mailbox.testConnection();
             }
         });
     }

@@ -47,24 +47,25 @@ public final class RebuildTool {
      */
     public RebuildTool(Path dataDir, Optional<String> peers, Optional<Path> tls) {
         this.dataDir = dataDir;
-        Optional<KnownMembers> local = FailureExplainer.run(() -> knownMembers(dataDir));
-        Optional<KnownMembers> configured = peers.map(ConfigReader::peers)
-                .map(addresses -> local.map(each -> each.withAddresses(addresses))
+        Optional<KnownMembers> localMembers = FailureExplainer.run(() -> readKnownMembers(dataDir));
+        Optional<KnownMembers> configuredMembers = peers.map(ConfigReader::parsePeers)
+                .map(addresses -> localMembers
+                        .map(each -> each.withAddresses(addresses))
                         .orElseGet(() -> new KnownMembers(
                                 new NodeId("rebuild"), Optional.empty(), addresses, Optional.empty())));
-        this.knownMembers = configured
-                .or(() -> local)
+        this.knownMembers = configuredMembers
+                .or(() -> localMembers)
                 .map(each -> tls.map(each::withTlsFolder).orElse(each));
     }
 
-    private static Optional<KnownMembers> knownMembers(Path dataDir) {
-        Optional<KnownMembers> written = KnownMembers.read(dataDir);
+    private static Optional<KnownMembers> readKnownMembers(Path dataDir) {
+        Optional<KnownMembers> membersFromFile = KnownMembers.read(dataDir);
         try {
             StoppedNodeSummary node = StoppedNodeSummary.of(dataDir); // fails if a node is running there
-            return written.or(() ->
+            return membersFromFile.or(() ->
                     Optional.of(node).filter(each -> !each.node().isEmpty()).map(KnownMembers::of));
         } catch (CorruptDataException e) {
-            return written;
+            return membersFromFile;
         }
     }
 
@@ -73,45 +74,48 @@ public final class RebuildTool {
      *
      * @return the reason why it is unsafe, or empty if it is safe
      */
-    public Optional<String> findObstacle() {
+    public Optional<String> findUnsafeReason() {
         if (knownMembers.isEmpty()) {
             return Optional.of("the folder doesn't say who the other nodes are: name them with --peers");
         }
-        KnownMembers local = knownMembers.get();
-        SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
-        local.addresses().forEach((id, address) -> others.put(id, address.unresolved()));
-        others.remove(local.self());
-        if (others.isEmpty()) {
+        KnownMembers localMembers = knownMembers.get();
+        SortedMap<NodeId, InetSocketAddress> otherNodes = new TreeMap<>();
+        localMembers.addresses().forEach((id, address) -> otherNodes.put(id, address.toUnresolvedAddress()));
+        otherNodes.remove(localMembers.self());
+        if (otherNodes.isEmpty()) {
             return Optional.of("no other node is known that holds this library");
         }
-        Optional<SecurePorts> secure = local.tls().map(folder -> securePorts(folder, local));
-        try (var io = new IoLoop(secure)) {
-            var survey = new MemberSurvey(local.self(), local.cluster(), io);
-            SortedMap<NodeId, Answer> answers = survey.ask(others);
-            answers.putAll(survey.ask(unqueriedVoters(local, others, answers)));
-            return findObstacle(local, answers);
+        Optional<SecurePorts> securePorts = localMembers.tls().map(folder -> createSecurePorts(folder, localMembers));
+        try (var io = new IoLoop(securePorts)) {
+            var survey = new MemberSurvey(localMembers.self(), localMembers.clusterId(), io);
+            SortedMap<NodeId, Answer> answers = survey.ask(otherNodes);
+            answers.putAll(survey.ask(findUnqueriedVoters(localMembers, otherNodes, answers)));
+            return findUnsafeReason(localMembers, answers);
         } finally {
-            secure.ifPresent(SecurePorts::close);
+            securePorts.ifPresent(SecurePorts::close);
         }
     }
 
     /** Returns the voters that joined or moved after this node stopped, according to the other nodes' responses. */
-    static SortedMap<NodeId, InetSocketAddress> unqueriedVoters(
-            KnownMembers local, SortedMap<NodeId, InetSocketAddress> queried, SortedMap<NodeId, Answer> answers) {
-        SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
-        for (Member member : latestMembership(answers.values().stream().filter(each -> isSameCluster(local, each)))
+    static SortedMap<NodeId, InetSocketAddress> findUnqueriedVoters(
+            KnownMembers localMembers,
+            SortedMap<NodeId, InetSocketAddress> queriedNodes,
+            SortedMap<NodeId, Answer> answers) {
+        SortedMap<NodeId, InetSocketAddress> otherNodes = new TreeMap<>();
+        for (Member member : latestMembership(
+                        answers.values().stream().filter(each -> isSameCluster(localMembers, each)))
                 .members()) {
             if (member.isVoter()
                     && !member.address().isEmpty()
-                    && !member.id().equals(local.self())
+                    && !member.id().equals(localMembers.self())
                     && !answers.containsKey(member.id())) {
-                others.put(
+                otherNodes.put(
                         member.id(),
-                        HostPort.parse("a member's address", member.address()).unresolved());
+                        HostPort.parse("a member's address", member.address()).toUnresolvedAddress());
             }
         }
-        others.entrySet().removeAll(queried.entrySet());
-        return others;
+        otherNodes.entrySet().removeAll(queriedNodes.entrySet());
+        return otherNodes;
     }
 
     private static Membership latestMembership(Stream<Answer> answers) {
@@ -121,9 +125,9 @@ public final class RebuildTool {
                 .orElse(Membership.NONE);
     }
 
-    private static SecurePorts securePorts(Path folder, KnownMembers local) {
+    private static SecurePorts createSecurePorts(Path folder, KnownMembers localMembers) {
         Set<String> hosts =
-                local.addresses().values().stream().map(HostPort::host).collect(Collectors.toSet());
+                localMembers.addresses().values().stream().map(HostPort::host).collect(Collectors.toSet());
         try {
             return new SecurePorts(new TlsFolder(folder), true, () -> hosts);
         } catch (IllegalArgumentException e) {
@@ -132,35 +136,35 @@ public final class RebuildTool {
     }
 
     /** Returns why a rebuild is unsafe, based on the other nodes' responses, or empty if it is safe. */
-    static Optional<String> findObstacle(KnownMembers local, SortedMap<NodeId, Answer> answers) {
+    static Optional<String> findUnsafeReason(KnownMembers localMembers, SortedMap<NodeId, Answer> answers) {
         if (answers.isEmpty()) {
             return Optional.of("none of the other nodes answers, so nobody is known to hold this library");
         }
         List<NodeId> foreignNodes = answers.entrySet().stream()
-                .filter(each -> !isSameCluster(local, each.getValue()))
+                .filter(each -> !isSameCluster(localMembers, each.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!foreignNodes.isEmpty()) {
             return Optional.of(foreignNodes + " belong to cluster "
                     + answers.get(foreignNodes.getFirst()).cluster() + ", the folder to "
-                    + local.cluster().map(id -> "cluster " + id).orElse("one that it doesn't name")
+                    + localMembers.clusterId().map(id -> "cluster " + id).orElse("one that it doesn't name")
                     + ": they may hold another library");
         }
         Membership members = latestMembership(answers.values().stream());
-        int voters = members.voters().size();
-        List<NodeId> remaining = members.voters().stream()
-                .filter(id -> answers.containsKey(id) && !id.equals(local.self()))
+        int voterCount = members.voters().size();
+        List<NodeId> remainingVoters = members.voters().stream()
+                .filter(id -> answers.containsKey(id) && !id.equals(localMembers.self()))
                 .toList();
-        int needed = voters / 2 + 1;
-        return remaining.size() >= needed
+        int quorumSize = voterCount / 2 + 1;
+        return remainingVoters.size() >= quorumSize
                 ? Optional.empty()
-                : Optional.of("the cluster needs this node: " + needed + " of its " + voters
-                        + " voters must hold the library, and without this one only " + remaining + " do");
+                : Optional.of("the cluster needs this node: " + quorumSize + " of its " + voterCount
+                        + " voters must hold the library, and without this one only " + remainingVoters + " do");
     }
 
-    private static boolean isSameCluster(KnownMembers local, Answer answer) {
+    private static boolean isSameCluster(KnownMembers localMembers, Answer answer) {
         return answer.isSuccessor()
-                || local.cluster().filter(answer.cluster()::equals).isPresent();
+                || localMembers.clusterId().filter(answer.cluster()::equals).isPresent();
     }
 
     /** Deletes the node's log and state. */

@@ -39,8 +39,8 @@ public final class RecoveryTool {
     }
 
     /** Returns this node's entry for the {@code --survivors} option. */
-    public String position() {
-        return node.node() + "=" + node.last();
+    public String formatSurvivorEntry() {
+        return node.node() + "=" + node.lastPosition();
     }
 
     /** Returns a human-readable description of the node's cluster and members. */
@@ -56,9 +56,9 @@ public final class RecoveryTool {
      * The planned recovery of this node.
      *
      * @param lines a description to show before the operator confirms
-     * @param done whether the recovery has already been carried out
+     * @param isAlreadyDone whether the recovery has already been carried out
      */
-    public record Plan(Survivors survivors, String cluster, List<String> lines, boolean done) {}
+    public record Plan(Survivors survivors, String clusterId, List<String> lines, boolean isAlreadyDone) {}
 
     /**
      * Plans the recovery without changing anything.
@@ -67,50 +67,51 @@ public final class RecoveryTool {
      */
     public Plan plan(String survivorsText) {
         Survivors survivors = Survivors.parse(survivorsText);
-        boolean done = node.formerClusters().stream()
-                .anyMatch(former -> node.cluster().orElseThrow().equals(survivors.newClusterId(former)));
-        if (done) {
+        boolean isAlreadyDone = node.formerClusterIds().stream()
+                .anyMatch(formerClusterId ->
+                        node.cluster().orElseThrow().equals(survivors.newClusterId(formerClusterId)));
+        if (isAlreadyDone) {
             return new Plan(
                     survivors, node.cluster().orElseThrow(), List.of("this was done already: start the node"), true);
         }
-        survivors.findObstacle(node).ifPresent(objection -> {
-            throw FatalCondition.usage(objection);
+        survivors.findProblem(node).ifPresent(problem -> {
+            throw FatalCondition.usage(problem);
         });
-        String cluster = survivors.newClusterId(node.cluster().orElseThrow());
-        NodeId newest = survivors.newest();
-        String role = isNewest(survivors)
+        String clusterId = survivors.newClusterId(node.cluster().orElseThrow());
+        NodeId mostUpToDateNode = survivors.mostUpToDateNode();
+        String role = hasMostUpToDateLog(survivors)
                 ? node.node() + " has the newest log and goes on with all that it has"
-                : newest + " has the newest log and goes on; " + node.node() + " gets everything from it";
+                : mostUpToDateNode + " has the newest log and goes on; " + node.node() + " gets everything from it";
         return new Plan(
                 survivors,
-                cluster,
+                clusterId,
                 List.of(
-                        role + ", in cluster " + cluster + " of "
+                        role + ", in cluster " + clusterId + " of "
                                 + survivors.lastPositions().keySet(),
                         "given up for good: " + survivors.excludedMembers(node.members())
                                 + "; what was acknowledged and only they had is lost"),
                 false);
     }
 
-    private boolean isNewest(Survivors survivors) {
-        return survivors.newest().value().equals(node.node());
+    private boolean hasMostUpToDateLog(Survivors survivors) {
+        return survivors.mostUpToDateNode().value().equals(node.node());
     }
 
     /** Carries out the plan and returns a human-readable summary. */
     public String execute(Plan plan) {
         return FailureExplainer.run(() -> {
-            if (!isNewest(plan.survivors())) {
-                Recovery.recoverAsFollower(dataDir, node, plan.cluster());
+            if (!hasMostUpToDateLog(plan.survivors())) {
+                Recovery.recoverAsFollower(dataDir, node, plan.clusterId());
                 return "start " + node.node() + " as usual, once "
-                        + plan.survivors().newest() + " runs";
+                        + plan.survivors().mostUpToDateNode() + " runs";
             }
-            AppliedState applied = Recovery.recoverAsLeader(
+            AppliedState appliedState = Recovery.recoverAsLeader(
                     dataDir,
                     node,
-                    plan.cluster(),
+                    plan.clusterId(),
                     plan.survivors().newMembership(node.members()),
                     RecoveryTool::applyAll);
-            return DataTools.describeNextIds(applied) + "\nstart " + node.node() + " as usual";
+            return DataTools.describeNextIds(appliedState) + "\nstart " + node.node() + " as usual";
         });
     }
 

@@ -2,31 +2,31 @@ package dlsms.server.tools;
 
 import dlsms.core.backup.Restore;
 import dlsms.core.model.value.MachineAccountIds;
-import dlsms.integration.language.ShortList;
+import dlsms.integration.language.AbbreviatedList;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Tells the operator what a restore has kept and what is lost. */
 final class RestoreReport {
 
-    private static final int NAMES_MAX = 50;
+    private static final int LISTED_NAMES_MAX = 50;
 
     private static final String KEY_KINDS =
             "API keys, screen keys, gate keys, calendar addresses, one-time codes, email links and push subscriptions";
 
     private RestoreReport() {}
 
-    static String of(Restore.Summary result, boolean renewed) {
-        Restore.AccessChanges losses = result.accessChanges();
+    static String of(Restore.Summary result, boolean hasRenewedSecrets) {
+        Restore.AccessChanges accessChanges = result.accessChanges();
         var lines = new ArrayList<String>();
         lines.add("lost: all changes after " + result.backup().createdAt()
                 + ", including new accounts and devices with their keys; queued messages");
-        if (renewed) {
+        if (hasRenewedSecrets) {
             lines.add("lost, because the secrets were renewed: all sessions, " + KEY_KINDS);
             addList(
                     lines,
                     "programs and devices that need a new key",
-                    losses.withdrawn().stream()
+                    accessChanges.withdrawnAccounts().stream()
                             .filter(MachineAccountIds::isProgram)
                             .toList());
             lines.add("not renewed: passwords, TLS keys, and the secrets in the nodes' options;"
@@ -34,24 +34,24 @@ final class RestoreReport {
         } else {
             lines.add("lost: sessions, unless a token secret is configured; people sign in again");
             lines.add("kept: " + KEY_KINDS);
-            addList(lines, "accounts with keys or codes that stay withdrawn", losses.withdrawn());
-            if (!losses.isComplete()) {
+            addList(lines, "accounts with keys or codes that stay withdrawn", accessChanges.withdrawnAccounts());
+            if (!accessChanges.isComplete()) {
                 lines.add("keys that were withdrawn after the backup may be valid again: withdraw them again,"
                         + " or restore with --erasures-from or --renew-secrets");
             }
         }
-        addList(lines, "lost accounts and devices", losses.missing());
+        addList(lines, "lost accounts and devices", accessChanges.missingAccounts());
         addList(
                 lines,
                 "accounts that have their earlier password, second factor, rights or block again",
-                losses.reverted());
-        addList(lines, "webhooks that are disabled until they are added again", losses.webhooks());
+                accessChanges.revertedAccounts());
+        addList(lines, "webhooks that are disabled until they are added again", accessChanges.disabledWebhooks());
         return String.join("\n", lines);
     }
 
     private static void addList(List<String> lines, String title, List<String> names) {
         if (!names.isEmpty()) {
-            lines.add(title + ": " + ShortList.of(names, NAMES_MAX));
+            lines.add(title + ": " + AbbreviatedList.of(names, LISTED_NAMES_MAX));
         }
     }
 }

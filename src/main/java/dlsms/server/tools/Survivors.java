@@ -35,7 +35,7 @@ record Survivors(SortedMap<NodeId, LogPosition> lastPositions) {
      * @throws FatalCondition if the string is malformed
      */
     static Survivors parse(String text) {
-        SortedMap<NodeId, LogPosition> logs = new TreeMap<>();
+        SortedMap<NodeId, LogPosition> positions = new TreeMap<>();
         for (String each : text.split(",", -1)) {
             Matcher matcher = ENTRY_PATTERN.matcher(each.strip());
             if (!matcher.matches()) {
@@ -44,15 +44,15 @@ record Survivors(SortedMap<NodeId, LogPosition> lastPositions) {
                                 + "'");
             }
             var position = new LogPosition(Long.parseLong(matcher.group(2)), Long.parseLong(matcher.group(3)));
-            if (logs.put(new NodeId(matcher.group(1)), position) != null) {
+            if (positions.put(new NodeId(matcher.group(1)), position) != null) {
                 throw FatalCondition.usage("--survivors names " + matcher.group(1) + " twice");
             }
         }
-        return new Survivors(logs);
+        return new Survivors(positions);
     }
 
     /** Returns the node with the most up-to-date log. Ties are broken by name. */
-    NodeId newest() {
+    NodeId mostUpToDateNode() {
         return lastPositions.entrySet().stream()
                 .max(Map.Entry.<NodeId, LogPosition>comparingByValue()
                         .thenComparing(
@@ -62,41 +62,42 @@ record Survivors(SortedMap<NodeId, LogPosition> lastPositions) {
     }
 
     /** Returns the new cluster's id, which is derived deterministically from the old id and the survivor list. */
-    String newClusterId(String former) {
-        return UUID.nameUUIDFromBytes((former + " " + this).getBytes(StandardCharsets.UTF_8))
+    String newClusterId(String formerClusterId) {
+        return UUID.nameUUIDFromBytes((formerClusterId + " " + this).getBytes(StandardCharsets.UTF_8))
                 .toString();
     }
 
     /** Returns why this list can't be used on the given node, or empty if it can. */
-    Optional<String> findObstacle(StoppedNodeSummary node) {
+    Optional<String> findProblem(StoppedNodeSummary node) {
         var self = new NodeId(node.node());
-        LogPosition listed = lastPositions.get(self);
-        if (listed == null) {
+        LogPosition listedPosition = lastPositions.get(self);
+        if (listedPosition == null) {
             return Optional.of("--survivors lacks " + self + ", whose data folder this is");
         }
-        if (!listed.equals(node.last())) {
-            return Optional.of("the log of " + self + " ends at " + node.last() + ", not at " + listed
+        if (!listedPosition.equals(node.lastPosition())) {
+            return Optional.of("the log of " + self + " ends at " + node.lastPosition() + ", not at " + listedPosition
                     + ": stop all survivors, then ask each of them again");
         }
         Membership members = node.members();
-        List<NodeId> unknown = lastPositions.keySet().stream()
+        List<NodeId> unknownNodes = lastPositions.keySet().stream()
                 .filter(id -> !members.contains(id))
                 .toList();
-        if (!unknown.isEmpty()) {
-            return Optional.of(unknown + " are no members, as " + self + " knows them: "
+        if (!unknownNodes.isEmpty()) {
+            return Optional.of(unknownNodes + " are no members, as " + self + " knows them: "
                     + members.members().stream().map(Member::id).toList());
         }
-        long voters = lastPositions.keySet().stream().filter(members::isVoter).count();
-        if (2 * voters > members.voters().size()) {
-            return Optional.of(voters + " of " + members.voters().size()
+        long voterCount =
+                lastPositions.keySet().stream().filter(members::isVoter).count();
+        if (2 * voterCount > members.voters().size()) {
+            return Optional.of(voterCount + " of " + members.voters().size()
                     + " voters are a majority: start them, nothing needs to be recovered");
         }
         return Optional.empty();
     }
 
     /** Returns the members that the recovery excludes. */
-    List<NodeId> excludedMembers(Membership before) {
-        return before.members().stream()
+    List<NodeId> excludedMembers(Membership oldMembership) {
+        return oldMembership.members().stream()
                 .map(Member::id)
                 .filter(id -> !lastPositions.containsKey(id))
                 .toList();
@@ -106,13 +107,13 @@ record Survivors(SortedMap<NodeId, LogPosition> lastPositions) {
      * Returns the new membership. Initially the only voter is the node with the most up-to-date log; the leader
      * promotes the other nodes once they have caught up.
      */
-    Membership newMembership(Membership before) {
-        var after = new ArrayList<Member>();
+    Membership newMembership(Membership oldMembership) {
+        var newMembers = new ArrayList<Member>();
         for (NodeId id : lastPositions.keySet()) {
-            Member member = before.member(id).orElseThrow();
-            after.add(member.withRole(id.equals(newest()) ? Member.Role.VOTER : Member.Role.RETURNING));
+            Member member = oldMembership.member(id).orElseThrow();
+            newMembers.add(member.withRole(id.equals(mostUpToDateNode()) ? Member.Role.VOTER : Member.Role.RETURNING));
         }
-        return new Membership(after);
+        return new Membership(newMembers);
     }
 
     @Override

@@ -29,16 +29,17 @@ public final class CallContext {
     private static final int INPUT_HASH_BYTES = 16;
 
     private final CallGuard guard;
-    private final CallGuard.Admitted admitted;
+    private final CallGuard.Admitted admittedCall;
     private final CallOrigin origin;
     private final Deadline deadline;
     private final Context context;
     private volatile Result.Basis basis = new Result.Basis(0, false);
 
     /** @param context the gRPC context, which is cancelled when the call ends */
-    CallContext(CallGuard guard, CallGuard.Admitted admitted, CallOrigin origin, Deadline deadline, Context context) {
+    CallContext(
+            CallGuard guard, CallGuard.Admitted admittedCall, CallOrigin origin, Deadline deadline, Context context) {
         this.guard = guard;
-        this.admitted = admitted;
+        this.admittedCall = admittedCall;
         this.origin = origin;
         this.deadline = deadline;
         this.context = context;
@@ -59,10 +60,11 @@ public final class CallContext {
      * @param requestId the id in the request message, or empty; it takes precedence over the id in the metadata
      */
     public Call call(String requestId) {
-        var options = admitted.options();
+        var options = admittedCall.options();
         String id = requestId.isEmpty() ? options.requestId() : requestId;
-        Duration timeout = CallTimeouts.minusMargin(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-        return new Call(admitted.actor(), id, timeout, options.freshness(), context::isCancelled, origin.address());
+        Duration timeout =
+                CallTimeouts.subtractSafetyMargin(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+        return new Call(admittedCall.actor(), id, timeout, options.freshness(), context::isCancelled, origin.address());
     }
 
     /**
@@ -82,43 +84,45 @@ public final class CallContext {
 
     /** Returns whether the caller was signed out after the call began. */
     boolean isRevoked() {
-        return admitted.isRevoked().getAsBoolean();
+        return admittedCall.isRevoked().getAsBoolean();
     }
 
     public Actor actor() {
-        return admitted.actor();
+        return admittedCall.actor();
     }
 
     /**
      * Returns the user whom a request refers to.
      *
-     * @param number the user id in the request, or 0 for the caller
+     * @param userId the user id in the request, or 0 for the caller
      */
-    public UserId user(int number) {
-        return number == 0 ? admitted.actor().user() : DeskLookups.log(admitted.actor(), new UserId(number));
+    public UserId user(int userId) {
+        return userId == 0
+                ? admittedCall.actor().user()
+                : DeskLookups.logLookup(admittedCall.actor(), new UserId(userId));
     }
 
     /** Returns the caller's token as it was sent, or an empty string. */
     public String token() {
-        return admitted.token();
+        return admittedCall.token();
     }
 
     /** Returns the caller, or for an API key the person who issued it. */
-    public UserId person() {
-        return guard.personOf(admitted.token());
+    public UserId responsibleUser() {
+        return guard.responsibleUserOf(admittedCall.token());
     }
 
     /** Checks that the caller has signed in recently, where a strict installation requires that. */
     public Result<Inputs.Success> requireRecentSignIn() {
-        return Inputs.check(guard.checkRecentSignIn(admitted.token()));
+        return Inputs.check(guard.checkRecentSignIn(admittedCall.token()));
     }
 
     public CallOrigin origin() {
         return origin;
     }
 
-    void setBasis(Result.Basis state) {
-        basis = state;
+    void setBasis(Result.Basis newBasis) {
+        basis = newBasis;
     }
 
     /** Returns the state on which the response is based. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /** Passes each call to the {@link CallGuard} before its method runs. */
 final class CallInterceptor implements ServerInterceptor {
 
-    private static final Map<String, Metadata.Key<String>> KEYS = Stream.of(
+    private static final Map<String, Metadata.Key<String>> METADATA_KEYS = Stream.of(
                     CallGuard.AUTHORIZATION,
                     RequestOptions.REQUEST_ID,
                     RequestOptions.CONSISTENCY,
@@ -40,51 +40,51 @@ final class CallInterceptor implements ServerInterceptor {
 
     private final CallGuard guard;
     private final Gateway gateway;
-    private final MethodRules methods;
+    private final MethodRules methodRules;
 
-    CallInterceptor(CallGuard guard, Gateway gateway, MethodRules methods) {
+    CallInterceptor(CallGuard guard, Gateway gateway, MethodRules methodRules) {
         this.guard = guard;
         this.gateway = gateway;
-        this.methods = methods;
+        this.methodRules = methodRules;
     }
 
-    /** Builds gRPC metadata from a lookup function. This is the inverse of {@link #header}. */
-    static Metadata metadata(Function<String, Optional<String>> texts) {
+    /** Builds gRPC metadata from a lookup function. This is the inverse of {@link #readHeader}. */
+    static Metadata buildMetadata(Function<String, Optional<String>> headerLookup) {
         var headers = new Metadata();
-        KEYS.forEach((name, key) -> texts.apply(name).ifPresent(text -> headers.put(key, text)));
+        METADATA_KEYS.forEach((name, key) -> headerLookup.apply(name).ifPresent(text -> headers.put(key, text)));
         return headers;
     }
 
-    /** Returns the value of one of the metadata keys in {@link #KEYS}. */
-    static Optional<String> header(Metadata headers, String key) {
-        return Optional.ofNullable(headers.get(KEYS.get(key)));
+    /** Returns the value of one of the metadata keys in {@link #METADATA_KEYS}. */
+    static Optional<String> readHeader(Metadata headers, String key) {
+        return Optional.ofNullable(headers.get(METADATA_KEYS.get(key)));
     }
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String name = call.getMethodDescriptor().getFullMethodName();
-        MethodRule method = methods.of(name);
+        MethodRule method = methodRules.of(name);
         Optional<StreamInfo> stream = StreamInfo.current();
         var origin = new CallOrigin(
                 stream.map(info -> info.admission().caller()).orElse(CallerAddress.UNKNOWN),
                 Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
-                header(headers, CallOrigin.FORWARDED_FOR));
+                readHeader(headers, CallOrigin.FORWARDED_FOR));
         var indexedCall = new IndexedCall<>(
                 call,
                 gateway,
-                problem -> guard.logRefusal(name, problem, header(headers, CallGuard.AUTHORIZATION), origin));
-        Optional<Failure.Busy> busy = guard.checkOverload(
+                problem -> guard.logRefusal(name, problem, readHeader(headers, CallGuard.AUTHORIZATION), origin));
+        Optional<Failure.Busy> overload = guard.checkOverload(
                 method, stream.flatMap(info -> info.admission().permit().refusingLimit()));
-        if (busy.isPresent()) {
-            return refuse(indexedCall, busy.get());
+        if (overload.isPresent()) {
+            return refuse(indexedCall, overload.get());
         }
         Optional<Failure> protocolError = stream.filter(StreamInfo::hasInvalidTimeout)
                 .map(invalid ->
                         RequestOptions.invalidValue("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
-        return switch (guard.admit(method, key -> header(headers, key), origin.address(), protocolError)) {
+        return switch (guard.admit(method, key -> readHeader(headers, key), origin.address(), protocolError)) {
             case Result.Ok<CallGuard.Admitted>(var admitted, var ignored) -> {
-                var callContext = new CallContext(guard, admitted, origin, deadline(), Context.current());
+                var callContext = new CallContext(guard, admitted, origin, currentDeadline(), Context.current());
                 indexedCall.attach(callContext);
                 yield Contexts.interceptCall(
                         Context.current().withValue(CallContext.KEY, callContext), indexedCall, headers, next);
@@ -99,7 +99,7 @@ final class CallInterceptor implements ServerInterceptor {
         return new ServerCall.Listener<>() {};
     }
 
-    private static Deadline deadline() {
+    private static Deadline currentDeadline() {
         // The context has a deadline unless the server was built without StreamLimiter.
         Deadline deadline = Context.current().getDeadline();
         return deadline == null ? Deadline.after(CallTimeouts.DEFAULT.toNanos(), TimeUnit.NANOSECONDS) : deadline;

@@ -51,11 +51,13 @@ public final class Convert {
      * Converts an optional time window. Either both ends or neither must be set, and the start must precede the end.
      */
     public static Result<Optional<Slot>> window(Timestamp start, Timestamp end) {
-        boolean absent = start.equals(Timestamp.getDefaultInstance()) && end.equals(Timestamp.getDefaultInstance());
-        return absent ? Result.ok(Optional.empty()) : orderedSlot(start, end).map(Optional::of);
+        boolean isAbsent = start.equals(Timestamp.getDefaultInstance()) && end.equals(Timestamp.getDefaultInstance());
+        return isAbsent
+                ? Result.ok(Optional.empty())
+                : toOrderedSlot(start, end).map(Optional::of);
     }
 
-    public static Result<Slot> orderedSlot(Timestamp start, Timestamp end) {
+    public static Result<Slot> toOrderedSlot(Timestamp start, Timestamp end) {
         return slot(start, end)
                 .flatMap(slot -> slot.start().isBefore(slot.end())
                         ? Result.ok(slot)

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  */
 public final class DirectCalls {
 
-    private static final String GET_SESSION = "dlsms.v1.AccountService/GetSession";
+    private static final String GET_SESSION_METHOD = "dlsms.v1.AccountService/GetSession";
 
     private static final Context.Key<Boolean> IS_DIRECT = Context.keyWithDefault("dlsms-direct", false);
 
@@ -81,7 +81,7 @@ public final class DirectCalls {
         void send(Message message);
 
         /** Signals the end of the call. No more messages follow. */
-        void end(Completion end);
+        void end(Completion completion);
 
         /** Runs the action after {@link #end}, once the response no longer needs memory. */
         default void whenSent(Runnable action) {
@@ -109,7 +109,7 @@ public final class DirectCalls {
     }
 
     /** Returns whether the current call was made through this class, rather than over gRPC. */
-    public static boolean isCurrent() {
+    public static boolean isInDirectCall() {
         return IS_DIRECT.get();
     }
 
@@ -129,8 +129,9 @@ public final class DirectCalls {
 
     /** Returns the error for a caller who may not use a method, so that a large request need not be received. */
     public Optional<Problem> checkAccess(String method, Caller caller) {
-        CallerAddress from = gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        if (guard.admit(GrpcApi.METHOD_RULES.of(method), caller.metadata(), from, Optional.empty())
+        CallerAddress callerAddress =
+                gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
+        if (guard.admit(GrpcApi.METHOD_RULES.of(method), caller.metadata(), callerAddress, Optional.empty())
                 instanceof Result.Failed<?> failed) {
             Problem problem = Problem.of(failed.failure());
             logRefusal(method, problem, caller);
@@ -141,8 +142,8 @@ public final class DirectCalls {
 
     /** Logs a call that the HTTP port refuses before it begins. */
     public void logRefusal(String method, Problem problem, Caller caller) {
-        Optional<String> forwarded = caller.metadata().apply(CallOrigin.FORWARDED_FOR);
-        var origin = new CallOrigin(gate.caller(caller.peer(), forwarded), Optional.of(caller.peer()), forwarded);
+        Optional<String> forwardedFor = caller.metadata().apply(CallOrigin.FORWARDED_FOR);
+        var origin = new CallOrigin(gate.caller(caller.peer(), forwardedFor), Optional.of(caller.peer()), forwardedFor);
         guard.logRefusal(method, problem, caller.metadata().apply(CallGuard.AUTHORIZATION), origin);
     }
 
@@ -154,7 +155,7 @@ public final class DirectCalls {
         MethodRule rule = GrpcApi.METHOD_RULES.of(method);
         // Open pages read in the background, so most reads don't count as activity. Pages report the user's activity by
         // calling GetSession.
-        boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION);
+        boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION_METHOD);
         return rule.callers() == MethodRule.Callers.ANYBODY
                 ? Optional.empty()
                 : guard.sessions().renewIfDue(token, isActivity);
@@ -176,7 +177,7 @@ public final class DirectCalls {
                 StreamLimiter.permitKind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
         Context baseContext =
                 Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(admission, false), IS_DIRECT, true);
-        Context.CancellableContext context = timeout(rule.time())
+        Context.CancellableContext context = timeoutFor(rule.time())
                 .map(time -> baseContext.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
                 .orElseGet(baseContext::withCancellation);
         var call = new DirectCall<>(method.getMethodDescriptor(), caller, responder, context);
@@ -188,8 +189,8 @@ public final class DirectCalls {
                 caller.executor());
         Class<Q> type = marshaller(method.getMethodDescriptor()).getMessageClass();
         try {
-            context.run(() ->
-                    call.start(method, () -> type.cast(request.get()), CallInterceptor.metadata(caller.metadata())));
+            context.run(() -> call.start(
+                    method, () -> type.cast(request.get()), CallInterceptor.buildMetadata(caller.metadata())));
         } catch (RuntimeException e) {
             call.cancel();
             throw e;
@@ -197,7 +198,7 @@ public final class DirectCalls {
         return call;
     }
 
-    private static Optional<Duration> timeout(MethodRule.Time time) {
+    private static Optional<Duration> timeoutFor(MethodRule.Time time) {
         return switch (time) {
             case USUAL -> Optional.of(CallTimeouts.DEFAULT);
             case HOUR, UPLOAD -> Optional.of(CallTimeouts.LONG_RUNNING);

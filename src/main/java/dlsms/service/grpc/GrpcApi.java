@@ -27,10 +27,10 @@ public final class GrpcApi implements AutoCloseable {
      * none.
      */
     static final MethodRules METHOD_RULES = MethodRules.withExtraRules(Map.of(
-            "grpc.health.v1.Health/Check", openToAnybody(MethodRule.Time.USUAL),
-            "grpc.health.v1.Health/List", openToAnybody(MethodRule.Time.USUAL),
-            "grpc.health.v1.Health/Watch", openToAnybody(MethodRule.Time.ENDLESS),
-            "grpc.reflection.v1.ServerReflection/ServerReflectionInfo", openToAnybody(MethodRule.Time.ENDLESS)));
+            "grpc.health.v1.Health/Check", unauthenticatedRule(MethodRule.Time.USUAL),
+            "grpc.health.v1.Health/List", unauthenticatedRule(MethodRule.Time.USUAL),
+            "grpc.health.v1.Health/Watch", unauthenticatedRule(MethodRule.Time.ENDLESS),
+            "grpc.reflection.v1.ServerReflection/ServerReflectionInfo", unauthenticatedRule(MethodRule.Time.ENDLESS)));
 
     private final CallGuard callGuard;
     private final Gate gate;
@@ -38,27 +38,31 @@ public final class GrpcApi implements AutoCloseable {
     private final MalformedRequestInterceptor malformedRequests = new MalformedRequestInterceptor();
     private final List<ServerServiceDefinition> publicServices = new ArrayList<>();
     private final List<ServerServiceDefinition> directServices;
-    private final ServerServiceDefinition probe;
+    private final ServerServiceDefinition probeService;
     private final HealthReporter health;
 
     /**
      * @param gateway provides the log index for each response, and the readiness for health checks
      * @param services the services for the public port and for in-process calls
-     * @param probe the service that is offered on both the public port and the peer port
+     * @param probeService the service that is offered on both the public port and the peer port
      */
     public GrpcApi(
-            CallGuard callGuard, Gateway gateway, Gate gate, List<BindableService> services, BindableService probe) {
+            CallGuard callGuard,
+            Gateway gateway,
+            Gate gate,
+            List<BindableService> services,
+            BindableService probeService) {
         this.callGuard = callGuard;
         this.gate = gate;
         streamLimiter = new StreamLimiter(gate, METHOD_RULES);
-        var guard = new CallInterceptor(callGuard, gateway, METHOD_RULES);
+        var callInterceptor = new CallInterceptor(callGuard, gateway, METHOD_RULES);
         var ageLimiter = new StreamAgeLimiter(METHOD_RULES, CallTimeouts.STREAM_AGE_MAX, streamLimiter.timer());
         directServices = services.stream()
-                .map(service -> ServerInterceptors.interceptForward(service, guard, ageLimiter))
+                .map(service -> ServerInterceptors.interceptForward(service, callInterceptor, ageLimiter))
                 .toList();
         directServices.forEach(service -> publicServices.add(malformedRequests.wrap(ResponseMarshaller.wrap(service))));
-        this.probe = ServerInterceptors.intercept(probe, guard);
-        publicServices.add(malformedRequests.wrap(this.probe));
+        this.probeService = ServerInterceptors.intercept(probeService, callInterceptor);
+        publicServices.add(malformedRequests.wrap(this.probeService));
         health = new HealthReporter(
                 gateway.readiness(),
                 gate.permits(),
@@ -66,8 +70,8 @@ public final class GrpcApi implements AutoCloseable {
                         .map(service -> service.getServiceDescriptor().getName())
                         .toList());
         for (BindableService standardService : List.of(health.service(), ProtoReflectionServiceV1.newInstance())) {
-            publicServices.add(
-                    malformedRequests.wrap(ServerInterceptors.interceptForward(standardService, guard, ageLimiter)));
+            publicServices.add(malformedRequests.wrap(
+                    ServerInterceptors.interceptForward(standardService, callInterceptor, ageLimiter)));
         }
     }
 
@@ -76,7 +80,7 @@ public final class GrpcApi implements AutoCloseable {
         METHOD_RULES.has("");
     }
 
-    private static MethodRule openToAnybody(MethodRule.Time time) {
+    private static MethodRule unauthenticatedRule(MethodRule.Time time) {
         return new MethodRule(MethodRule.Effect.ANSWERS, MethodRule.Callers.ANYBODY, time);
     }
 
@@ -125,7 +129,7 @@ public final class GrpcApi implements AutoCloseable {
 
     /** Returns the probe service for the peer port, with the same checks as on the public port. */
     public ServerServiceDefinition probe() {
-        return probe;
+        return probeService;
     }
 
     /** Reports NOT_SERVING from now on. Calls in progress continue. */

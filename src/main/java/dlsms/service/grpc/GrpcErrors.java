@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Converts a {@link Problem} to a gRPC status with an ErrorInfo. */
 public final class GrpcErrors {
 
-    private static final String DOMAIN = "dlsms";
+    private static final String ERROR_DOMAIN = "dlsms";
 
     private static final Metadata.Key<com.google.rpc.Status> DETAILS_KEY = Metadata.Key.of(
             "grpc-status-details-bin", ProtoUtils.metadataMarshaller(com.google.rpc.Status.getDefaultInstance()));
@@ -38,7 +38,10 @@ public final class GrpcErrors {
 
     /** Returns the gRPC status for a problem. The status has no stack trace, because errors may be frequent. */
     static Status statusOf(Problem problem) {
-        return code(problem.kind()).toStatus().withDescription(problem.text()).withCause(new Cause(problem));
+        return toStatusCode(problem.kind())
+                .toStatus()
+                .withDescription(problem.text())
+                .withCause(new Cause(problem));
     }
 
     /**
@@ -47,16 +50,16 @@ public final class GrpcErrors {
      */
     static Metadata trailersOf(Problem problem) {
         var info = ErrorInfo.newBuilder()
-                .setDomain(DOMAIN)
+                .setDomain(ERROR_DOMAIN)
                 .setReason(problem.reason())
                 .putAllMetadata(problem.details());
         var status = com.google.rpc.Status.newBuilder()
-                .setCode(code(problem.kind()).value())
+                .setCode(toStatusCode(problem.kind()).value())
                 .setMessage(problem.text())
                 .addDetails(Any.pack(info.build()));
         var trailers = new Metadata();
         if (problem.retryMillis() > 0) {
-            var retry = RetryInfo.newBuilder().setRetryDelay(duration(problem.retryMillis()));
+            var retry = RetryInfo.newBuilder().setRetryDelay(toDuration(problem.retryMillis()));
             status.addDetails(Any.pack(retry.build()));
             trailers.put(RETRY_PUSHBACK_KEY, Long.toString(problem.retryMillis()));
         }
@@ -88,11 +91,11 @@ public final class GrpcErrors {
         }
     }
 
-    private static Duration duration(long millis) {
+    private static Duration toDuration(long millis) {
         return Durations.fromMillis(millis);
     }
 
-    private static Status.Code code(Problem.Kind kind) {
+    private static Status.Code toStatusCode(Problem.Kind kind) {
         return switch (kind) {
             case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
             case PERMISSION -> Status.Code.PERMISSION_DENIED;

@@ -13,7 +13,7 @@ import java.util.zip.GZIPOutputStream;
 public final class Gzip implements Compressor {
 
     /** The encoding's name in gRPC. */
-    static final String NAME = "gzip";
+    static final String ENCODING_NAME = "gzip";
 
     private Gzip() {}
 
@@ -24,10 +24,10 @@ public final class Gzip implements Compressor {
         return registry;
     }
 
-    public static byte[] compressed(byte[] plain) {
-        var bytes = new ByteArrayOutputStream(plain.length / 8);
+    public static byte[] compressed(byte[] uncompressedBytes) {
+        var bytes = new ByteArrayOutputStream(uncompressedBytes.length / 8);
         try (var gzip = new GZIPOutputStream(bytes)) {
-            gzip.write(plain);
+            gzip.write(uncompressedBytes);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -36,21 +36,21 @@ public final class Gzip implements Compressor {
 
     @Override
     public String getMessageEncoding() {
-        return NAME;
+        return ENCODING_NAME;
     }
 
     @Override
     public OutputStream compress(OutputStream target) {
-        return new Target(target);
+        return new CompressingStream(target);
     }
 
     /** Compresses the bytes written to it, except for those passed to {@link #writeCompressed}. */
-    static final class Target extends OutputStream {
+    static final class CompressingStream extends OutputStream {
 
         private final OutputStream target;
         private Optional<GZIPOutputStream> gzip = Optional.empty();
 
-        private Target(OutputStream target) {
+        private CompressingStream(OutputStream target) {
             this.target = target;
         }
 
@@ -61,15 +61,15 @@ public final class Gzip implements Compressor {
 
         @Override
         public void write(int value) throws IOException {
-            gzip().write(value);
+            gzipStream().write(value);
         }
 
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
-            gzip().write(bytes, from, length);
+            gzipStream().write(bytes, from, length);
         }
 
-        private GZIPOutputStream gzip() throws IOException {
+        private GZIPOutputStream gzipStream() throws IOException {
             if (gzip.isEmpty()) {
                 gzip = Optional.of(new GZIPOutputStream(target));
             }

@@ -29,7 +29,7 @@ final class HealthReporter implements AutoCloseable {
      * The number of consecutive checks (one second in total) at a limit before the port counts as full. Shorter peaks
      * are ignored.
      */
-    private static final int FULL_CHECKS_MAX = 10;
+    private static final int CHECKS_AT_LIMIT_MAX = 10;
 
     private final HealthStatusManager manager = new HealthStatusManager();
     private final ScheduledExecutorService executor =
@@ -37,7 +37,7 @@ final class HealthReporter implements AutoCloseable {
     private final Readiness readiness;
     private final Permits permits;
     private final List<String> services;
-    private int fullChecks;
+    private int checksAtLimit;
     private ServingStatus reportedStatus = ServingStatus.UNKNOWN;
     private volatile boolean acceptsCalls = true;
 
@@ -81,17 +81,17 @@ final class HealthReporter implements AutoCloseable {
     }
 
     private void checkPort() {
-        Optional<Limit> full = permits.reachedGlobalLimit();
-        fullChecks = full.isPresent() ? Math.min(fullChecks + 1, FULL_CHECKS_MAX) : 0;
-        boolean accepts = fullChecks < FULL_CHECKS_MAX;
-        if (accepts != acceptsCalls) {
-            acceptsCalls = accepts;
-            if (accepts) {
+        Optional<Limit> reachedLimit = permits.reachedGlobalLimit();
+        checksAtLimit = reachedLimit.isPresent() ? Math.min(checksAtLimit + 1, CHECKS_AT_LIMIT_MAX) : 0;
+        boolean canAccept = checksAtLimit < CHECKS_AT_LIMIT_MAX;
+        if (canAccept != acceptsCalls) {
+            acceptsCalls = canAccept;
+            if (canAccept) {
                 LOG.info("event=public-port-open again calls={}", permits.calls());
             } else {
                 LOG.warn(
                         "event=public-port-full limit={} calls={} connections={} bytes={} addresses={}",
-                        full.map(Limit::text).orElse(""),
+                        reachedLimit.map(Limit::text).orElse(""),
                         permits.calls(),
                         permits.connections(),
                         permits.bytesHeld(),

@@ -39,16 +39,16 @@ public final class IdentityCache<K, V> {
         }
 
         // Returns the value, computing it on the first call. Concurrent callers block until it is ready.
-        synchronized V value(K key) {
-            V known = value.orElseGet(() -> loader.apply(key));
-            value = Optional.of(known);
-            return known;
+        synchronized V getOrLoad(K key) {
+            V cachedValue = value.orElseGet(() -> loader.apply(key));
+            value = Optional.of(cachedValue);
+            return cachedValue;
         }
     }
 
     /** Returns the value of a key. Waits if another thread is computing it. */
     public V get(K key) {
-        return entryFor(key).value(key);
+        return entryFor(key).getOrLoad(key);
     }
 
     private synchronized Entry entryFor(K key) {

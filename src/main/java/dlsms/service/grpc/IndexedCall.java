@@ -48,12 +48,12 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
      * Sets the {@code replayed} field in the response and its nested messages, because not all clients read trailers.
      */
     private static Message markReplayed(Message response) {
-        Message.Builder marked = response.toBuilder();
+        Message.Builder builder = response.toBuilder();
         response.getAllFields().forEach((field, value) -> {
             if (value instanceof Message part) {
-                marked.setField(field, markReplayed(part));
+                builder.setField(field, markReplayed(part));
             } else if (value instanceof List<?> parts && !field.isMapField()) {
-                marked.setField(
+                builder.setField(
                         field,
                         parts.stream()
                                 .map(each -> each instanceof Message part ? markReplayed(part) : each)
@@ -61,8 +61,8 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
             }
         });
         Optional.ofNullable(response.getDescriptorForType().findFieldByName("replayed"))
-                .ifPresent(field -> marked.setField(field, true));
-        return marked.build();
+                .ifPresent(field -> builder.setField(field, true));
+        return builder.build();
     }
 
     @Override
@@ -82,6 +82,6 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
     }
 
     private Optional<Result.Basis> basis() {
-        return context.map(CallContext::basis).filter(known -> known.index() > 0);
+        return context.map(CallContext::basis).filter(basis -> basis.index() > 0);
     }
 }

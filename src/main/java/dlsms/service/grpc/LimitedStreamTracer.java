@@ -17,7 +17,7 @@ final class LimitedStreamTracer extends ServerStreamTracer {
 
     private final StreamInfo info;
     private final Permit permit;
-    private final MethodRule.Time time;
+    private final MethodRule.Time timeLimit;
     private final Optional<Deadline> deadline;
     private final ScheduledExecutorService timer;
     private volatile Optional<Context.CancellableContext> context = Optional.empty();
@@ -26,10 +26,10 @@ final class LimitedStreamTracer extends ServerStreamTracer {
 
     /** @param deadline the time at which to end the stream, or empty if something else ends it */
     LimitedStreamTracer(
-            StreamInfo info, MethodRule.Time time, Optional<Deadline> deadline, ScheduledExecutorService timer) {
+            StreamInfo info, MethodRule.Time timeLimit, Optional<Deadline> deadline, ScheduledExecutorService timer) {
         this.info = info;
         this.permit = info.admission().permit();
-        this.time = time;
+        this.timeLimit = timeLimit;
         this.deadline = deadline;
         this.timer = timer;
     }
@@ -38,11 +38,11 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     // state.
     @Override
     public Context filterContext(Context parent) {
-        Context withInfo = parent.withValue(StreamInfo.KEY, info);
-        Context.CancellableContext limited =
-                deadline.map(moment -> withInfo.withDeadline(moment, timer)).orElseGet(withInfo::withCancellation);
-        context = Optional.of(limited);
-        return limited;
+        Context contextWithInfo = parent.withValue(StreamInfo.KEY, info);
+        Context.CancellableContext streamContext = deadline.map(moment -> contextWithInfo.withDeadline(moment, timer))
+                .orElseGet(contextWithInfo::withCancellation);
+        context = Optional.of(streamContext);
+        return streamContext;
     }
 
     @Override
@@ -52,9 +52,9 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     }
 
     @Override
-    public void inboundWireSize(long delta) {
-        wireBytes += delta;
-        addBytes(delta);
+    public void inboundWireSize(long byteCount) {
+        wireBytes += byteCount;
+        addBytes(byteCount);
         checkSize(wireBytes);
         if (permit.isTooLarge()) {
             info.admission().stream().ifPresent(this::abort);
@@ -62,17 +62,17 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     }
 
     @Override
-    public void inboundUncompressedSize(long delta) {
-        uncompressedBytes += delta;
-        if (time == MethodRule.Time.UPLOAD && uncompressedBytes > wireBytes) {
-            addBytes(Math.min(delta, uncompressedBytes - wireBytes));
+    public void inboundUncompressedSize(long byteCount) {
+        uncompressedBytes += byteCount;
+        if (timeLimit == MethodRule.Time.UPLOAD && uncompressedBytes > wireBytes) {
+            addBytes(Math.min(byteCount, uncompressedBytes - wireBytes));
         }
         checkSize(uncompressedBytes);
     }
 
     // Throws if a size limit is exceeded. gRPC's deframer then ends the call, as it does for its own size limit.
     private void checkSize(long bytes) {
-        if (time == MethodRule.Time.UPLOAD) {
+        if (timeLimit == MethodRule.Time.UPLOAD) {
             permit.exceededByteLimit().ifPresent(limit -> {
                 permit.release(); // at once, so that competing uploads are not refused too
                 throw GrpcErrors.of(Failure.Busy.of(limit));
@@ -87,19 +87,20 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     // Resets the stream and cancels its context. gRPC doesn't notice a reset by the server, and would otherwise keep
     // the partial request in memory.
     private void abort(HttpStream stream) {
-        stream.onEnd(() -> context.ifPresent(limited -> limited.cancel(new TimeoutException("broken off"))));
+        stream.onEnd(
+                () -> context.ifPresent(streamContext -> streamContext.cancel(new TimeoutException("broken off"))));
         stream.reset();
     }
 
     @Override
-    public void outboundWireSize(long delta) {
-        addBytes(delta);
+    public void outboundWireSize(long byteCount) {
+        addBytes(byteCount);
     }
 
-    private void addBytes(long delta) {
+    private void addBytes(long byteCount) {
         // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
-        if (time != MethodRule.Time.HOUR) {
-            permit.addBytes(delta);
+        if (timeLimit != MethodRule.Time.HOUR) {
+            permit.addBytes(byteCount);
         }
     }
 
@@ -108,6 +109,6 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     @Override
     public void streamClosed(Status status) {
         permit.release();
-        context.ifPresent(limited -> limited.cancel(null));
+        context.ifPresent(streamContext -> streamContext.cancel(null));
     }
 }

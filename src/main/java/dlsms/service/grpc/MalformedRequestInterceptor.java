@@ -37,7 +37,7 @@ final class MalformedRequestInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
 
-            private boolean refused;
+            private boolean isRefused;
 
             @Override
             public void onMessage(Q message) {
@@ -45,7 +45,7 @@ final class MalformedRequestInterceptor implements ServerInterceptor {
                     super.onMessage(message);
                 } catch (StatusRuntimeException e) {
                     if (e.getStatus().getCode() == Status.Code.RESOURCE_EXHAUSTED) {
-                        refused = true;
+                        isRefused = true;
                         call.close(
                                 e.getStatus(),
                                 Optional.ofNullable(e.getTrailers()).orElseGet(Metadata::new));
@@ -54,7 +54,7 @@ final class MalformedRequestInterceptor implements ServerInterceptor {
                     if (!(e.getCause() instanceof InvalidProtocolBufferException cause)) {
                         throw e;
                     }
-                    refused = true;
+                    isRefused = true;
                     malformedCount.increment();
                     Problem problem = Problem.malformedRequest(
                             call.getMethodDescriptor().getFullMethodName(), cause.getMessage());
@@ -64,7 +64,7 @@ final class MalformedRequestInterceptor implements ServerInterceptor {
 
             @Override
             public void onHalfClose() {
-                if (!refused) {
+                if (!isRefused) {
                     super.onHalfClose();
                 }
             }

@@ -61,8 +61,8 @@ public record Page(String after, int size) {
     }
 
     /** Returns this page's elements, given the elements that follow {@link #after}. */
-    public <T> List<T> of(List<T> remaining) {
-        return remaining.size() > size ? remaining.subList(0, size) : remaining;
+    public <T> List<T> of(List<T> remainingElements) {
+        return remainingElements.size() > size ? remainingElements.subList(0, size) : remainingElements;
     }
 
     /**
@@ -70,12 +70,13 @@ public record Page(String after, int size) {
      *
      * @param keyOf returns the key by which the next page finds an element
      */
-    public <T> String nextToken(List<T> remaining, Function<T, ?> keyOf) {
-        return remaining.size() > size
+    public <T> String nextToken(List<T> remainingElements, Function<T, ?> keyOf) {
+        return remainingElements.size() > size
                 ? Base64.getUrlEncoder()
                         .withoutPadding()
-                        .encodeToString(
-                                keyOf.apply(remaining.get(size - 1)).toString().getBytes(StandardCharsets.UTF_8))
+                        .encodeToString(keyOf.apply(remainingElements.get(size - 1))
+                                .toString()
+                                .getBytes(StandardCharsets.UTF_8))
                 : "";
     }
 }

@@ -47,16 +47,17 @@ public final class Replies {
     /**
      * Like {@link #sendList}, for a result that contains a list.
      *
-     * @param size returns the number of elements in the list
+     * @param listSize returns the number of elements in the list
      */
     public static <T, R> void sendSized(
             StreamObserver<R> observer,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
-            ToIntFunction<T> size,
+            ToIntFunction<T> listSize,
             Function<? super T, ? extends R> toMessage) {
         run(observer, useCase, (context, result) -> {
-            if (result instanceof Result.Ok<T>(T value, var ignored) && size.applyAsInt(value) > INLINE_ELEMENTS_MAX) {
-                ((ServerCallStreamObserver<R>) observer).setCompression(Gzip.NAME);
+            if (result instanceof Result.Ok<T>(T value, var ignored)
+                    && listSize.applyAsInt(value) > INLINE_ELEMENTS_MAX) {
+                ((ServerCallStreamObserver<R>) observer).setCompression(Gzip.ENCODING_NAME);
                 Thread.startVirtualThread(() -> respond(observer, context, result, toMessage));
             } else {
                 respond(observer, context, result, toMessage);

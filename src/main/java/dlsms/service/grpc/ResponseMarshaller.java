@@ -19,12 +19,12 @@ import java.util.Optional;
 final class ResponseMarshaller<T extends MessageLite> implements MethodDescriptor.Marshaller<T> {
 
     /** The minimum size of a cached response. Serializing a smaller one is faster than a cache lookup. */
-    private static final int CACHED_BYTES_MIN = 8_192;
+    private static final int CACHED_RESPONSE_BYTES_MIN = 8_192;
 
     private static final int CACHE_SIZE = 4;
 
     private final MethodDescriptor.Marshaller<T> delegate;
-    private final IdentityCache<T, Encoded> cache = new IdentityCache<>(CACHE_SIZE, ResponseMarshaller::encode);
+    private final IdentityCache<T, EncodedMessage> cache = new IdentityCache<>(CACHE_SIZE, ResponseMarshaller::encode);
 
     private ResponseMarshaller(MethodDescriptor.Marshaller<T> plain) {
         this.delegate = plain;
@@ -56,11 +56,12 @@ final class ResponseMarshaller<T extends MessageLite> implements MethodDescripto
 
     @Override
     public InputStream stream(T message) {
-        return new MessageStream(message.getSerializedSize() < CACHED_BYTES_MIN ? encode(message) : cache.get(message));
+        return new MessageStream(
+                message.getSerializedSize() < CACHED_RESPONSE_BYTES_MIN ? encode(message) : cache.get(message));
     }
 
-    private static Encoded encode(MessageLite message) {
-        return new Encoded(message.toByteArray());
+    private static EncodedMessage encode(MessageLite message) {
+        return new EncodedMessage(message.toByteArray());
     }
 
     @Override
@@ -69,37 +70,37 @@ final class ResponseMarshaller<T extends MessageLite> implements MethodDescripto
     }
 
     /** A serialized message. The compressed form is created when the first caller asks for it. */
-    private static final class Encoded {
+    private static final class EncodedMessage {
 
-        private final byte[] plain;
-        private Optional<byte[]> gzip = Optional.empty();
+        private final byte[] uncompressedBytes;
+        private Optional<byte[]> gzipBytes = Optional.empty();
 
-        Encoded(byte[] plain) {
-            this.plain = plain;
+        EncodedMessage(byte[] uncompressedBytes) {
+            this.uncompressedBytes = uncompressedBytes;
         }
 
-        synchronized byte[] gzip() {
-            byte[] known = gzip.orElseGet(() -> Gzip.compressed(plain));
-            gzip = Optional.of(known);
-            return known;
+        synchronized byte[] gzipBytes() {
+            byte[] compressedBytes = gzipBytes.orElseGet(() -> Gzip.compressed(uncompressedBytes));
+            gzipBytes = Optional.of(compressedBytes);
+            return compressedBytes;
         }
     }
 
     /** A stream over a serialized message, which gRPC can drain without copying it to a buffer first. */
     private static final class MessageStream extends ByteArrayInputStream implements KnownLength, Drainable {
 
-        private final Encoded message;
+        private final EncodedMessage message;
 
-        MessageStream(Encoded message) {
-            super(message.plain);
+        MessageStream(EncodedMessage message) {
+            super(message.uncompressedBytes);
             this.message = message;
         }
 
         @Override
         public int drainTo(OutputStream target) throws IOException {
             int size = available();
-            if (target instanceof Gzip.Target compressing && pos == 0) {
-                compressing.writeCompressed(message.gzip());
+            if (target instanceof Gzip.CompressingStream gzipStream && pos == 0) {
+                gzipStream.writeCompressed(message.gzipBytes());
             } else {
                 target.write(buf, pos, size);
             }

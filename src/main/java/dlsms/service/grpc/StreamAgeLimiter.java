@@ -30,12 +30,12 @@ final class StreamAgeLimiter implements ServerInterceptor {
      */
     private static final double JITTER_MAX = 0.1;
 
-    private final MethodRules methods;
+    private final MethodRules methodRules;
     private final Duration ageMax;
     private final ScheduledExecutorService timer;
 
-    StreamAgeLimiter(MethodRules methods, Duration ageMax, ScheduledExecutorService timer) {
-        this.methods = methods;
+    StreamAgeLimiter(MethodRules methodRules, Duration ageMax, ScheduledExecutorService timer) {
+        this.methodRules = methodRules;
         this.ageMax = ageMax;
         this.timer = timer;
     }
@@ -43,17 +43,17 @@ final class StreamAgeLimiter implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        if (methods.of(call.getMethodDescriptor().getFullMethodName()).time() != MethodRule.Time.ENDLESS) {
+        if (methodRules.of(call.getMethodDescriptor().getFullMethodName()).time() != MethodRule.Time.ENDLESS) {
             return next.startCall(call, headers);
         }
         var expiringCall = new ExpiringCall<>(call, Optional.ofNullable(CallContext.current()));
         var listener = next.startCall(expiringCall, headers);
-        long nanos = (long) (ageMax.toNanos()
+        long lifetimeNanos = (long) (ageMax.toNanos()
                 * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
         return new ExpiryListener<>(
                 listener,
                 expiringCall,
-                timer.schedule(() -> expiringCall.expire(Problem.STREAM_TOO_OLD), nanos, TimeUnit.NANOSECONDS));
+                timer.schedule(() -> expiringCall.expire(Problem.STREAM_TOO_OLD), lifetimeNanos, TimeUnit.NANOSECONDS));
     }
 
     /** Synchronizes the service's responses with the stream's expiry, because they come from different threads. */

@@ -31,12 +31,12 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
     private static final Pattern TIMEOUT_PATTERN = Pattern.compile("[0-9]{1,8}[HMSmun]");
 
     private final Gate gate;
-    private final MethodRules methods;
+    private final MethodRules methodRules;
     private final ScheduledExecutorService timer;
 
-    StreamLimiter(Gate gate, MethodRules methods) {
+    StreamLimiter(Gate gate, MethodRules methodRules) {
         this.gate = gate;
-        this.methods = methods;
+        this.methodRules = methodRules;
         var executor =
                 new ScheduledThreadPoolExecutor(1, Threads.named("stream-watch").factory());
         executor.setRemoveOnCancelPolicy(true);
@@ -50,9 +50,9 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String name, Metadata headers) {
-        MethodRule method = methods.of(name);
-        var admission = gate.admit(permitKind(method), CallInterceptor.header(headers, CallOrigin.FORWARDED_FOR));
-        Optional<Deadline> deadline = deadline(method.time(), headers);
+        MethodRule method = methodRules.of(name);
+        var admission = gate.admit(permitKind(method), CallInterceptor.readHeader(headers, CallOrigin.FORWARDED_FOR));
+        Optional<Deadline> deadline = computeDeadline(method.time(), headers);
         String timeout = headers.get(TIMEOUT_KEY);
         boolean hasInvalidTimeout =
                 timeout != null && !TIMEOUT_PATTERN.matcher(timeout).matches();
@@ -77,15 +77,15 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
         timer.shutdownNow();
     }
 
-    private static Optional<Deadline> deadline(MethodRule.Time time, Metadata headers) {
+    private static Optional<Deadline> computeDeadline(MethodRule.Time time, Metadata headers) {
         return switch (time) {
-            case USUAL -> deadline(headers);
+            case USUAL -> computeDeadline(headers);
             case HOUR, UPLOAD -> Optional.of(deadlineAfter(CallTimeouts.LONG_RUNNING));
             case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }
 
-    private static Optional<Deadline> deadline(Metadata headers) {
+    private static Optional<Deadline> computeDeadline(Metadata headers) {
         String timeout = headers.get(TIMEOUT_KEY);
         if (timeout == null) {
             return Optional.of(deadlineAfter(CallTimeouts.DEFAULT));
@@ -98,8 +98,8 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
         if (!TIMEOUT_PATTERN.matcher(timeout).matches()) {
             return false;
         }
-        int digits = timeout.length() - 1;
-        return Long.parseLong(timeout, 0, digits, 10) <= timeoutMaxIn(timeout.charAt(digits));
+        int digitCount = timeout.length() - 1;
+        return Long.parseLong(timeout, 0, digitCount, 10) <= timeoutMaxIn(timeout.charAt(digitCount));
     }
 
     /** Returns the maximum timeout in the given unit, or -1 for an unknown unit. */

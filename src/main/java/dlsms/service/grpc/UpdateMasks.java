@@ -20,22 +20,24 @@ public final class UpdateMasks {
 
     /** Checks that an update changes only the given field, and returns the new values. */
     public static <M extends Message> Result<M> requireOnly(String field, FieldMask mask, M values) {
-        return changedFields(List.of(field), mask, values).map(named -> values);
+        return changedFields(List.of(field), mask, values).map(requestedFields -> values);
     }
 
     /**
-     * Returns the fields that an update changes, in the order of {@code changeable}. Fails if there are none, or if any
-     * is not changeable.
+     * Returns the fields that an update changes, in the order of {@code updatableFields}. Fails if there are none, or
+     * if any is not changeable.
      */
-    public static Result<List<String>> changedFields(List<String> changeable, FieldMask mask, Message values) {
-        List<String> named = mask.getPathsCount() > 0
+    public static Result<List<String>> changedFields(List<String> updatableFields, FieldMask mask, Message values) {
+        List<String> requestedFields = mask.getPathsCount() > 0
                 ? mask.getPathsList()
                 : values.getAllFields().keySet().stream()
                         .map(FieldDescriptor::getName)
                         .toList();
-        return !named.isEmpty() && changeable.containsAll(named)
-                ? Result.ok(changeable.stream().filter(named::contains).toList())
-                : notChangeable(changeable, named);
+        return !requestedFields.isEmpty() && updatableFields.containsAll(requestedFields)
+                ? Result.ok(updatableFields.stream()
+                        .filter(requestedFields::contains)
+                        .toList())
+                : notUpdatableError(updatableFields, requestedFields);
     }
 
     /**
@@ -45,38 +47,39 @@ public final class UpdateMasks {
     @SuppressWarnings("unchecked") // a message's builder builds the same type
     public static <M extends Message> Result<M> apply(M request) {
         FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK_FIELD);
-        List<String> named = ((FieldMask) request.getField(maskField)).getPathsList();
-        if (named.isEmpty()) {
+        List<String> requestedFields = ((FieldMask) request.getField(maskField)).getPathsList();
+        if (requestedFields.isEmpty()) {
             return Result.ok(request);
         }
-        List<FieldDescriptor> changeable = request.getDescriptorForType().getFields().stream()
+        List<FieldDescriptor> updatableFields = request.getDescriptorForType().getFields().stream()
                 .filter(field -> (field.hasPresence() || field.isMapField()) && !field.equals(maskField))
                 .toList();
-        List<String> names = changeable.stream().map(FieldDescriptor::getName).toList();
-        List<String> others =
-                named.stream().filter(Predicate.not(names::contains)).toList();
-        if (!others.isEmpty()) {
-            return notChangeable(names, others);
+        List<String> names =
+                updatableFields.stream().map(FieldDescriptor::getName).toList();
+        List<String> unsupportedFields =
+                requestedFields.stream().filter(Predicate.not(names::contains)).toList();
+        if (!unsupportedFields.isEmpty()) {
+            return notUpdatableError(names, unsupportedFields);
         }
-        Message.Builder masked = request.toBuilder();
-        for (FieldDescriptor field : changeable) {
-            if (!named.contains(field.getName())) {
-                masked.clearField(field);
+        Message.Builder builder = request.toBuilder();
+        for (FieldDescriptor field : updatableFields) {
+            if (!requestedFields.contains(field.getName())) {
+                builder.clearField(field);
             } else if (field.isMapField()) {
                 continue; // a map changes only the keys that it contains
             } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                 return Result.failed(Failure.Invalid.of(
                         Failure.InvalidReason.BAD_VALUE, field.getName(), field.getName() + " can't be empty"));
             } else if (!request.hasField(field)) {
-                masked.setField(field, request.getField(field)); // sets the default value
+                builder.setField(field, request.getField(field)); // sets the default value
             }
         }
-        return Result.ok((M) masked.build());
+        return Result.ok((M) builder.build());
     }
 
-    private static <M> Result<M> notChangeable(List<String> changeable, List<String> named) {
-        String text = "only " + String.join(", ", changeable) + " can be changed"
-                + (named.isEmpty() ? ", and nothing is given" : ", not " + named);
+    private static <M> Result<M> notUpdatableError(List<String> updatableFields, List<String> requestedFields) {
+        String text = "only " + String.join(", ", updatableFields) + " can be changed"
+                + (requestedFields.isEmpty() ? ", and nothing is given" : ", not " + requestedFields);
         return Result.failed(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, MASK_FIELD, text));
     }
 }

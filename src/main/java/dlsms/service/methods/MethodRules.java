@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class MethodRules {
 
     /** The default for methods without a rule, so that they are not open to everybody. */
-    private static final MethodRule STRICTEST = new MethodRule(
+    private static final MethodRule STRICTEST_RULE = new MethodRule(
             MethodRule.Effect.WRITES,
             MethodRule.Callers.PERMITTED,
             Optional.of(Permission.FULL),
@@ -32,12 +32,12 @@ public final class MethodRules {
     /** Lazily loads the rules from the options in proto/. */
     private static final class ProtoRules {
 
-        static final Map<String, MethodRule> RULES = PublicApi.files()
+        static final Map<String, MethodRule> RULES = PublicApi.allFiles()
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream())
                 .filter(method -> ruleOf(method).isPresent())
                 .collect(Collectors.toUnmodifiableMap(
-                        MethodRules::name, method -> ruleOf(method).orElseThrow()));
+                        MethodRules::fullName, method -> ruleOf(method).orElseThrow()));
     }
 
     /** @param extraRules the rules of methods that are not defined in proto/ */
@@ -47,7 +47,7 @@ public final class MethodRules {
 
     /** Returns the method's rule, or the strictest rule if it has none. */
     public MethodRule of(String method) {
-        return find(method).orElse(STRICTEST);
+        return find(method).orElse(STRICTEST_RULE);
     }
 
     /** Returns whether the method has a rule. */
@@ -59,7 +59,7 @@ public final class MethodRules {
         return Optional.ofNullable(extraRules.get(method)).or(() -> Optional.ofNullable(ProtoRules.RULES.get(method)));
     }
 
-    private static String name(MethodDescriptor method) {
+    private static String fullName(MethodDescriptor method) {
         return method.getService().getFullName() + "/" + method.getName();
     }
 
@@ -71,33 +71,33 @@ public final class MethodRules {
             Optional<Permission> permission = Stream.of(Permission.values())
                     .filter(each -> each.name().equals(rule.getPermission().name()))
                     .findFirst();
-            return Optional.of(rule(
+            return Optional.of(createRule(
                             rule.getEffect(),
                             MethodRule.Callers.valueOf(rule.getCallers().name()),
                             permission,
                             rule.getTime()))
-                    .filter(read -> rule.hasPermission() || read.callers() == MethodRule.Callers.ANYBODY);
+                    .filter(methodRule -> rule.hasPermission() || methodRule.callers() == MethodRule.Callers.ANYBODY);
         }
         if (options.hasExtension(Library.rule)) {
             var rule = options.getExtension(Library.rule);
             return Optional.of(
                     switch (rule.getCallers()) {
                         case ANYBODY ->
-                            rule(rule.getEffect(), MethodRule.Callers.ANYBODY, Optional.empty(), rule.getTime());
+                            createRule(rule.getEffect(), MethodRule.Callers.ANYBODY, Optional.empty(), rule.getTime());
                         case SIGNED_IN ->
-                            rule(
+                            createRule(
                                     rule.getEffect(),
                                     MethodRule.Callers.SIGNED_IN,
                                     Optional.of(Permission.DESK),
                                     rule.getTime());
                         case OPERATOR ->
-                            rule(
+                            createRule(
                                     rule.getEffect(),
                                     MethodRule.Callers.PERMITTED,
                                     Optional.of(Permission.OPERATE),
                                     rule.getTime());
                         default ->
-                            rule(
+                            createRule(
                                     rule.getEffect(),
                                     MethodRule.Callers.PERMITTED,
                                     Optional.of(Permission.FULL),
@@ -107,7 +107,7 @@ public final class MethodRules {
         return Optional.empty();
     }
 
-    private static MethodRule rule(
+    private static MethodRule createRule(
             Enum<?> effect, MethodRule.Callers callers, Optional<Permission> permission, Enum<?> time) {
         return new MethodRule(
                 MethodRule.Effect.valueOf(effect.name()), callers, permission, MethodRule.Time.valueOf(time.name()));

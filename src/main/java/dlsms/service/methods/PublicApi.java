@@ -67,7 +67,7 @@ public final class PublicApi {
                 Operator.getDescriptor());
     }
 
-    static Stream<FileDescriptor> files() {
+    static Stream<FileDescriptor> allFiles() {
         return Stream.concat(Stream.of(Library.getDescriptor(), Raft.getDescriptor()), v1());
     }
 }

@@ -1,4 +1,4 @@
--- The current definition of every view. The class Views runs this script as part of the newest migration, so a change
+-- The current definition of every view. ViewUpdateCallback runs this script with the newest migration, so a change
 -- here takes effect only together with a new migration, which may consist of a comment.
 -- Add columns only at the end, and never drop a view: its grants and the operator's own views depend on it.
 

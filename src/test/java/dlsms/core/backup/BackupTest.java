@@ -77,11 +77,11 @@ class BackupTest {
     private byte[] backup() {
         var file = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(source.database, InstantSource.fixed(NOON))) {
-            for (Optional<byte[]> piece = backup.next(); piece.isPresent(); piece = backup.next()) {
+            for (Optional<byte[]> piece = backup.nextPiece(); piece.isPresent(); piece = backup.nextPiece()) {
                 assertThat(piece.get().length).isBetween(1, Backup.PIECE_BYTES_MAX);
                 file.writeBytes(piece.get());
             }
-            assertThat(backup.next()).isEmpty();
+            assertThat(backup.nextPiece()).isEmpty();
         }
         return file.toByteArray();
     }
@@ -113,25 +113,25 @@ class BackupTest {
     void restoreCreatesANewClusterWithTheSameState() {
         Restore.Summary done = Restore.into(target(false), file(backup()));
         assertThat(done.backup().clusterId()).isEqualTo("c1");
-        assertThat(done.cluster()).isNotEqualTo("c1");
+        assertThat(done.clusterId()).isNotEqualTo("c1");
         assertThat(FolderVerification.verify(restored).lines()).noneMatch(line -> line.startsWith("PROBLEM"));
         try (var node = new FilledDatabase(restored, "r1")) {
-            assertThat(node.database.clusterId()).contains(done.cluster());
-            assertThat(node.database.disk()).isEqualTo(done.disk()).isNotEqualTo(source.database.disk());
+            assertThat(node.database.clusterId()).contains(done.clusterId());
+            assertThat(node.database.disk()).isEqualTo(done.diskId()).isNotEqualTo(source.database.disk());
             assertThat(unnumbered(node)).isEqualTo(unnumbered(source));
             var state = new LibraryState(Policy.DEFAULT);
             AppliedState applied = node.records.load(state);
-            assertThat(applied).isEqualTo(done.applied());
+            assertThat(applied).isEqualTo(done.appliedState());
             assertThat(state.cluster().orElseThrow().tokenSecret())
                     .hasSize(32)
                     .isNotEqualTo(LibraryRecordsContract.CLUSTER.tokenSecret());
-            long index = source.last().index() + NewClusterDatabase.INDEXES_SKIPPED;
+            long index = source.last().index() + NewClusterDatabase.SKIPPED_INDEX_COUNT;
             var raft = node.log.restore(index, 0, Long.MAX_VALUE);
             assertThat(raft.hardState()).isEqualTo(new HardState(1, Optional.empty()));
             assertThat(raft.base())
                     .isEqualTo(new LogBase(
                             new LogPosition(1, index), done.backup().base().chain()));
-            var self = new Member(SELF, "localhost:7001", Member.Role.VOTER, done.disk());
+            var self = new Member(SELF, "localhost:7001", Member.Role.VOTER, done.diskId());
             assertThat(raft.memberships()).containsExactly(new MembershipAt(index, new Membership(List.of(self))));
         }
     }
@@ -151,7 +151,7 @@ class BackupTest {
     @Test
     void restoreSkipsIdsAndIndexesThatTheOldClusterMayHaveUsed() {
         AppliedState before = source.records.load(new LibraryState(Policy.DEFAULT));
-        AppliedState after = Restore.into(target(false), file(backup())).applied();
+        AppliedState after = Restore.into(target(false), file(backup())).appliedState();
         assertThat(after.position().index()).isEqualTo(before.position().index() + 100_000_000_000L);
         assertThat(after.lastIds().user()).isEqualTo(before.lastIds().user() + 10_000_000);
         assertThat(after.lastIds().seat()).isEqualTo(before.lastIds().seat() + 10_000_000);
@@ -176,14 +176,14 @@ class BackupTest {
     void requestIdsAreRestoredUnderTheirNewIndexes() {
         Restore.into(target(false), file(backup()));
         long index = source.last().index();
-        RememberedRequest before = source.records.request(index).orElseThrow();
+        RememberedRequest before = source.records.readRequest(index).orElseThrow();
         try (var node = new FilledDatabase(restored, "r1")) {
             RememberedRequest after = node.records
-                    .request(index + NewClusterDatabase.INDEXES_SKIPPED)
+                    .readRequest(index + NewClusterDatabase.SKIPPED_INDEX_COUNT)
                     .orElseThrow();
             assertThat(after.requestId()).isEqualTo(before.requestId());
             assertThat(after.answer()).isEqualTo(before.answer());
-            assertThat(node.records.request(index)).isEmpty();
+            assertThat(node.records.readRequest(index)).isEmpty();
             var spans = new ArrayList<Long>();
             node.records.loadRequests((hash, at, stamp) -> spans.add(done(node) - at));
             assertThat(spans).allMatch(span -> span <= index);

@@ -72,7 +72,7 @@ class RecoveryTest {
                         "n1",
                         Optional.of("c2"),
                         List.of("c1"),
-                        new LogPosition(1, 51 + NewClusterDatabase.INDEXES_SKIPPED),
+                        new LogPosition(1, 51 + NewClusterDatabase.SKIPPED_INDEX_COUNT),
                         AFTER));
         try (var node = new FilledDatabase(folder, "n1")) {
             assertThat(node.database.disk()).isEqualTo(disk);
@@ -117,7 +117,7 @@ class RecoveryTest {
         Recovery.recoverAsFollower(folder, before, "c2");
         assertThat(StoppedNodeSummary.of(folder))
                 .isEqualTo(new StoppedNodeSummary(
-                        "n1", Optional.of("c2"), List.of("c1"), before.last(), before.members()));
+                        "n1", Optional.of("c2"), List.of("c1"), before.lastPosition(), before.members()));
         assertThat(FolderVerification.verify(folder).problems()).isEmpty();
     }
 }

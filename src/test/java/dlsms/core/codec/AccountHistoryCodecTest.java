@@ -44,7 +44,7 @@ class AccountHistoryCodecTest {
     void everyFieldSurvivesARoundTrip() {
         Instant now = Instant.parse("2026-12-21T09:00:00Z");
         AccountHistory history = AccountHistory.NONE
-                .withPauses(List.of(new Slot(now, now.plusSeconds(60))), List.of(now))
+                .withSuspensions(List.of(new Slot(now, now.plusSeconds(60))), List.of(now))
                 .with(new Passage("Main", now, 7, true));
         for (QuotaPeriod period : QuotaPeriod.ALL) {
             for (String area : List.of("Rooms", "Silent")) {

@@ -127,9 +127,9 @@ class CalendarTest {
         var calendar = new Calendar(
                 BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(noon), DayOfWeek.SATURDAY, List.of(DAYTIME)))));
         Instant friday = at("2026-03-27T11:30:00Z");
-        assertThat(calendar.nextOpenFor(Duration.ofMinutes(30), friday)).contains(friday);
-        assertThat(calendar.nextOpenFor(Duration.ofHours(2), friday)).contains(at("2026-03-28T07:00:00Z"));
-        assertThat(calendar.nextOpenFor(Duration.ofHours(15), friday))
+        assertThat(calendar.findOpenPeriodStart(Duration.ofMinutes(30), friday)).contains(friday);
+        assertThat(calendar.findOpenPeriodStart(Duration.ofHours(2), friday)).contains(at("2026-03-28T07:00:00Z"));
+        assertThat(calendar.findOpenPeriodStart(Duration.ofHours(15), friday))
                 .as("never")
                 .isEmpty();
     }

@@ -50,8 +50,8 @@ class MessagePreferencesTest {
                 .map(group -> group + ":mail+phone")
                 .reduce((one, other) -> one + " " + other)
                 .orElseThrow();
-        assertThat(ProfileField.MESSAGES.problem(all)).isEmpty();
-        assertThat(ProfileField.MESSAGES.problem("")).isEmpty();
+        assertThat(ProfileField.MESSAGES.validate(all)).isEmpty();
+        assertThat(ProfileField.MESSAGES.validate("")).isEmpty();
     }
 
     @ParameterizedTest
@@ -67,6 +67,6 @@ class MessagePreferencesTest {
                 "offers:mail offers:none"
             })
     void malformedPreferencesAreRefused(String text) {
-        assertThat(ProfileField.MESSAGES.problem(text)).isPresent();
+        assertThat(ProfileField.MESSAGES.validate(text)).isPresent();
     }
 }

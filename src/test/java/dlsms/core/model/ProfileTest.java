@@ -46,8 +46,8 @@ class ProfileTest {
                         ChangeUser.getDescriptor(),
                         User.getDescriptor(),
                         UpdateUserRequest.getDescriptor())
-                .forEach(message -> assertThat(message.findFieldByName(field.field()))
-                        .as("%s.%s", message.getName(), field.field())
+                .forEach(message -> assertThat(message.findFieldByName(field.fieldName()))
+                        .as("%s.%s", message.getName(), field.fieldName())
                         .isNotNull());
     }
 
@@ -81,17 +81,18 @@ class ProfileTest {
         assertThat(new LibraryCommand.ChangeUser(ANN, mail).requiredLevel()).isEqualTo(Level.TWO);
         var list = new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("S1", both, "")), 1);
         assertThat(list.requiredLevel()).isEqualTo(Level.ONE);
-        assertThat(list.supportedAt(Level.ONE).users().getFirst().change().texts())
+        assertThat(list.restrictToLevel(Level.ONE).users().getFirst().change().texts())
                 .containsOnlyKeys(ProfileField.CARD);
-        assertThat(list.supportedAt(Level.TWO)).isEqualTo(list);
+        assertThat(list.restrictToLevel(Level.TWO)).isEqualTo(list);
     }
 
     @Test
     void emailFieldAcceptsExactlyOneAddress() {
-        assertThat(ProfileField.EMAIL.problem("ann@uni.example")).isEmpty();
-        assertThat(ProfileField.EMAIL.problem("jörg.groß@bücher.example")).isEmpty();
+        assertThat(ProfileField.EMAIL.validate("ann@uni.example")).isEmpty();
+        assertThat(ProfileField.EMAIL.validate("jörg.groß@bücher.example")).isEmpty();
         assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))
-                .allSatisfy(text -> assertThat(ProfileField.EMAIL.problem(text)).isPresent());
+                .allSatisfy(
+                        text -> assertThat(ProfileField.EMAIL.validate(text)).isPresent());
     }
 
     @Test

@@ -48,8 +48,8 @@ class SeatTextTest {
         var list = new LibraryCommand.ImportSeats(
                 List.of(new LibraryCommand.SeatRow(Optional.empty(), "Main", "Hall", change)));
         assertThat(list.requiredLevel()).isEqualTo(Level.ONE);
-        assertThat(list.supportedAt(Level.ONE).seats().getFirst().change())
+        assertThat(list.restrictToLevel(Level.ONE).seats().getFirst().change())
                 .isEqualTo(SeatChange.builder().label("A-1").build());
-        assertThat(list.supportedAt(Level.TWO)).isEqualTo(list);
+        assertThat(list.restrictToLevel(Level.TWO)).isEqualTo(list);
     }
 }

@@ -306,6 +306,6 @@ class AllocationRulesTest {
         assertThat(term.book().all().filter(each -> !(each instanceof LoanPlace)))
                 .containsExactly(term.allocation());
         assertThat(term.allocation().archived()).isTrue();
-        assertThat(library.state.nextDue()).isEmpty();
+        assertThat(library.state.nextDeadline()).isEmpty();
     }
 }

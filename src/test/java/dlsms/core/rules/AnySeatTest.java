@@ -226,7 +226,7 @@ class AnySeatTest {
         assertThat(library.waitlist())
                 .extracting(entry -> library.state.positionInQueue(entry, 9))
                 .containsExactly(1, 2, 1);
-        assertThat(library.state.nextDue()).contains(morning.end());
+        assertThat(library.state.nextDeadline()).contains(morning.end());
 
         campus.waitsUntil("13:00");
 
@@ -256,7 +256,10 @@ class AnySeatTest {
         seatsUntilFull(anyIn(""));
         SeatIndex index = library.state.seatIndex();
 
-        assertThat(index.possiblyFree(index.in(new Scope("Main", "")), campus.from("12:37", "18:00")).stream())
+        assertThat(
+                        index
+                                .filterPossiblyFree(index.seatsIn(new Scope("Main", "")), campus.from("12:37", "18:00"))
+                                .stream())
                 .containsExactly(5, 6);
     }
 }

@@ -58,7 +58,7 @@ class ArrivalRulesTest {
         reserves(DESK, "09:00", "10:00");
         reserves(DESK, "10:00", "11:00");
         passes("08:00", true);
-        assertThat(library.state.nextDue()).contains(campus.at("09:00"));
+        assertThat(library.state.nextDeadline()).contains(campus.at("09:00"));
 
         campus.waitsUntil("09:00");
         assertThat(statuses()).containsExactly(Status.CHECKED_IN, Status.CONFIRMED);

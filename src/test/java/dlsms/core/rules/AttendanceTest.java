@@ -97,7 +97,7 @@ class AttendanceTest {
         Reservation there = sitDown(1, 1);
         stepAway(there);
         later(29);
-        Reservation back = there.with(there.details().with(Stay.WHOLE.withLastArrival(library.now())));
+        Reservation back = there.with(there.details().with(Stay.SINGLE_RESERVATION.withLastArrival(library.now())));
         assertThat(library.checkIn(there)).isEqualTo(new Outcome.CheckedIn(back));
         later(60);
         assertThat(library.status(there)).contains(Status.CHECKED_IN);
@@ -164,14 +164,16 @@ class AttendanceTest {
         assertThat(moved.area()).isEqualTo("Loud");
         assertThat(moved.details().position()).isEmpty();
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Loud")));
-        assertThat(library.state.places().area("SILENT"))
+        assertThat(library.state.places().resolveArea("SILENT"))
                 .as("no seat has that name any more")
                 .isEqualTo("SILENT");
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Silent")));
         var rule = new TreeMap<>(java.util.Map.of(BookingRule.MINUTES_MAX, 60));
         library.does(new LibraryCommand.SetBookingRules(new Scope("Main", "Silent"), rule));
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Loud")));
-        assertThat(library.state.places().area("SILENT")).as("but rules have").isEqualTo("Silent");
+        assertThat(library.state.places().resolveArea("SILENT"))
+                .as("but rules have")
+                .isEqualTo("Silent");
     }
 
     private static LibraryCommand change(SeatId seat, Optional<SeatDetails.Position> position, Optional<String> area) {
@@ -204,10 +206,10 @@ class AttendanceTest {
         library.reserved(2, 3, hours(2, 3));
         var closed = Library.maintenance(true);
         library.does(new LibraryCommand.ChangeSeat(new SeatId(1), closed, LibraryCommand.WhenReserved.MOVE));
-        assertThat(library.state.overlapping(new SeatId(3), hours(1, 2)).map(Reservation::user))
+        assertThat(library.state.findOverlapping(new SeatId(3), hours(1, 2)).map(Reservation::user))
                 .contains(later.user());
         assertThat(library.status(other)).as("seat 2 has no power").contains(Status.CANCELLED);
-        assertThat(library.state.overlapping(new SeatId(2), hours(0, 9))).isEmpty();
+        assertThat(library.state.findOverlapping(new SeatId(2), hours(0, 9))).isEmpty();
     }
 
     @Test

@@ -126,7 +126,7 @@ final class Campus {
     /** Advances the clock to the next draw, and serves it. */
     void draws() {
         library.waitUntil(Collections.max(
-                List.of(library.now(), library.state.draws().nextDue().orElseThrow())));
+                List.of(library.now(), library.state.draws().nextDueTime().orElseThrow())));
         while (library.state.draws().isDue(library.now())) {
             library.does(new DrawCommand.ServeDraw(library.events.size()));
         }
@@ -168,7 +168,7 @@ final class Campus {
     /** Returns the causes of all changes so far, in order. */
     List<Cause> causes() {
         return library.events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .map(LibraryEvent.Changed::cause)
                 .toList();
     }

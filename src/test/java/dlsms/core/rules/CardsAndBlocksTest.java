@@ -84,7 +84,7 @@ class CardsAndBlocksTest {
 
     @Test
     void blockFromBeforeLevelThreeLeavesTheRights() {
-        UserChange block = UserChange.NONE.blocked(Optional.of(true));
+        UserChange block = UserChange.NONE.withBlocked(Optional.of(true));
         library = Library.openAt(Level.TWO);
         change(ANN, block.role(Optional.of(Role.STAFF)));
         library.upgrade();

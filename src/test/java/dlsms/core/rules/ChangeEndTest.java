@@ -34,8 +34,8 @@ class ChangeEndTest {
     @Test
     void extensionKeepsTheReservationId() {
         assertThat(end(student(1), hour(5))).isEqualTo(new Outcome.Changed(made.withEnd(hour(5))));
-        assertThat(library.state.overlapping(made.seat(), hours(4, 6))).contains(made.withEnd(hour(5)));
-        assertThat(library.state.overlapping(made.seat(), hours(5, 6))).isEmpty();
+        assertThat(library.state.findOverlapping(made.seat(), hours(4, 6))).contains(made.withEnd(hour(5)));
+        assertThat(library.state.findOverlapping(made.seat(), hours(5, 6))).isEmpty();
         assertThat(library.events).endsWith(LibraryEvent.Changed.updated(Cause.EXTENDED, made, made.withEnd(hour(5))));
     }
 

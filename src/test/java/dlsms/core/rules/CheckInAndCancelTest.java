@@ -82,8 +82,8 @@ class CheckInAndCancelTest {
         assertThat(library.cancel(other)).isEqualTo(Refusal.CANNOT_CANCEL.rejected(Status.NO_SHOW));
         assertThat(library.status(missed)).contains(Status.NO_SHOW);
         assertThat(library.status(other)).contains(Status.NO_SHOW);
-        assertThat(library.state.nextDue()).isEmpty();
-        assertThat(library.state.overlapping(new SeatId(1), hours(0, 3))).isEmpty();
+        assertThat(library.state.nextDeadline()).isEmpty();
+        assertThat(library.state.findOverlapping(new SeatId(1), hours(0, 3))).isEmpty();
         library.tick();
         assertThat(library.checkIn(missed)).isEqualTo(Refusal.CANNOT_CHECK_IN.rejected(Status.NO_SHOW));
     }
@@ -115,9 +115,9 @@ class CheckInAndCancelTest {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
 
         assertThat(library.cancel(reservation)).isEqualTo(new Outcome.Cancelled(library.asCancelled(reservation)));
-        assertThat(library.state.overlapping(new SeatId(1), hours(0, 9))).isEmpty();
+        assertThat(library.state.findOverlapping(new SeatId(1), hours(0, 9))).isEmpty();
         assertThat(library.state.reservationsOf(new UserId(1))).isEmpty();
-        assertThat(library.state.nextDue()).isEmpty();
+        assertThat(library.state.nextDeadline()).isEmpty();
     }
 
     @Test

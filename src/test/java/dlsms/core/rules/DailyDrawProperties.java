@@ -115,8 +115,8 @@ class DailyDrawProperties {
 
             assertThat(restarted.events).isEqualTo(library.events);
             assertThat(restarted.state.hash()).isEqualTo(library.state.hash());
-            assertThat(restarted.state.draws().nextDue())
-                    .isEqualTo(library.state.draws().nextDue());
+            assertThat(restarted.state.draws().nextDueTime())
+                    .isEqualTo(library.state.draws().nextDueTime());
             changes(library)
                     .map(LibraryEvent.Changed::record)
                     .forEach(record -> assertThat(RecordCodec.decode(RecordCodec.encodeAny(record)))
@@ -197,11 +197,11 @@ class DailyDrawProperties {
     }
 
     private static Stream<LibraryEvent.Changed> changes(Library library) {
-        return library.events.stream().flatMap(event -> event.changed().stream());
+        return library.events.stream().flatMap(event -> event.recordChange().stream());
     }
 
     private static void draw(Library library, Random seeds) {
-        library.waitUntil(library.state.draws().nextDue().orElseThrow());
+        library.waitUntil(library.state.draws().nextDueTime().orElseThrow());
         while (library.state.draws().isDue(library.now())) {
             library.does(new DrawCommand.ServeDraw(seeds.nextLong()));
         }

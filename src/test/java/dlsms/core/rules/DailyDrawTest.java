@@ -62,7 +62,7 @@ class DailyDrawTest {
 
     private Stream<UserId> usersWith(Cause cause) {
         return library.events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == cause)
                 .map(changed -> ((DrawEntry) changed.record()).user());
     }
@@ -80,7 +80,7 @@ class DailyDrawTest {
         assertThat(library.waitlist())
                 .extracting(WaitlistEntry::user)
                 .isEqualTo(usersWith(Cause.DRAW_LOST).toList());
-        assertThat(book.nextDue()).isEmpty();
+        assertThat(book.nextDueTime()).isEmpty();
     }
 
     @Test
@@ -117,9 +117,9 @@ class DailyDrawTest {
     @Test
     void entriesComeFirstEvenIfStaffMoveTheReleaseOrRemoveTheRules() {
         ann.entersDraw(tuesday, anyIn(""));
-        assertThat(book.nextDue()).contains(campus.at("18:00"));
+        assertThat(book.nextDueTime()).contains(campus.at("18:00"));
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '12:00'}");
-        assertThat(book.nextDue()).contains(campus.at("12:00"));
+        assertThat(book.nextDueTime()).contains(campus.at("12:00"));
 
         campus.sets("{}");
 
@@ -202,7 +202,7 @@ class DailyDrawTest {
         campus.sets("{branch: 'Main', area: 'Doctoral', ahead_from: '12:00'}");
         Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, anyIn("")));
 
-        assertThat(drawAt("12:00").entries()).isOne();
+        assertThat(drawAt("12:00").entryCount()).isOne();
         assertThat(drawAt("18:00").winners()).containsExactly(2);
     }
 
@@ -212,7 +212,7 @@ class DailyDrawTest {
         annEntersOn(DayOfWeek.TUESDAY);
 
         for (int week = 0; week < 30 && book.size() > 0; week++) {
-            campus.waitsUntil(book.nextDue().orElseThrow());
+            campus.waitsUntil(book.nextDueTime().orElseThrow());
             drawAt("18:00");
         }
 
@@ -269,7 +269,7 @@ class DailyDrawTest {
         annEntersOn(DayOfWeek.values());
         drawAt("18:00");
 
-        assertThat(drawAt("2026-03-03 18:00").entries()).isZero();
+        assertThat(drawAt("2026-03-03 18:00").entryCount()).isZero();
 
         assertThat(usersWith(Cause.DRAW_STOPPED)).containsExactly(ann.id());
         assertThat(book.size()).isZero();
@@ -307,7 +307,7 @@ class DailyDrawTest {
         ben.entersDraw(tuesday, anyIn(""));
         library.does(new LibraryCommand.EraseUser(ben.id()));
 
-        assertThat(drawAt("18:00").entries()).isOne();
+        assertThat(drawAt("18:00").entryCount()).isOne();
 
         Reservation room = library.reservations().getFirst();
         assertThat(room.seat()).isEqualTo(ROOM);

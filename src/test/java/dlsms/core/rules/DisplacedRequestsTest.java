@@ -145,7 +145,7 @@ class DisplacedRequestsTest {
         opens("2026-03-03", OpenSpan.of(480, 720));
 
         assertThat(campus.causes()).contains(Cause.WAIT_CHANGED).doesNotContain(Cause.WAIT_HOPELESS);
-        assertThat(library.waitlist().getFirst().span()).contains(campus.from("2026-03-03 09:00", "12:00"));
+        assertThat(library.waitlist().getFirst().requestedPeriod()).contains(campus.from("2026-03-03 09:00", "12:00"));
     }
 
     @Test
@@ -192,7 +192,7 @@ class DisplacedRequestsTest {
         opens("2026-03-03", OpenSpan.of(480, 720));
 
         assertThat(library.state.waitlistOf(ann.id()))
-                .extracting(entry -> entry.span().orElseThrow())
+                .extracting(entry -> entry.requestedPeriod().orElseThrow())
                 .containsExactly(campus.from("2026-03-03 09:00", "12:00"));
         assertThat(library.state.waitlistEntry(older)).isPresent();
     }
@@ -249,12 +249,12 @@ class DisplacedRequestsTest {
     @Test
     void undoKeepsLossesThatCameAfterThePriorityWasReturned() {
         var stay = new ReservationId(1);
-        DrawPriority returned = new DrawPriority(3, 0, List.of()).spentOn(stay).refunded(stay, true);
+        DrawPriority returned = new DrawPriority(3, 0, List.of()).spendOn(stay).refund(stay, true);
 
         DrawPriority resumed = returned.withLoss().withRefundReversed(stay);
 
         assertThat(resumed.losses()).isOne();
-        assertThat(resumed.refunded(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));
+        assertThat(resumed.refund(stay, false)).isEqualTo(new DrawPriority(4, 0, List.of()));
     }
 
     @Test
@@ -276,7 +276,7 @@ class DisplacedRequestsTest {
 
         opens("2026-03-04");
 
-        assertThat(library.state.draws().nextDue()).contains(campus.at("18:00"));
+        assertThat(library.state.draws().nextDueTime()).contains(campus.at("18:00"));
     }
 
     @Test

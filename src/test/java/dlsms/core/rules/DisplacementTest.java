@@ -53,7 +53,7 @@ class DisplacementTest {
     }
 
     private Reservation latest(Reservation first) {
-        return first.latestOfStay(library.reservations()).orElseThrow();
+        return first.findLatestOfStay(library.reservations()).orElseThrow();
     }
 
     private void assertHas(Reservation first, SeatId seat, String from, String until, Status status) {

@@ -40,7 +40,8 @@ class GuardsTest {
     void accountCannotTakeAnotherAccountsId() {
         refused(
                 Refusal.STUDENT_ID_TAKEN,
-                library.does(new LibraryCommand.ChangeUser(ann.id(), UserChange.NONE.studentId(Optional.of("Cem")))));
+                library.does(
+                        new LibraryCommand.ChangeUser(ann.id(), UserChange.NONE.withStudentId(Optional.of("Cem")))));
     }
 
     @Test

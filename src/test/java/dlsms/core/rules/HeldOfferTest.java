@@ -148,7 +148,7 @@ class HeldOfferTest {
 
     @Test
     void blockedUserIsSkipped() {
-        library.does(new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.withBlocked(Optional.of(true))));
         library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         free(hours(1, 3));

@@ -49,7 +49,7 @@ class LargeClosureTest {
     }
 
     private static boolean isHopeless(LibraryEvent event) {
-        return event.changed()
+        return event.recordChange()
                 .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
                 .isPresent();
     }

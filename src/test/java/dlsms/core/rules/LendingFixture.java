@@ -163,11 +163,11 @@ public final class LendingFixture {
     void advance(Duration time) {
         Instant end = library.now().plus(time);
         for (int ticks = 0;
-                library.state.nextDue().filter(due -> !due.isAfter(end)).isPresent();
+                library.state.nextDeadline().filter(due -> !due.isAfter(end)).isPresent();
                 ticks++) {
             assertThat(ticks).as("ticks come to an end").isLessThan(1_000);
             library.waitUntil(Collections.max(
-                    List.of(library.now(), library.state.nextDue().orElseThrow())));
+                    List.of(library.now(), library.state.nextDeadline().orElseThrow())));
             library.tick();
         }
         library.waitUntil(end);
@@ -223,7 +223,7 @@ public final class LendingFixture {
 
     long count(Cause cause) {
         return library.events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == cause)
                 .count();
     }

@@ -73,7 +73,7 @@ public final class LendingGenerator implements CommandGenerator {
     public GeneratedCommand next(LibraryState state, Instant now) {
         LoanBook book = state.loans();
         List<Allocation> running =
-                book.recentAllocations().filter(each -> each.isRunning(now)).toList();
+                book.unarchivedAllocations().filter(each -> each.isRunning(now)).toList();
         int kind = random.nextInt(100);
         if (kind < 25) {
             long hours = kind > 0 ? random.nextInt(12) : 24L * random.nextInt(random.nextInt(4) == 0 ? 600 : 40);

@@ -56,11 +56,11 @@ class LendingProperties {
     void noPlaceIsLentTwiceAndNobodyIsMovedToAWorsePlace(@ForAll long seed) {
         var walk = new LendingSimulation(seed);
         Library library = walk.fixture.library;
-        library.setListener(event -> event.changed().ifPresent(changed -> check(changed, library.state.loans())));
+        library.setListener(event -> event.recordChange().ifPresent(changed -> check(changed, library.state.loans())));
         for (int step = 0; step < STEPS; step++) {
             walk.step();
             walk.fixture.book().places().forEach(place -> check(library, place));
-            walk.fixture.book().recentAllocations().forEach(allocation -> check(library, allocation));
+            walk.fixture.book().unarchivedAllocations().forEach(allocation -> check(library, allocation));
         }
         walk.fixture.advance(Duration.ofDays(2_000));
         assertThat(walk.fixture.book().applications()).isEmpty();
@@ -103,7 +103,7 @@ class LendingProperties {
             place.seat().ifPresent(seat -> {
                 assertThat(library.state.seat(seat).orElseThrow().isClosedThroughout(time))
                         .isTrue();
-                assertThat(library.state.overlapping(seat, time)).isEmpty();
+                assertThat(library.state.findOverlapping(seat, time)).isEmpty();
             });
         }
     }
@@ -115,7 +115,7 @@ class LendingProperties {
                 .draw()
                 .freeze()
                 .ifPresent(freeze -> assertThat(freeze.sha256())
-                        .isEqualTo(Sha256.hex(FrozenTicketList.text(
+                        .isEqualTo(Sha256.hex(FrozenTicketList.format(
                                 allocation,
                                 book.placesOf(allocation),
                                 all.stream().map(Application::ticket).toList()))));
@@ -159,7 +159,7 @@ class LendingProperties {
             restarted.does(decoded.actor(), decoded.command());
             assertThat(restarted.events).isEqualTo(library.events.subList(before, library.events.size()));
             assertThat(restarted.state.hash()).isEqualTo(library.state.hash());
-            assertThat(restarted.state.nextDue()).isEqualTo(library.state.nextDue());
+            assertThat(restarted.state.nextDeadline()).isEqualTo(library.state.nextDeadline());
             Stream.concat(walk.fixture.book().all(), library.state.seats().stream())
                     .forEach(record -> assertThat(RecordCodec.decode(RecordCodec.encodeAny(record)))
                             .isEqualTo(record));
@@ -225,7 +225,7 @@ class LendingProperties {
                 }
             }
             walk.fixture.library.events.forEach(
-                    event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
+                    event -> event.recordChange().ifPresent(changed -> causes.add(changed.cause())));
         }
         assertThat(causes).containsAll(CAUSES);
         assertThat(commands)

@@ -27,7 +27,7 @@ public final class LendingSimulation {
         library.later(drawn.delay());
         library.does(drawn.actor(), drawn.command());
         if (random.nextBoolean()) {
-            fixture.book().prepareOrders();
+            fixture.book().precomputeDrawOrders();
         }
         return new Request("", drawn.actor(), drawn.command());
     }

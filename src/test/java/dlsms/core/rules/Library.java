@@ -213,7 +213,7 @@ public final class Library {
     }
 
     public static Optional<Reservation> reservationOf(LibraryEvent event) {
-        return event.changed()
+        return event.recordChange()
                 .map(LibraryEvent.Changed::record)
                 .filter(Reservation.class::isInstance)
                 .map(Reservation.class::cast);
@@ -312,7 +312,7 @@ public final class Library {
 
     /** Returns the reservation that occupies the seat at the given moment. */
     public static Optional<Reservation> reservationAt(LibraryState state, SeatId seat, Instant moment) {
-        return state.overlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
+        return state.findOverlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
     }
 
     public static Actor student(int user) {

@@ -103,7 +103,7 @@ class LibraryProperties {
         assertThat(library.waitlist()).hasSize(1);
         assertThat(library.events)
                 .last()
-                .matches(event -> event.changed().orElseThrow().cause() == Cause.CANCELLED);
+                .matches(event -> event.recordChange().orElseThrow().cause() == Cause.CANCELLED);
         RuleInvariants.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
     }
 
@@ -114,7 +114,7 @@ class LibraryProperties {
                 RuleInvariants.freedSeatIsOfferedToAWaitingUser(steps, rules -> (state, actor, now, command) -> {
                     Decision right = rules.decide(state, actor, now, command);
                     boolean missed = right.events().stream()
-                            .anyMatch(event -> event.changed()
+                            .anyMatch(event -> event.recordChange()
                                     .filter(changed -> changed.cause() == Cause.NO_SHOW)
                                     .isPresent());
                     return missed
@@ -159,7 +159,8 @@ class LibraryProperties {
                     Library library = RuleInvariants.libraryAt(Level.ZERO); // the steps raise the level
                     steps.forEach(step -> seen.add(name(RuleInvariants.run(library, step))));
                     library.events.forEach(event -> seen.add(name(event)));
-                    library.events.forEach(event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
+                    library.events.forEach(
+                            event -> event.recordChange().ifPresent(changed -> causes.add(changed.cause())));
                 });
 
         assertThat(seen).containsAll(wanted);
@@ -174,7 +175,7 @@ class LibraryProperties {
             boolean wrong = right.outcome() instanceof Outcome.Rejected rejected
                     && rejected.refusal() == Refusal.SEAT_TAKEN
                     && command instanceof LibraryCommand.Reserve reserve
-                    && state.overlapping(reserve.seat(), reserve.slot())
+                    && state.findOverlapping(reserve.seat(), reserve.slot())
                             .filter(taken -> taken.status() == Reservation.Status.CHECKED_IN)
                             .isPresent();
             return wrong ? reserved((LibraryCommand.Reserve) command, state, now) : right;
@@ -233,7 +234,7 @@ class LibraryProperties {
                     return new Decision(
                             right.outcome(),
                             right.events().stream()
-                                    .filter(event -> event.changed()
+                                    .filter(event -> event.recordChange()
                                             .filter(changed -> changed.cause() == Cause.COMPLETED)
                                             .isEmpty())
                                     .toList());

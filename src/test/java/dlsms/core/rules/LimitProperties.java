@@ -96,7 +96,7 @@ class LimitProperties {
                 int before = library.events.size();
                 library.does(step.toActor(), command);
                 library.events.subList(before, library.events.size()).stream()
-                        .flatMap(event -> event.changed().stream())
+                        .flatMap(event -> event.recordChange().stream())
                         .filter(changed -> changed.record() instanceof Reservation given
                                 && (changed.cause() == Cause.GIVEN_AGAIN
                                         ? hasStaffRights(library, given.user())

@@ -58,7 +58,7 @@ class LoopholesTest {
     @Test
     void blockedUserCannotExtend() {
         Reservation reservation = reserved(1, hours(1, 2));
-        var blocked = UserChange.NONE.blocked(Optional.of(true));
+        var blocked = UserChange.NONE.withBlocked(Optional.of(true));
         library.does(new LibraryCommand.ChangeUser(new UserId(1), blocked));
         assertThat(end(reservation, hours(1, 3).end())).isEqualTo(Refusal.BLOCKED.rejected());
     }
@@ -70,11 +70,11 @@ class LoopholesTest {
         library.tick();
         var scan = new PresenceCommand.Arrive(
                 new UserId(1), Scope.ALL, library.now().minus(Duration.ofMinutes(2)), List.of(missed.id()));
-        library.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.withBlocked(Optional.of(true))));
         Library unblocked = library.restarted(Policy.DEFAULT);
         assertThat(library.does(student(1), scan)).isEqualTo(new Outcome.ReservedSeveral(List.of()));
 
-        unblocked.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
+        unblocked.does(new LibraryCommand.ChangeUser(new UserId(1), UserChange.NONE.withBlocked(Optional.of(false))));
         assertThat(((Outcome.ReservedSeveral) unblocked.does(student(1), scan)).reservations())
                 .hasSize(1);
     }

@@ -56,9 +56,9 @@ class MessageRulesTest {
         library.does(Actor.SYSTEM, MessageSteps.settle(Library.MORNING, 0));
         assertThat(library.state.hash()).isNotEqualTo(before);
         assertThat(waiting()).containsExactly("1-1-mail");
-        assertThat(library.state.messages().due(MessageChannel.MAIL, Library.MORNING, 9))
+        assertThat(library.state.messages().findDue(MessageChannel.MAIL, Library.MORNING, 9))
                 .isEmpty();
-        assertThat(library.state.messages().due(MessageChannel.MAIL, Library.MORNING.plus(SOON), 9))
+        assertThat(library.state.messages().findDue(MessageChannel.MAIL, Library.MORNING.plus(SOON), 9))
                 .singleElement()
                 .satisfies(message -> {
                     assertThat(message.attempts()).isEqualTo(1);

@@ -45,7 +45,7 @@ class NoShowProperties {
     private static void check(List<Step> steps, Level level) {
         Library library = RuleInvariants.libraryAt(level);
         var possibleSince = new HashMap<ReservationId, Instant>();
-        library.setListener(event -> event.changed().ifPresent(changed -> {
+        library.setListener(event -> event.recordChange().ifPresent(changed -> {
             if (changed.before().orElse(null) instanceof Reservation before) {
                 if (before.isPending()) {
                     possibleSince.put(before.id(), library.now());

@@ -61,7 +61,7 @@ class NoShowTest {
                 actor,
                 new LibraryCommand.ChangeUser(
                         ANN,
-                        UserChange.ofBasicFields(Optional.empty(), role, group).blocked(blocked)));
+                        UserChange.ofBasicFields(Optional.empty(), role, group).withBlocked(blocked)));
     }
 
     private AccountDetails standing() {

@@ -297,7 +297,7 @@ class PartyChangesTest {
         accepted(ben.confirms(room));
         campus.waitsUntil("14:00");
         assertThat(ann.details().pausedUntil()).isPresent();
-        campus.library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
+        campus.library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.withBlocked(Optional.of(true))));
 
         campus.passes(ben, true, "07:59");
 

@@ -60,7 +60,7 @@ class ReimportProperties {
     }
 
     private static Stream<LibraryEvent.Changed> changes(Library library) {
-        return library.events.stream().flatMap(event -> event.changed().stream());
+        return library.events.stream().flatMap(event -> event.recordChange().stream());
     }
 
     private static Library run(List<Step> steps, Random random) {

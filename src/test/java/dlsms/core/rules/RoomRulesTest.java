@@ -49,11 +49,12 @@ class RoomRulesTest {
         WaitlistEntry waiter = campus.eli.waitsFor(reservation.seat());
         campus.waitsUntil(campus.at(deadline).minusSeconds(1));
         assertThat(campus.status(reservation)).isEqualTo(Reservation.Status.CONFIRMED);
-        assertThat(library.state.nextDue()).contains(campus.at(deadline));
+        assertThat(library.state.nextDeadline()).contains(campus.at(deadline));
         library.events.clear();
         campus.waitsUntil(deadline);
         assertThat(campus.status(reservation)).isEqualTo(Reservation.Status.CANCELLED);
-        assertThat(library.events.getFirst().changed().orElseThrow().cause()).isEqualTo(cause);
+        assertThat(library.events.getFirst().recordChange().orElseThrow().cause())
+                .isEqualTo(cause);
         assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         assertThat(ann.details().noShows()).isEmpty();
         assertThat(ann.details().pausedUntil()).isEmpty();
@@ -160,7 +161,8 @@ class RoomRulesTest {
         assertThat(campus.status(made)).isEqualTo(Reservation.Status.CONFIRMED);
 
         campus.waitsUntil(afternoon.end());
-        assertThat(library.events.getLast().changed().orElseThrow().cause()).isEqualTo(Cause.NOT_APPROVED);
+        assertThat(library.events.getLast().recordChange().orElseThrow().cause())
+                .isEqualTo(Cause.NOT_APPROVED);
         assertThat(ann.details().pausedUntil()).isEmpty();
     }
 

@@ -101,7 +101,7 @@ final class RuleInvariants {
         for (Step step : steps.subList(middle, steps.size())) {
             assertThat(run(restarted, step)).isEqualTo(run(running, step));
             assertThat(restarted.state.hash()).isEqualTo(running.state.hash());
-            assertThat(restarted.state.nextDue()).isEqualTo(running.state.nextDue());
+            assertThat(restarted.state.nextDeadline()).isEqualTo(running.state.nextDeadline());
         }
     }
 
@@ -141,7 +141,7 @@ final class RuleInvariants {
      */
     private static List<Object> records(List<LibraryEvent> events) {
         return events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .<Object>map(
                         each -> each.record() instanceof User ? each.cause() : List.of(each.cause(), each.record()))
                 .toList();
@@ -157,7 +157,7 @@ final class RuleInvariants {
             library.tick();
             List<LibraryEvent.Changed> changes = library.events.stream()
                     .skip(before)
-                    .flatMap(event -> event.changed().stream())
+                    .flatMap(event -> event.recordChange().stream())
                     .toList();
             long done = changes.stream()
                     .filter(changed -> changed.record() instanceof Reservation
@@ -168,7 +168,7 @@ final class RuleInvariants {
                     .distinct()
                     .count();
             boolean moreIsDue = library.state
-                    .nextDue()
+                    .nextDeadline()
                     .filter(due -> !due.isAfter(library.now()))
                     .isPresent();
             // A stay that the tick has continued in the next reservation may be over too. The next tick ends it.
@@ -190,7 +190,7 @@ final class RuleInvariants {
                     .toList();
             // Closing a seat or a day makes no offers.
             if (step.kind() != Step.Kind.SET_OPENING_HOURS && step.kind() != Step.Kind.CHANGE_SEAT) {
-                events.forEach(event -> event.changed()
+                events.forEach(event -> event.recordChange()
                         .flatMap(changed -> releasedPart(changed, library))
                         .filter(given -> isAvailable(library, given) && !wasOffered(events, given.seat()))
                         .ifPresent(given -> assertThat(library.waitlist())
@@ -250,7 +250,7 @@ final class RuleInvariants {
                         new RuleContext(library.state, Actor.SYSTEM, library.now()).asUser(entry.user()),
                         seat,
                         entry.desired().orElse(given.slot().start()))
-                && OfferChecks.canTake(
+                && OfferChecks.canAcceptOffer(
                         new RuleContext(library.state, Actor.SYSTEM, library.now()),
                         seat,
                         entry,
@@ -261,10 +261,10 @@ final class RuleInvariants {
     /** Returns whether the step changed what the user can take. Offers are decided on the state before the step. */
     private static boolean affectsUser(List<LibraryEvent> events, UserId user) {
         return events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .anyMatch(changed -> changed.record() instanceof Reservation own
                                 && (own.user().equals(user)
-                                        || own.party().guest(user).isPresent())
+                                        || own.party().findGuest(user).isPresent())
                         || changed.record() instanceof WaitlistEntry entry
                                 && entry.user().equals(user));
     }
@@ -289,7 +289,7 @@ final class RuleInvariants {
             }
             for (LibraryEvent event : library.events.subList(before, library.events.size())) {
                 if (event instanceof LibraryEvent.WaiterNotified told
-                        && told.entry().span().isPresent()
+                        && told.entry().requestedPeriod().isPresent()
                         && told.entry().offer().isPresent()) {
                     User user = library.state.user(told.entry().user()).orElseThrow();
                     var take = new LibraryCommand.Reserve(

@@ -47,7 +47,7 @@ class RulesDocumentTest {
     void everyTextLengthLimitIsDocumented() throws IOException {
         String text = Files.readString(Path.of("docs/api/api.md")).replaceAll("\\s+", " ");
         for (TextRule rule : TextRule.values()) {
-            String max = inWords(rule.max());
+            String max = inWords(rule.maxLength());
             assertThat(text).contains(rule == TextRule.PASSWORD ? max + " bytes" : "`" + rule.field() + "` " + max);
         }
     }
@@ -68,7 +68,7 @@ class RulesDocumentTest {
                                 case TEXT ->
                                     switch (rule) {
                                         case PRESENCE -> "`desk`";
-                                        case ROOM_QUESTION -> TextRule.ROOM_QUESTION.max() + " characters";
+                                        case ROOM_QUESTION -> TextRule.ROOM_QUESTION.maxLength() + " characters";
                                         default -> "A list of";
                                     };
                             });

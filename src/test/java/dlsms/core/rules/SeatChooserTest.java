@@ -190,7 +190,7 @@ class SeatChooserTest {
         Reservation room = accepted(ann.reserves(ROOM, campus.from("08:00", "10:00"), ben));
         accepted(ben.confirms(room));
 
-        library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.blocked(Optional.of(true))));
+        library.does(new LibraryCommand.ChangeUser(ben.id(), UserChange.NONE.withBlocked(Optional.of(true))));
 
         refused(Refusal.BLOCKED, ben.confirms(room));
         refused(Refusal.NOT_CONFIRMED_YET, ann.checksIn(room));

@@ -43,9 +43,9 @@ class SeatReportTest {
         assertThat(cem.reservesAny(campus.from("2026-03-03 08:00", "12:00"), anyIn("Groups")))
                 .isInstanceOf(Outcome.ReservedSeveral.class);
         assertThat(campus.open(cem).getFirst().seat()).isEqualTo(TABLE);
-        assertThat(library.state.nextDue()).contains(campus.at("12:00"));
+        assertThat(library.state.nextDeadline()).contains(campus.at("12:00"));
         campus.waitsUntil("2026-03-03 00:00");
-        assertThat(library.state.seatIndex().reported()).isEmpty();
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
     }
 
     @Test
@@ -54,7 +54,7 @@ class SeatReportTest {
         accepted(ann.reports(accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")))));
         cem.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups"));
         assertThat(library.notifiedEntries()).isEmpty();
-        assertThat(library.state.nextDue()).contains(campus.at("09:00"));
+        assertThat(library.state.nextDeadline()).contains(campus.at("09:00"));
 
         campus.waitsUntil("09:00");
 
@@ -117,7 +117,7 @@ class SeatReportTest {
 
         accepted(ben.sitsDown(TABLE, campus.at("10:00")));
 
-        assertThat(library.state.seatIndex().reported()).isEmpty();
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
     }
 
     @Test
@@ -134,7 +134,7 @@ class SeatReportTest {
         cem.does(new LibraryCommand.EndSeatReport(DESK, false));
         cem.does(new LibraryCommand.EndSeatReport(TABLE, true));
 
-        assertThat(library.state.seatIndex().reported()).isEmpty();
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
         assertThat(campus.open(ben))
                 .singleElement()
                 .extracting(Reservation::seat, Reservation::slot)
@@ -154,7 +154,7 @@ class SeatReportTest {
 
         assertThat(refused(Refusal.TOO_MANY_REPORTS, ann.reports(hers)).possibleFrom())
                 .contains(campus.at("2026-03-03 08:00"));
-        assertThat(library.state.seatIndex().reported()).hasSize(SeatProblemRules.REPORTS_MAX);
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(SeatProblemRules.REPORTS_MAX);
     }
 
     @Test

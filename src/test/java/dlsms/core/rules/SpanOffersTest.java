@@ -206,7 +206,7 @@ class SpanOffersTest {
     }
 
     private static UserChange blocked() {
-        return UserChange.NONE.blocked(Optional.of(true));
+        return UserChange.NONE.withBlocked(Optional.of(true));
     }
 
     @Test

@@ -21,7 +21,7 @@ class TickTest {
     @Test
     void reservationWithoutCheckInBecomesANoShowAfter15Minutes() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
-        assertThat(library.state.nextDue()).contains(minutes(75, 0).start());
+        assertThat(library.state.nextDeadline()).contains(minutes(75, 0).start());
 
         library.waitUntil(minutes(75, 0).start().minus(1, ChronoUnit.MICROS));
         library.tick();
@@ -37,12 +37,12 @@ class TickTest {
     void checkedInReservationIsCompletedAtItsEnd() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
-        assertThat(library.state.nextDue()).contains(hour(3));
+        assertThat(library.state.nextDeadline()).contains(hour(3));
 
         library.waitUntil(hour(3));
         library.tick();
         assertThat(library.status(reservation)).contains(Status.COMPLETED);
-        assertThat(library.state.nextDue()).isEmpty();
+        assertThat(library.state.nextDeadline()).isEmpty();
     }
 
     @Test
@@ -78,7 +78,7 @@ class TickTest {
         assertThat(List.of(small.status(first), small.status(second)))
                 .allMatch(status -> status.equals(java.util.Optional.of(Status.NO_SHOW)));
         assertThat(small.status(third)).contains(Status.CONFIRMED);
-        assertThat(small.state.nextDue())
+        assertThat(small.state.nextDeadline())
                 .isPresent()
                 .get()
                 .satisfies(due -> assertThat(due).isBefore(small.now()));

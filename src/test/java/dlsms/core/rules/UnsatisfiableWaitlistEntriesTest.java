@@ -44,7 +44,7 @@ class UnsatisfiableWaitlistEntriesTest {
     /** Returns one value per {@code WAIT_HOPELESS} event: true if the entry stays on the waitlist, false if removed. */
     private List<Boolean> keepTheirPlace() {
         return library.events.stream()
-                .flatMap(event -> event.changed().stream())
+                .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
                 .map(changed -> changed.after().isPresent())
                 .toList();

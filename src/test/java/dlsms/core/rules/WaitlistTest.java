@@ -85,7 +85,7 @@ class WaitlistTest {
         library.tick();
         assertThat(library.notifiedEntries()).containsExactly(first.id());
         library.later(Duration.ofMinutes(1));
-        assertThat(library.state.nextDue()).contains(library.now());
+        assertThat(library.state.nextDeadline()).contains(library.now());
         library.tick();
         assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
 
@@ -140,10 +140,10 @@ class WaitlistTest {
         WaitlistEntry ofOtherSeat = library.waits(2, 2);
 
         assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
-                .isEqualTo(new Outcome.Notified(younger.notifiedAt(library.now()), "S2", "Come"));
+                .isEqualTo(new Outcome.Notified(younger.withNotifiedAt(library.now()), "S2", "Come"));
         assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "")))
-                .isEqualTo(
-                        new Outcome.Notified(ofBranch.notifiedAt(library.now()), "S1", "A seat has become available"));
+                .isEqualTo(new Outcome.Notified(
+                        ofBranch.withNotifiedAt(library.now()), "S1", "A seat has become available"));
         assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
         assertThat(library.state.waitlistEntry(ofOtherSeat.id())).contains(ofOtherSeat);
     }
@@ -153,7 +153,7 @@ class WaitlistTest {
         WaitlistEntry entry = library.waits(1, 1, hour(-5));
 
         assertThat(library.does(new LibraryCommand.Notify(new SeatId(1), "Come")))
-                .isEqualTo(new Outcome.Notified(entry.notifiedAt(library.now()), "S1", "Come"));
+                .isEqualTo(new Outcome.Notified(entry.withNotifiedAt(library.now()), "S1", "Come"));
     }
 
     @Test
@@ -172,7 +172,7 @@ class WaitlistTest {
 
         library.cancel(reservation);
 
-        WaitlistEntry notified = older.notifiedAt(library.now());
+        WaitlistEntry notified = older.withNotifiedAt(library.now());
         assertThat(library.events)
                 .endsWith(
                         LibraryEvent.Changed.updated(Cause.CANCELLED, reservation, library.asCancelled(reservation)),

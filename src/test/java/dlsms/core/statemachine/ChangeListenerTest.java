@@ -48,7 +48,7 @@ class ChangeListenerTest {
         database = new RocksDatabase(folder, new NodeId("n1"));
         machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
         var outbox = new Outbox(database);
-        machine.onStateChanged(
+        machine.addStateListener(
                 () -> notified.add(outbox.after(0, 1_000, 1 << 20).through()));
     }
 
@@ -87,7 +87,7 @@ class ChangeListenerTest {
         log.add(new LibraryCommand.Operation("probe", ""));
         machine.apply(log.all());
         var failing = new LibraryMachine(new Unwritable(new LibraryStore(database)), Policy.DEFAULT);
-        failing.onStateChanged(() -> notified.add(-1L));
+        failing.addStateListener(() -> notified.add(-1L));
         log.add(new LibraryCommand.Operation("again", ""));
         assertThatThrownBy(() -> failing.apply(log.from(2))).isInstanceOf(DiskException.class);
         assertThat(notified).containsExactly(1L);
@@ -106,8 +106,8 @@ class ChangeListenerTest {
         }
 
         @Override
-        public Optional<RememberedRequest> request(long index) {
-            return held.request(index);
+        public Optional<RememberedRequest> readRequest(long index) {
+            return held.readRequest(index);
         }
 
         @Override
@@ -126,8 +126,8 @@ class ChangeListenerTest {
         }
 
         @Override
-        public List<Reservation> pastWithRoomAnswer(UserId user) {
-            return held.pastWithRoomAnswer(user);
+        public List<Reservation> readPastWithRoomAnswer(UserId user) {
+            return held.readPastWithRoomAnswer(user);
         }
 
         @Override

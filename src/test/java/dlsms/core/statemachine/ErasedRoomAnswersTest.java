@@ -125,7 +125,7 @@ class ErasedRoomAnswersTest {
     private Stream<String> answers(LibraryMachine machine) {
         return IntStream.rangeClosed(1, reservations)
                 .mapToObj(ReservationId::new)
-                .flatMap(id -> machine.state().reservation(id).or(() -> machine.past(id)).stream())
+                .flatMap(id -> machine.state().reservation(id).or(() -> machine.readPastReservation(id)).stream())
                 .map(each -> each.details().roomAnswer());
     }
 }

@@ -78,7 +78,7 @@ class ExpiredDataSearchTest {
         ReservationId id = cancelled(Duration.ZERO);
         sweepAfter(999, List.of());
         apply(new NameRetentionCommand.DropNames(machine.now(), List.of(id), List.of(), List.of(), List.of()));
-        assertThat(machine.past(id)).isPresent();
+        assertThat(machine.readPastReservation(id)).isPresent();
         assertThat(machine.retentionCutoffMicros()).isZero();
     }
 
@@ -93,7 +93,9 @@ class ExpiredDataSearchTest {
         assertThat(commands.stream().map(each -> each.reservations().size()).filter(size -> size > 0))
                 .containsExactly(500, 500, 100);
         assertThat(total(Figure.CANCELLED)).isEqualTo(1_100);
-        assertThat(machine.pastOf(new UserId(1), 9)).extracting(Reservation::id).containsExactly(early);
+        assertThat(machine.readPastReservationsOf(new UserId(1), 9))
+                .extracting(Reservation::id)
+                .containsExactly(early);
         sweepAfter(100, List.of());
         assertThat(total(Figure.CANCELLED)).isEqualTo(1_101);
     }
@@ -135,7 +137,7 @@ class ExpiredDataSearchTest {
         apply(new LibraryCommand.SetRetention(1));
         log.after(DAY.multipliedBy(2));
         apply(new LibraryCommand.DropHistory());
-        assertThat(machine.pastOf(new UserId(1), 9)).isEmpty();
+        assertThat(machine.readPastReservationsOf(new UserId(1), 9)).isEmpty();
         assertThat(total(Figure.CANCELLED)).isOne();
     }
 }

@@ -109,7 +109,7 @@ class KillTest {
         assertThat(machine.now()).isEqualTo(replayed.now());
         for (int user = 1; user <= 20; user++) {
             var id = new UserId(user);
-            assertThat(machine.pastOf(id, 1_000)).isEqualTo(replayed.pastOf(id, 1_000));
+            assertThat(machine.readPastReservationsOf(id, 1_000)).isEqualTo(replayed.readPastReservationsOf(id, 1_000));
         }
     }
 }

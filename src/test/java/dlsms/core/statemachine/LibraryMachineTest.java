@@ -92,7 +92,9 @@ class LibraryMachineTest {
 
         var answer = apply(log.after(Duration.ofHours(5)).add("late", late));
         assertThat(answer).isEqualTo(Refusal.CANNOT_CHECK_IN.rejected(Reservation.Status.NO_SHOW));
-        assertThat(machine.past(new ReservationId(1))).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+        assertThat(machine.readPastReservation(new ReservationId(1)))
+                .map(Reservation::status)
+                .contains(Reservation.Status.NO_SHOW);
         assertThat(machine.eventsHash()).isNotEqualTo(hash);
         assertThat(machine.version("Main")).isGreaterThan(version);
 
@@ -129,12 +131,12 @@ class LibraryMachineTest {
         apply(log.add(new LibraryCommand.Cancel(new ReservationId(1))));
         long hash = machine.state().hash();
         long eventsHash = machine.eventsHash();
-        var due = machine.nextDue();
+        var due = machine.nextTickAt();
         restart();
         assertThat(machine.appliedIndex()).isEqualTo(6);
         assertThat(machine.state().hash()).isEqualTo(hash);
         assertThat(machine.eventsHash()).isEqualTo(eventsHash);
-        assertThat(machine.nextDue()).isEqualTo(due).isPresent();
+        assertThat(machine.nextTickAt()).isEqualTo(due).isPresent();
         assertThat(machine.cluster()).contains(new Cluster("c1", new byte[] {7}));
         assertThat(apply(log.add(reserve(4, 5)))).extracting("reservation.id").isEqualTo(new ReservationId(3));
     }
@@ -145,8 +147,10 @@ class LibraryMachineTest {
         apply(log.add(reserve(0, 1)));
         apply(log.add(new LibraryCommand.Cancel(new ReservationId(1))));
         assertThat(machine.state().reservation(new ReservationId(1))).isEmpty();
-        assertThat(machine.past(new ReservationId(1))).map(Reservation::status).contains(Reservation.Status.CANCELLED);
-        assertThat(machine.pastOf(new UserId(1), 10)).hasSize(1);
+        assertThat(machine.readPastReservation(new ReservationId(1)))
+                .map(Reservation::status)
+                .contains(Reservation.Status.CANCELLED);
+        assertThat(machine.readPastReservationsOf(new UserId(1), 10)).hasSize(1);
     }
 
     @Test
@@ -185,7 +189,7 @@ class LibraryMachineTest {
         addUserAndSeat();
         apply(log.add(new LibraryCommand.SetRetention(1)));
         apply(log.add(reserve(0, 1)));
-        assertThat(machine.nextDrop()).contains(slot(0, 1).end().plus(Duration.ofDays(1)));
+        assertThat(machine.nextHistoryDropAt()).contains(slot(0, 1).end().plus(Duration.ofDays(1)));
         apply(log.after(Duration.ofHours(2)).add(new LibraryCommand.CheckIn(new ReservationId(1))));
         log.after(Duration.ofDays(9)).add(new LibraryCommand.Tick());
         log.add(new LibraryCommand.Operation("forgets", "here"));
@@ -194,10 +198,10 @@ class LibraryMachineTest {
         var answers = machine.apply(log.from(6));
         assertThat(CommandAnswer.of(answers.getLast().answer()).outcome())
                 .isEqualTo(Refusal.RESERVATION_UNKNOWN.rejected());
-        assertThat(machine.past(new ReservationId(1))).isEmpty();
-        assertThat(machine.nextDrop()).isEmpty();
+        assertThat(machine.readPastReservation(new ReservationId(1))).isEmpty();
+        assertThat(machine.nextHistoryDropAt()).isEmpty();
         restart();
-        assertThat(machine.past(new ReservationId(1))).isEmpty();
+        assertThat(machine.readPastReservation(new ReservationId(1))).isEmpty();
         assertThat(machine.state().liveReservationCount()).isZero();
         assertThat(machine.state().retention().oldestKept()).isEqualTo(2);
     }

@@ -47,14 +47,14 @@ class OutageDetectorTest {
     @Test
     void idleClusterTicksOnlyWhileACheckInWindowIsOpen() {
         reserveAt(Level.NEWEST);
-        assertThat(machine.nextHeartbeat()).contains(TEN.plusSeconds(30));
+        assertThat(machine.nextHeartbeatAt()).contains(TEN.plusSeconds(30));
 
         for (int tick = 0; tick < 30; tick++) {
-            tickAt(machine.nextHeartbeat().orElseThrow());
+            tickAt(machine.nextHeartbeatAt().orElseThrow());
         }
         assertThat(machine.now()).isEqualTo(TEN.plus(Duration.ofMinutes(15)));
-        assertThat(machine.past(ID)).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
-        assertThat(machine.nextHeartbeat()).isEmpty();
+        assertThat(machine.readPastReservation(ID)).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+        assertThat(machine.nextHeartbeatAt()).isEmpty();
     }
 
     @Test
@@ -84,9 +84,9 @@ class OutageDetectorTest {
     @Test
     void levelTwoHasNeitherHeartbeatsNorOutages() {
         reserveAt(Level.TWO);
-        assertThat(machine.nextHeartbeat()).isEmpty();
+        assertThat(machine.nextHeartbeatAt()).isEmpty();
 
         tickAt(TEN.plus(Duration.ofHours(1)));
-        assertThat(machine.past(ID)).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+        assertThat(machine.readPastReservation(ID)).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
     }
 }

@@ -58,7 +58,7 @@ record OutboxReplica(
 
     private void apply(OutboxEntry entry) {
         for (LibraryEvent event : entry.events()) {
-            event.changed().ifPresent(changed -> {
+            event.recordChange().ifPresent(changed -> {
                 if (changed.after().isEmpty()) {
                     if (changed.record() instanceof WaitlistEntry gone) {
                         waitlist.remove(gone.id());

@@ -67,7 +67,7 @@ final class RandomCommands {
     /** Returns the id of a current reservation that matches {@code wanted}, or a random id if there is none. */
     private ReservationId held(LibraryState state, Instant now, Predicate<Reservation> wanted) {
         List<ReservationId> held = state.seats().stream()
-                .flatMap(seat -> state.overlapping(seat.id(), new Slot(now, now.plusMillis(1))).stream())
+                .flatMap(seat -> state.findOverlapping(seat.id(), new Slot(now, now.plusMillis(1))).stream())
                 .filter(wanted)
                 .map(Reservation::id)
                 .toList();

@@ -45,9 +45,9 @@ class RemovedAccountTest {
 
             assertThat(restarted.state().hash()).isEqualTo(running.state().hash());
             assertThat(restarted.state().users()).hasSize(1);
-            assertThat(restarted.accounts().isRemoved(LEAVER)).isTrue();
-            assertThat(restarted.accounts().isRemoved(new UserId(3))).isFalse();
-            assertThat(restarted.pastOf(LEAVER, 9)).hasSize(1);
+            assertThat(restarted.accountTracker().isRemoved(LEAVER)).isTrue();
+            assertThat(restarted.accountTracker().isRemoved(new UserId(3))).isFalse();
+            assertThat(restarted.readPastReservationsOf(LEAVER, 9)).hasSize(1);
             restarted.apply(List.of(log.add(new LibraryCommand.Register("S2", "Ben", "hash", Role.STUDENT))));
             assertThat(restarted.state().userByStudentId("S2").map(User::number))
                     .contains(3);

@@ -61,7 +61,9 @@ class TimeSetBackTest {
 
         assertThat(machine.now()).isEqualTo(NOW);
         assertThat(machine.state().reservation(new ReservationId(1))).isEmpty();
-        assertThat(machine.past(new ReservationId(1))).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+        assertThat(machine.readPastReservation(new ReservationId(1)))
+                .map(Reservation::status)
+                .contains(Reservation.Status.NO_SHOW);
         assertThat(reserveForNow(2)).extracting("reservation.id").isEqualTo(new ReservationId(2));
         assertThat(reserveForNow(1)).extracting("reservation.id").isEqualTo(new ReservationId(3));
     }

@@ -42,13 +42,13 @@ class UserAccessCacheTest {
                 .with(ProfileField.MESSAGES, Optional.of("reservations:mail"))
                 .applyTo(AS_STUDENT);
         roles.load(List.of(AS_STUDENT));
-        assertThat(roles.wantsOwnActions(DESK)).isFalse();
+        assertThat(roles.wantsOwnActionMessages(DESK)).isFalse();
         roles.onChange(Changed.updated(Cause.MESSAGES_CHOSEN, AS_STUDENT, wants));
-        assertThat(roles.wantsOwnActions(DESK)).isTrue();
+        assertThat(roles.wantsOwnActionMessages(DESK)).isTrue();
         roles.onChange(Changed.updated(Cause.MESSAGES_CHOSEN, wants, AS_STUDENT));
-        assertThat(roles.wantsOwnActions(DESK)).isFalse();
+        assertThat(roles.wantsOwnActionMessages(DESK)).isFalse();
         roles.load(List.of(wants));
-        assertThat(roles.wantsOwnActions(DESK)).isTrue();
+        assertThat(roles.wantsOwnActionMessages(DESK)).isTrue();
     }
 
     @Test

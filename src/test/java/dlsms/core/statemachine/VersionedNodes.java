@@ -247,9 +247,9 @@ final class VersionedNodes {
         var view = new ArrayList<String>();
         view.add(seat.toString());
         Instant from = Instant.EPOCH;
-        for (var taken = state.overlapping(seat.id(), new Slot(from, NEVER));
+        for (var taken = state.findOverlapping(seat.id(), new Slot(from, NEVER));
                 taken.isPresent();
-                taken = state.overlapping(seat.id(), new Slot(from, NEVER))) {
+                taken = state.findOverlapping(seat.id(), new Slot(from, NEVER))) {
             view.add(taken.get().slot() + " " + taken.get().status());
             from = taken.get().slot().end();
         }

@@ -131,7 +131,8 @@ class ConsistentViewTest {
         open.getFirst().close();
         ConsistentView.open(filled.database).close();
         open.forEach(ConsistentView::close);
-        assertThat(filled.database.<Integer>withFolder(RocksFolder::pinCount)).isZero();
+        assertThat(filled.database.<Integer>withFolder(RocksFolder::openSnapshotCount))
+                .isZero();
     }
 
     @Test

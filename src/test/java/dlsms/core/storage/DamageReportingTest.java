@@ -75,8 +75,8 @@ class DamageReportingTest {
     void damageFoundByABackupIsReported() {
         damageFirst(ColumnFamily.EVENTS);
         try (Backup backup = Backup.open(filled.database, InstantSource.system())) {
-            assertThat(backup.next()).isPresent();
-            assertThatThrownBy(backup::next).isInstanceOf(CorruptDataException.class);
+            assertThat(backup.nextPiece()).isPresent();
+            assertThatThrownBy(backup::nextPiece).isInstanceOf(CorruptDataException.class);
         }
         assertDamageReported();
     }

@@ -51,7 +51,7 @@ public final class DecodedRecords {
     public static byte[] backup(RocksDatabase database) {
         var bytes = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(database, InstantSource.system())) {
-            Stream.generate(backup::next)
+            Stream.generate(backup::nextPiece)
                     .takeWhile(Optional::isPresent)
                     .forEach(piece -> bytes.writeBytes(piece.get()));
         }
@@ -104,7 +104,7 @@ public final class DecodedRecords {
                 };
             case META ->
                 MetaKey.startsWith(MetaKey.MESSAGES, key)
-                        ? text(MessageRecords.message(key, record))
+                        ? text(MessageRecords.parseMessage(key, record))
                         : new String(record, StandardCharsets.UTF_8); // A cursor returns values uncompressed.
         };
     }

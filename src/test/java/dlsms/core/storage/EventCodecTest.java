@@ -96,7 +96,7 @@ class EventCodecTest {
     }
 
     private static Stream<Cause> causes(List<LibraryEvent> events) {
-        return events.stream().flatMap(event -> event.changed().stream()).map(LibraryEvent.Changed::cause);
+        return events.stream().flatMap(event -> event.recordChange().stream()).map(LibraryEvent.Changed::cause);
     }
 
     private static OutboxEntry roundTrip(LibraryEvent event) throws Exception {

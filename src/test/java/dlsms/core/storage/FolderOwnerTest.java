@@ -87,7 +87,7 @@ class FolderOwnerTest {
         var bytes = new ByteArrayOutputStream();
         try (var node = FilledDatabase.made(data, "n1");
                 var backup = Backup.open(node.database, InstantSource.system())) {
-            for (Optional<byte[]> next = backup.next(); next.isPresent(); next = backup.next()) {
+            for (Optional<byte[]> next = backup.nextPiece(); next.isPresent(); next = backup.nextPiece()) {
                 bytes.write(next.get());
             }
         }

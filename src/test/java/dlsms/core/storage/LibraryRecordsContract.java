@@ -139,7 +139,7 @@ public interface LibraryRecordsContract {
     @Test
     default void messagesStayUntilTheyAreSent() {
         var progress = new MessageProgress(new NoticeId(7, 1), NOON, 12, 3);
-        var first = message("5-1-mail").postponed(NOON.plusSeconds(60), "greylisted");
+        var first = message("5-1-mail").withFailedAttempt(NOON.plusSeconds(60), "greylisted");
         var added = new LibraryEvent.MessagesChanged(
                 Optional.of(progress), List.of(first, message("6-1-mail"), message("7-1-phone")), List.of());
         var sent = new LibraryEvent.MessagesChanged(Optional.empty(), List.of(), List.of("6-1-mail"));
@@ -250,7 +250,7 @@ public interface LibraryRecordsContract {
                 Optional.empty(),
                 Optional.empty(),
                 "");
-        var notified = entry.notifiedAt(NOON);
+        var notified = entry.withNotifiedAt(NOON);
         records()
                 .write(change(
                         1,
@@ -273,8 +273,8 @@ public interface LibraryRecordsContract {
         var reopened = reopened();
         reopened.loadRequests((hash, index, stamp) -> loaded.add(List.of((long) hash, index, stamp)));
         assertThat(loaded).containsExactly(List.of(-3L, 3L, 3_000L), List.of(-9L, 9L, 9_000L));
-        assertThat(reopened.request(4)).isEmpty();
-        RememberedRequest found = reopened.request(9).orElseThrow();
+        assertThat(reopened.readRequest(4)).isEmpty();
+        RememberedRequest found = reopened.readRequest(9).orElseThrow();
         assertThat(found.requestId()).isEqualTo("r9");
         assertThat(found.actor()).isEqualTo(ALICE.id());
         assertThat(found.idHash()).isEqualTo(-9);

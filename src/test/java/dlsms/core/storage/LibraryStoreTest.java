@@ -83,7 +83,7 @@ class LibraryStoreTest implements LibraryRecordsContract {
         var left = new ArrayList<Long>();
         try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seekToFirst()) {
             for (; cursor.isValid(); cursor.next()) {
-                left.add(BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()));
+                left.add(BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, cursor.key()));
             }
         }
         assertThat(left)

@@ -82,7 +82,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public Optional<RememberedRequest> request(long index) {
+    public Optional<RememberedRequest> readRequest(long index) {
         return Optional.ofNullable(requests.get(index));
     }
 
@@ -91,7 +91,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
         change.events().forEach(entry -> entry.events().forEach(this::put));
         change.messages().forEach(messages::apply);
         change.totals().forEach(totals::add);
-        change.evicted().forEach(this::end);
+        change.evictedReservations().forEach(this::end);
         change.pictures().forEach((hash, content) -> pictures.compute(hash, (key, old) -> content.orElse(null)));
         change.calendarChanges().forEach((key, time) -> calendarChanges.compute(key, (same, old) -> time.orElse(null)));
         change.requests().forEach(each -> requests.put(each.position().index(), each));
@@ -110,7 +110,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     private void put(LibraryEvent event) {
-        event.changed().ifPresent(this::put);
+        event.recordChange().ifPresent(this::put);
         if (event instanceof LibraryEvent.ClusterInitialized(Cluster initialized)) {
             cluster.add(initialized);
         } else if (event instanceof LibraryEvent.HistoryDropped(List<Reservation> dropped, int next)) {
@@ -165,7 +165,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public List<Reservation> pastWithRoomAnswer(UserId user) {
+    public List<Reservation> readPastWithRoomAnswer(UserId user) {
         return past.values().stream()
                 .filter(each -> each.user().equals(user) && each.hasRoomAnswer())
                 .toList();
@@ -199,7 +199,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
 
     @Override
     public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
-        return totals.all().stream()
+        return totals.toList().stream()
                 .filter(each -> each.area().branch().equals(branch))
                 .filter(each -> !each.day().isBefore(first) && !each.day().isAfter(last))
                 .sorted(Comparator.comparing(DayTotals::day))

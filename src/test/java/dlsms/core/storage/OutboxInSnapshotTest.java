@@ -56,7 +56,7 @@ class OutboxInSnapshotTest {
     }
 
     private static LogPosition later(LogPosition position) {
-        return new LogPosition(position.term(), position.index() + NewClusterDatabase.INDEXES_SKIPPED);
+        return new LogPosition(position.term(), position.index() + NewClusterDatabase.SKIPPED_INDEX_COUNT);
     }
 
     private void install() {
@@ -139,7 +139,7 @@ class OutboxInSnapshotTest {
     void restoredBackupIncludesTheOutboxUnderANewClusterId() {
         var file = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(source.database, InstantSource.system())) {
-            for (Optional<byte[]> piece = backup.next(); piece.isPresent(); piece = backup.next()) {
+            for (Optional<byte[]> piece = backup.nextPiece(); piece.isPresent(); piece = backup.nextPiece()) {
                 file.writeBytes(piece.get());
             }
         }
@@ -153,7 +153,7 @@ class OutboxInSnapshotTest {
                                     later(entry.position()), entry.stamp(), entry.actor(), entry.events()))
                             .toList());
             assertThat(new Outbox(restored.database).completeAfter())
-                    .isEqualTo(new Outbox(source.database).completeAfter() + NewClusterDatabase.INDEXES_SKIPPED);
+                    .isEqualTo(new Outbox(source.database).completeAfter() + NewClusterDatabase.SKIPPED_INDEX_COUNT);
             try (ConsistentView moment = ConsistentView.open(restored.database)) {
                 assertThat(moment.applied().position())
                         .isEqualTo(later(source.last().position()));

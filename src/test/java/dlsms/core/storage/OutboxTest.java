@@ -82,7 +82,7 @@ class OutboxTest {
         long bytes = 0;
         try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).seekToFirst()) {
             for (; cursor.isValid(); cursor.next()) {
-                assertThat(BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()))
+                assertThat(BigEndianKeys.decodeIndex(ColumnFamily.EVENTS, cursor.key()))
                         .isGreaterThan(outbox.completeAfter());
                 entries += 1;
                 bytes += cursor.value().length;

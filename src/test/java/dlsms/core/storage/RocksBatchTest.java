@@ -34,16 +34,16 @@ class RocksBatchTest {
     void encodingMatchesARocksDbWriteBatch() throws RocksDBException {
         var handles = new ArrayList<ColumnFamilyHandle>();
         try (var options = new RocksOptions();
-                RocksDB database = RocksDB.open(options.database(), folder.toString(), options.families(), handles);
+                RocksDB database = RocksDB.open(options.dbOptions(), folder.toString(), options.families(), handles);
                 var theirs = new WriteBatch()) {
             var ours = new RocksBatch(
                     handles.stream().mapToInt(ColumnFamilyHandle::getID).toArray());
-            assertThat(ours.encoded()).as("without a write").isEqualTo(theirs.data());
+            assertThat(ours.toByteArray()).as("without a write").isEqualTo(theirs.data());
             var dice = new SplittableRandom(42);
             for (int i = 0; i < WRITES; i++) {
                 write(dice, handles, ours, theirs);
             }
-            assertThat(ours.encoded()).isEqualTo(theirs.data());
+            assertThat(ours.toByteArray()).isEqualTo(theirs.data());
             handles.forEach(ColumnFamilyHandle::close);
             assertThat(database.isOwningHandle()).isTrue();
         }
@@ -105,7 +105,7 @@ class RocksBatchTest {
             batch.deleteRange(ColumnFamily.EVENTS, key, BigEndianKeys.ofIndex(8));
             database.write(batch);
             byte[] record = database.get(ColumnFamily.LOG, key).orElseThrow();
-            assertThat(Frame.verifiedPayload(ColumnFamily.LOG, key, record).remaining())
+            assertThat(Frame.verifyAndGetPayload(ColumnFamily.LOG, key, record).remaining())
                     .isEqualTo(large.length);
             assertThat(database.get(ColumnFamily.META, key)).isEmpty();
             assertThat(database.get(ColumnFamily.EVENTS, key)).isEmpty();

@@ -358,15 +358,15 @@ class SnapshotTest {
             copies.add(Folders.copy(folder, temporary.resolve("complete")));
         }
         NodeMetadata carried = target.database.withFolder(live -> NodeMetadata.from(live, meta));
-        target.database.staging().seal(meta, carried);
+        target.database.staging().prepareForSwitch(meta, carried);
         copies.add(Folders.copy(folder, temporary.resolve("sealed")));
         var folders = LiveFolder.inspect(folder);
-        Path prepared = folders.prepare();
+        Path prepared = folders.prepareSwitch();
         copies.add(Folders.copy(folder, temporary.resolve("prepared")));
         for (Path copy : copies) {
             assertHolds(copy, old, "db");
         }
-        folders.commit(prepared);
+        folders.commitSwitch(prepared);
         Path committed = Folders.copy(folder, temporary.resolve("committed"));
         assertHolds(committed, source.contents(), "db-1");
         Path cleaned = Folders.copy(committed, temporary.resolve("cleaned"));

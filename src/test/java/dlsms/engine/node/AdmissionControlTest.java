@@ -67,7 +67,7 @@ class AdmissionControlTest {
     private void answer(int callers) {
         for (int i = 0; i < callers && !waiting.isEmpty(); i++) {
             long since = waiting.poll();
-            admission.answered(since);
+            admission.recordAnswer(since);
             answered += 1;
             longestNanos = Math.max(longestNanos, clock.nanos() - since);
         }
@@ -102,7 +102,7 @@ class AdmissionControlTest {
         assertThat(asked - refused).isBetween(19_500, 20_500);
         assertThat(longestNanos).isLessThan(Duration.ofMillis(2 * WAIT_MILLIS).toNanos());
         assertThat(most).isLessThan(600);
-        assertThat(counters.refused().get(PendingProposals.WAIT_LIMIT)).isGreaterThanOrEqualTo(refused);
+        assertThat(counters.refusalCounts().get(PendingProposals.WAIT_LIMIT)).isGreaterThanOrEqualTo(refused);
     }
 
     @Test
@@ -222,13 +222,13 @@ class AdmissionControlTest {
                 // The leader accepts three of every four requests.
                 if (!waiting.isEmpty()) {
                     waiting.poll();
-                    admission.refusedByLeader(700);
+                    admission.recordLeaderRefusal(700);
                 }
             });
         }
         assertThat(admission.waitingMax()).isEqualTo(MIN);
         assertThat(admission.retryMillis()).isGreaterThanOrEqualTo(700);
-        assertThat(counters.refused().get(Counters.BY_LEADER)).isPositive();
+        assertThat(counters.refusalCounts().get(Counters.REFUSED_BY_LEADER)).isPositive();
     }
 
     @Test
@@ -240,7 +240,7 @@ class AdmissionControlTest {
             // The leader accepts two requests per millisecond and refuses the rest.
             for (int more = waiting.size() - before; more > 2; more--) {
                 waiting.removeLast();
-                admission.refusedByLeader(300);
+                admission.recordLeaderRefusal(300);
                 there[0] += 1;
             }
             answer(2);
@@ -267,7 +267,7 @@ class AdmissionControlTest {
     void refusalRateDecaysEvenUnderLightLoad() {
         run(2_000, () -> {
             ask(6);
-            admission.refusedByLeader(300);
+            admission.recordLeaderRefusal(300);
             answer(1);
         });
         waiting.clear();

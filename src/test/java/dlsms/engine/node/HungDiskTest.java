@@ -51,7 +51,7 @@ class HungDiskTest {
         places.values().forEach(place -> place.node().close());
     }
 
-    // Verified to fail if NodeLoop.turn keeps sending heartbeats while another thread writes: no other node then
+    // Verified to fail if NodeLoop.runTurn keeps sending heartbeats while another thread writes: no other node then
     // becomes leader.
     @Test
     void bug14LeaderWithAHungDiskIsReplacedAndLaterCatchesUp() {

@@ -52,7 +52,7 @@ class InboxTest {
     void drainOrderIsOwnPromisesThenMessagesThenRequestsThenTick() throws InterruptedException {
         inbox.offer(at -> Optional.of(new Input.Propose(7, at.wallMicros(), new byte[0])));
         inbox.offer(N2, VOTE);
-        inbox.addOwn(new Input.Received(N1, VOTE));
+        inbox.addOwnInput(new Input.Received(N1, VOTE));
         clock.advance(NodeHarness.TICK);
 
         List<Input> inputs = inbox.drain(10);
@@ -95,8 +95,8 @@ class InboxTest {
     void fullInboxDropsPeerMessagesButNeverOwnPromises() throws InterruptedException {
         for (int i = 0; i < NodeHarness.LIMITS.inboxInputsMax(); i++) {
             assertThat(inbox.offer(N2, VOTE)).isTrue();
-            inbox.addOwn(new Input.Received(N1, VOTE));
-            inbox.addOwn(new Input.Received(N1, VOTE));
+            inbox.addOwnInput(new Input.Received(N1, VOTE));
+            inbox.addOwnInput(new Input.Received(N1, VOTE));
         }
         assertThat(inbox.offer(N2, VOTE)).isFalse();
         assertThat(counters.snapshot(0, 0).messagesDropped()).isEqualTo(1);

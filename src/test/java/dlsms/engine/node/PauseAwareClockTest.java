@@ -60,7 +60,7 @@ class PauseAwareClockTest {
     @Test
     void processPauseDuringAWriteDoesNotMarkTheDiskSick() {
         awake.sample();
-        disk.timed(() -> clock.advance(SECONDS));
+        disk.runTimed(() -> clock.advance(SECONDS));
 
         assertThat(disk.pollChange()).isEmpty();
         assertThat(counters.snapshot(0, 0).maintenance().diskSick()).isZero();
@@ -69,7 +69,7 @@ class PauseAwareClockTest {
     @Test
     void hangingWriteMarksTheDiskSick() {
         awake.sample();
-        disk.timed(() -> passWithLooks(SECONDS));
+        disk.runTimed(() -> passWithLooks(SECONDS));
 
         assertThat(disk.pollChange()).isPresent();
         assertThat(counters.snapshot(0, 0).maintenance().diskSick()).isEqualTo(1);

@@ -143,7 +143,7 @@ class ProposalBatcherTest {
 
     private int take() {
         var taken = new ArrayList<CallerRequest>();
-        batcher.take(taken, now);
+        batcher.drainTo(taken, now);
         return taken.size();
     }
 

@@ -14,14 +14,14 @@ class RefusalLogTest {
     @Test
     void refusalsAreLoggedImmediatelyAndThenSummarizedEveryTenSeconds() {
         assertThat(log.pollSummary()).isEmpty();
-        counters.refused("readsMax");
+        counters.recordRefusal("readsMax");
         assertThat(log.pollSummary()).contains("readsMax=1");
         for (int i = 0; i < 1_000; i++) {
             clock.advance(Duration.ofMillis(9));
-            counters.refused("proposalsMax");
+            counters.recordRefusal("proposalsMax");
             assertThat(log.pollSummary()).isEmpty();
         }
-        counters.refused("readsMax");
+        counters.recordRefusal("readsMax");
         clock.advance(Duration.ofSeconds(1));
         assertThat(log.pollSummary()).contains("proposalsMax=1000 readsMax=1");
         clock.advance(Duration.ofMinutes(1));

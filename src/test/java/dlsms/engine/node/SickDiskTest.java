@@ -33,7 +33,7 @@ class SickDiskTest {
         return rig.sent.stream().anyMatch(each -> each.message() instanceof Message.TimeoutNow);
     }
 
-    // Verified to fail if NodeLoop.turn writes without timed(): the node then stays leader and no follower
+    // Verified to fail if NodeLoop.runTurn writes without timed(): the node then stays leader and no follower
     // campaigns.
     @Test
     void bug14LeaderWithASlowWriteTransfersLeadership() {

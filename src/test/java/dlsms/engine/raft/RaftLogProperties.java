@@ -90,10 +90,10 @@ class RaftLogProperties {
 
         void compare() {
             assertThat(log.lastIndex()).isEqualTo(list.size());
-            assertThat(log.last())
+            assertThat(log.lastPosition())
                     .isEqualTo(
                             list.isEmpty() ? LogPosition.NONE : list.getLast().position());
-            assertThat(log.lastChain())
+            assertThat(log.lastChainHash())
                     .isEqualTo(list.isEmpty() ? 0 : list.getLast().chain());
             assertThat(log.commitIndex()).isEqualTo(committed);
             long uncommitted =
@@ -115,13 +115,13 @@ class RaftLogProperties {
             }
             assertThat(log.contains(new LogPosition(termHere, index))).isEqualTo(index <= list.size());
             if (log.isInMemory(index)) {
-                assertThat(log.chainAt(index)).isEqualTo(list.get(index - 1).chain());
+                assertThat(log.chainHashAt(index)).isEqualTo(list.get(index - 1).chain());
                 compareSlice(index);
             } else {
                 assertThat(index < 1 || index <= applied || index > list.size()).isTrue();
             }
             long asked = random.nextLong(term + 1);
-            assertThat(log.lastAtMost(index, asked)).isEqualTo(naiveLastAtMost(index, asked));
+            assertThat(log.lastPositionAtMost(index, asked)).isEqualTo(naiveLastAtMost(index, asked));
         }
 
         private void compareSlice(int index) {

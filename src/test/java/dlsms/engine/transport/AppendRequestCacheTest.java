@@ -18,8 +18,9 @@ class AppendRequestCacheTest {
 
     @Test
     void identicalRequestsAreBuiltOnce() {
-        var request = requests.of(append(LogPosition.NONE, 5, first, second));
-        assertThat(requests.of(append(LogPosition.NONE, 5, first, second))).isSameAs(request);
+        var request = requests.toRequest(append(LogPosition.NONE, 5, first, second));
+        assertThat(requests.toRequest(append(LogPosition.NONE, 5, first, second)))
+                .isSameAs(request);
     }
 
     @Test
@@ -28,14 +29,15 @@ class AppendRequestCacheTest {
         var ahead = append(first.position(), 5, second);
         var later = append(first.position(), 6, second);
         for (Message.Append append : List.of(behind, ahead, later, ahead, behind)) {
-            assertThat(WireMessages.appendRequest(requests.of(append))).isEqualTo(append);
+            assertThat(WireMessages.decodeAppendRequest(requests.toRequest(append)))
+                    .isEqualTo(append);
         }
     }
 
     @Test
     void encodedEntriesAreSharedBetweenRequests() {
-        var behind = requests.of(append(LogPosition.NONE, 5, first, second));
-        var ahead = requests.of(append(first.position(), 5, second));
+        var behind = requests.toRequest(append(LogPosition.NONE, 5, first, second));
+        var ahead = requests.toRequest(append(first.position(), 5, second));
         assertThat(ahead.getEntries(0)).isSameAs(behind.getEntries(1));
     }
 

@@ -78,12 +78,12 @@ class ClusterMismatchDetectorTest {
         others.onRefused(new NodeId("n2"), "c2");
         others.onRefused(new NodeId("n3"), "c1");
         others.onRefused(new NodeId("n3"), "c1");
-        assertThat(others.foreignMajority()).isNotDone();
+        assertThat(others.whenInWrongCluster()).isNotDone();
 
         others.onRefused(new NodeId("n9"), "c1");
-        assertThat(others.foreignMajority()).as("n9 is no member").isNotDone();
+        assertThat(others.whenInWrongCluster()).as("n9 is no member").isNotDone();
 
         others.onRefused(new NodeId("n4"), "c1");
-        assertThat(others.foreignMajority()).isCompletedWithValue("c1");
+        assertThat(others.whenInWrongCluster()).isCompletedWithValue("c1");
     }
 }

@@ -175,7 +175,7 @@ class ForwardLinkTest {
 
         void answer(long ticket, ProposalOutcome result) {
             answers.onNext(ForwardResponse.newBuilder()
-                    .addAnswers(WireMessages.answer(ticket, result))
+                    .addAnswers(WireMessages.encodeAnswer(ticket, result))
                     .build());
         }
     }

@@ -159,10 +159,10 @@ class PeerPortTest {
 
     @Test
     void damagedOrMalformedSnapshotEndsOnlyItsStream() {
-        SnapshotRequest good = WireSnapshots.chunk(0, FakeSnapshots.chunk(0));
+        SnapshotRequest good = WireSnapshots.encodeChunk(0, FakeSnapshots.chunk(0));
         var damaged = good.toBuilder();
         damaged.getChunkBuilder().setChecksum(good.getChunk().getChecksum() + 1);
-        SnapshotRequest begin = WireSnapshots.begin(FakeSnapshots.meta(1));
+        SnapshotRequest begin = WireSnapshots.convertHeader(FakeSnapshots.meta(1));
         var impossible = begin.toBuilder();
         impossible.getBeginBuilder().setLastTerm(0);
 
@@ -172,7 +172,7 @@ class PeerPortTest {
         assertThat(ends(asyncStub()::installSnapshot, impossible.build())).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(ends(asyncStub()::installSnapshot, SnapshotRequest.getDefaultInstance()))
                 .isEqualTo(Status.Code.INVALID_ARGUMENT);
-        assertThat(ends(asyncStub()::installSnapshot, begin, WireSnapshots.end(5)))
+        assertThat(ends(asyncStub()::installSnapshot, begin, WireSnapshots.encodeEnd(5)))
                 .isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(n1.snapshotsReceived).isEmpty();
         assertThat(n1.node.stopped()).isNotDone();
@@ -219,7 +219,7 @@ class PeerPortTest {
         var answer = answers.first.orTimeout(20, TimeUnit.SECONDS).join().getAnswers(0);
 
         assertThat(answer.getTicket()).isEqualTo(5);
-        assertThat(WireMessages.answer(answer)).isNotInstanceOf(AppliedProposal.class);
+        assertThat(WireMessages.decodeAnswer(answer)).isNotInstanceOf(AppliedProposal.class);
     }
 
     @Test

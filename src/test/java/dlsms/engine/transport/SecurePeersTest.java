@@ -41,7 +41,7 @@ class SecurePeersTest {
         cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, HOST, false)));
         cluster.start().leader().propose("in secret").join();
         cluster.awaitApplied(1);
-        assertThat(opened).allMatch(each -> each.failedHandshakes() == 0);
+        assertThat(opened).allMatch(each -> each.failedHandshakeCount() == 0);
     }
 
     /** As after moving a server, the certificate has the right node name but an outdated address. */
@@ -58,7 +58,7 @@ class SecurePeersTest {
         cluster.members.forEach(member ->
                 member.tls = Optional.of(tls(member == outside ? "another ca" : "ca", member.id, HOST, false)));
         leadWithout(outside);
-        await().atMost(LoopbackNode.TIMEOUT).until(() -> opened.getFirst().failedHandshakes() > 0);
+        await().atMost(LoopbackNode.TIMEOUT).until(() -> opened.getFirst().failedHandshakeCount() > 0);
         cluster.members.forEach(cluster::kill);
         outside.tls = Optional.empty(); // repeat with a node that uses plain text
         leadWithout(outside);

@@ -17,7 +17,7 @@ class SignInAttemptCounterTest {
     private final SignInAttemptCounter counts = new SignInAttemptCounter(nanos::get);
 
     private Duration count(String account, int max) {
-        return Duration.ofMillis(counts.count(new SignInAttemptCounter.Attempt(account, max, PAUSE).request())
+        return Duration.ofMillis(counts.count(new SignInAttemptCounter.Attempt(account, max, PAUSE).toRequest())
                 .getWaitMillis());
     }
 

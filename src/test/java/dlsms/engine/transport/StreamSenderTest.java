@@ -77,10 +77,10 @@ class StreamSenderTest {
         var backoff = new Backoff(TransportSettings.Timeouts.DEFAULT, new SplittableRandom(1));
         for (int attempt = 0; attempt < 100; attempt++) {
             Duration most = Duration.ofMillis(Math.min(1_000, 20L << Math.min(attempt, 20)));
-            assertThat(backoff.next()).isBetween(most.dividedBy(2), most);
+            assertThat(backoff.nextDelay()).isBetween(most.dividedBy(2), most);
         }
         backoff.reset();
-        assertThat(backoff.next()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
+        assertThat(backoff.nextDelay()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
     }
 
     private static BytesValue message(int bytes) {

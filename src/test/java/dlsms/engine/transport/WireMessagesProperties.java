@@ -24,10 +24,10 @@ class WireMessagesProperties {
 
     @Property(tries = 500)
     void arbitraryBytesAreDecodedOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
-        readOrRefused(() -> WireMessages.appendRequest(AppendEntriesRequest.parseFrom(bytes)));
-        readOrRefused(() -> WireMessages.voteRequest(VoteRequest.parseFrom(bytes)));
-        readOrRefused(() -> WireMessages.appendResponse(AppendEntriesResponse.parseFrom(bytes)));
-        readOrRefused(() -> ForwardResponse.parseFrom(bytes).getAnswersList().forEach(WireMessages::answer));
+        readOrRefused(() -> WireMessages.decodeAppendRequest(AppendEntriesRequest.parseFrom(bytes)));
+        readOrRefused(() -> WireMessages.convertVoteRequest(VoteRequest.parseFrom(bytes)));
+        readOrRefused(() -> WireMessages.decodeAppendResponse(AppendEntriesResponse.parseFrom(bytes)));
+        readOrRefused(() -> ForwardResponse.parseFrom(bytes).getAnswersList().forEach(WireMessages::decodeAnswer));
     }
 
     @Property(tries = 500)
@@ -46,7 +46,7 @@ class WireMessagesProperties {
                     .setIndex(previousIndex + wire.getEntriesCount() + 1)
                     .setKind(EntryKind.NOOP));
         }
-        readOrRefused(() -> assertWhole(WireMessages.appendRequest(wire.build())));
+        readOrRefused(() -> assertWhole(WireMessages.decodeAppendRequest(wire.build())));
     }
 
     @Property(tries = 300)
@@ -61,10 +61,10 @@ class WireMessagesProperties {
         entries.add(
                 LogEntry.chained(index, new LogPosition(term, index + 1), LogEntry.Kind.COMMAND, stampMicros, command));
         var append = new Message.Append(term, previous, index, entries, index, 0);
-        var bytes = WireMessages.appendRequest(append, "n1", new IdentityHashMap<>())
+        var bytes = WireMessages.encodeAppendRequest(append, "n1", new IdentityHashMap<>())
                 .toByteArray();
 
-        assertThat(WireMessages.appendRequest(AppendEntriesRequest.parseFrom(bytes)))
+        assertThat(WireMessages.decodeAppendRequest(AppendEntriesRequest.parseFrom(bytes)))
                 .isEqualTo(append);
     }
 
@@ -76,13 +76,13 @@ class WireMessagesProperties {
             throws InvalidProtocolBufferException {
         var last = new LogPosition(term, 1);
         var vote = new Message.RequestVote(term, last, reason, disk);
-        assertThat(WireMessages.voteRequest(VoteRequest.parseFrom(
-                        WireMessages.voteRequest(vote, "n1").toByteArray())))
+        assertThat(WireMessages.convertVoteRequest(VoteRequest.parseFrom(
+                        WireMessages.convertVoteRequest(vote, "n1").toByteArray())))
                 .isEqualTo(vote);
         var appended = new Message.Appended(term, 1, 0, disk);
-        assertThat(answered(WireMessages.appended(appended))).isEqualTo(appended);
+        assertThat(answered(WireMessages.encodeAppended(appended))).isEqualTo(appended);
         var rejected = new Message.AppendRejected(term, 1, last, 0, disk);
-        assertThat(answered(WireMessages.rejected(rejected))).isEqualTo(rejected);
+        assertThat(answered(WireMessages.encodeRejection(rejected))).isEqualTo(rejected);
     }
 
     @Property(tries = 500)
@@ -94,7 +94,7 @@ class WireMessagesProperties {
                         .setIndex(1)
                         .setKind(EntryKind.MEMBERS)
                         .setCommand(WireMessages.wrap(bytes)));
-        readOrRefused(() -> assertThat(Membership.decode(WireMessages.appendRequest(wire.build())
+        readOrRefused(() -> assertThat(Membership.decode(WireMessages.decodeAppendRequest(wire.build())
                                 .entries()
                                 .getFirst()
                                 .command())
@@ -103,7 +103,7 @@ class WireMessagesProperties {
     }
 
     private static Message answered(AppendEntriesResponse wire) throws InvalidProtocolBufferException {
-        return WireMessages.appendResponse(AppendEntriesResponse.parseFrom(wire.toByteArray()));
+        return WireMessages.decodeAppendResponse(AppendEntriesResponse.parseFrom(wire.toByteArray()));
     }
 
     private static void assertWhole(Message.Append append) {

@@ -37,29 +37,31 @@ class WireMessagesTest {
     @EnumSource(Message.RequestVote.Reason.class)
     void voteRequestSurvivesARoundTrip(Message.RequestVote.Reason reason) throws Exception {
         var vote = new Message.RequestVote(5, LAST, reason);
-        var wire = WireMessages.voteRequest(vote, "n1");
+        var wire = WireMessages.convertVoteRequest(vote, "n1");
         assertThat(wire.getCandidateId()).isEqualTo("n1");
-        assertThat(WireMessages.voteRequest(VoteRequest.parseFrom(wire.toByteArray())))
+        assertThat(WireMessages.convertVoteRequest(VoteRequest.parseFrom(wire.toByteArray())))
                 .isEqualTo(vote);
     }
 
     @Test
     void votesAndReadsSurviveARoundTrip() {
         var vote = new Message.Vote(5, true, true);
-        assertThat(WireMessages.voteResponse(WireMessages.voteResponse(vote))).isEqualTo(vote);
+        assertThat(WireMessages.convertVoteResponse(WireMessages.convertVoteResponse(vote)))
+                .isEqualTo(vote);
         var read = new Message.ReadRequest(5, 9);
-        assertThat(WireMessages.readRequest(WireMessages.readRequest(read))).isEqualTo(read);
+        assertThat(WireMessages.convertReadRequest(WireMessages.convertReadRequest(read)))
+                .isEqualTo(read);
         var granted = new Message.ReadGranted(5, 9, 17);
-        assertThat(WireMessages.readResponse(WireMessages.readResponse(granted)))
+        assertThat(WireMessages.convertReadResponse(WireMessages.convertReadResponse(granted)))
                 .isEqualTo(granted);
     }
 
     @Test
     void entriesAndTheirHashChainSurviveARoundTrip() throws Exception {
         var append = new Message.Append(5, LAST, -7, entries(LAST, 3, 5, 5), 16, 2);
-        var wire = WireMessages.appendRequest(append, "n1", new IdentityHashMap<>());
+        var wire = WireMessages.encodeAppendRequest(append, "n1", new IdentityHashMap<>());
         assertThat(wire.getLeaderId()).isEqualTo("n1");
-        var read = WireMessages.appendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
+        var read = WireMessages.decodeAppendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
 
         assertThat(read).isEqualTo(append);
         assertThat(read.entries().getFirst().follows(1234)).isTrue();
@@ -68,18 +70,20 @@ class WireMessagesTest {
     @Test
     void appendResponsesSurviveARoundTrip() {
         var appended = new Message.Appended(5, 17, 2);
-        assertThat(WireMessages.appendResponse(WireMessages.appended(appended))).isEqualTo(appended);
+        assertThat(WireMessages.decodeAppendResponse(WireMessages.encodeAppended(appended)))
+                .isEqualTo(appended);
         var rejected = new Message.AppendRejected(5, 16, LAST, 2);
-        assertThat(WireMessages.appendResponse(WireMessages.rejected(rejected))).isEqualTo(rejected);
+        assertThat(WireMessages.decodeAppendResponse(WireMessages.encodeRejection(rejected)))
+                .isEqualTo(rejected);
     }
 
     @Test
     void proposalOutcomesSurviveARoundTrip() throws Exception {
-        var applied = ForwardedAnswer.parseFrom(WireMessages.answer(
+        var applied = ForwardedAnswer.parseFrom(WireMessages.encodeAnswer(
                         7, new AppliedProposal(LAST, new Answer.Encoded(new byte[] {1, 2})))
                 .toByteArray());
         assertThat(applied.getTicket()).isEqualTo(7);
-        assertThat(WireMessages.answer(applied)).isInstanceOfSatisfying(AppliedProposal.class, back -> {
+        assertThat(WireMessages.decodeAnswer(applied)).isInstanceOfSatisfying(AppliedProposal.class, back -> {
             assertThat(back.position()).isEqualTo(LAST);
             assertThat(back.answer().encoded()).containsExactly(1, 2);
         });
@@ -88,7 +92,8 @@ class WireMessagesTest {
                 new ProposalOutcome.Busy("b"),
                 new ProposalOutcome.Busy("b", 320),
                 new ProposalOutcome.Unknown(""))) {
-            assertThat(WireMessages.answer(WireMessages.answer(7, each))).isEqualTo(each);
+            assertThat(WireMessages.decodeAnswer(WireMessages.encodeAnswer(7, each)))
+                    .isEqualTo(each);
         }
     }
 
@@ -97,13 +102,13 @@ class WireMessagesTest {
         var members = new Membership(List.of(
                 new Member(new NodeId("n1"), "host-1:7001", Member.Role.VOTER, Long.MAX_VALUE),
                 new Member(new NodeId("n2"), "[::1]:7001", Member.Role.RETURNING, 5)));
-        var wire = WireMessages.appendRequest(appendOfMembers(members.encode()), "n1", new IdentityHashMap<>());
-        var read = WireMessages.appendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
+        var wire = WireMessages.encodeAppendRequest(appendOfMembers(members.encode()), "n1", new IdentityHashMap<>());
+        var read = WireMessages.decodeAppendRequest(AppendEntriesRequest.parseFrom(wire.toByteArray()));
 
         assertThat(Membership.decode(read.entries().getFirst().command())).isEqualTo(members);
         for (String nonsense : List.of("", "VOTER n1 x y", "BOSS n1 5 h:1", "VOTER n1 -5 h:1", "VOTER n1 5")) {
             var bad = appendOfMembers(nonsense.getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-            refused(WireMessages.appendRequest(bad, "n1", new IdentityHashMap<>()).toBuilder());
+            refused(WireMessages.encodeAppendRequest(bad, "n1", new IdentityHashMap<>()).toBuilder());
         }
     }
 
@@ -115,12 +120,13 @@ class WireMessagesTest {
     @Test
     void snapshotHeaderSurvivesARoundTrip() throws Exception {
         SnapshotMeta meta = FakeSnapshots.meta(-9);
-        assertThat(WireSnapshots.begin(
-                        SnapshotRequest.parseFrom(WireSnapshots.begin(meta).toByteArray())
-                                .getBegin()))
+        assertThat(WireSnapshots.convertHeader(SnapshotRequest.parseFrom(
+                                WireSnapshots.convertHeader(meta).toByteArray())
+                        .getBegin()))
                 .isEqualTo(meta);
         var founders = new SnapshotMeta(1, meta.base(), new MembershipAt(0, Membership.NONE));
-        assertThat(WireSnapshots.begin(WireSnapshots.begin(founders).getBegin()))
+        assertThat(WireSnapshots.convertHeader(
+                        WireSnapshots.convertHeader(founders).getBegin()))
                 .isEqualTo(founders);
     }
 
@@ -155,7 +161,7 @@ class WireMessagesTest {
     private static int serializedSize(List<LogEntry> entries) {
         var previous = new LogPosition(Long.MAX_VALUE, Long.MAX_VALUE);
         var append = new Message.Append(Long.MAX_VALUE, previous, -1, entries, Long.MAX_VALUE, Long.MAX_VALUE);
-        return WireMessages.appendRequest(append, "n".repeat(32), new IdentityHashMap<>())
+        return WireMessages.encodeAppendRequest(append, "n".repeat(32), new IdentityHashMap<>())
                 .getSerializedSize();
     }
 
@@ -164,8 +170,8 @@ class WireMessagesTest {
     void entryIsEncodedOnceForAllFollowers() {
         var encoded = new IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry>();
         var entries = entries(LAST, 5);
-        var one = WireMessages.appendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
-        var two = WireMessages.appendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
+        var one = WireMessages.encodeAppendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
+        var two = WireMessages.encodeAppendRequest(new Message.Append(5, LAST, 0, entries, 16, 0), "n1", encoded);
         assertThat(one.getEntries(0)).isSameAs(two.getEntries(0));
     }
 
@@ -190,29 +196,29 @@ class WireMessagesTest {
                 .setPreVote(true)
                 .setTransfer(true)
                 .build());
-        assertThatThrownBy(() -> WireMessages.voteResponse(
+        assertThatThrownBy(() -> WireMessages.convertVoteResponse(
                         VoteResponse.newBuilder().setTerm(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.readRequest(
+        assertThatThrownBy(() -> WireMessages.convertReadRequest(
                         ReadIndexRequest.newBuilder().setTerm(1).setRound(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.answer(ForwardedAnswer.getDefaultInstance()))
+        assertThatThrownBy(() -> WireMessages.decodeAnswer(ForwardedAnswer.getDefaultInstance()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.appendResponse(AppendEntriesResponse.newBuilder()
+        assertThatThrownBy(() -> WireMessages.decodeAppendResponse(AppendEntriesResponse.newBuilder()
                         .setSuccess(true)
                         .setMatchIndex(-1)
                         .build()))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> WireMessages.appendResponse(
+        assertThatThrownBy(() -> WireMessages.decodeAppendResponse(
                         AppendEntriesResponse.newBuilder().setDisk(-1).build()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
     void malformedAppendsAreRefused() {
-        var good = WireMessages.appendRequest(
+        var good = WireMessages.encodeAppendRequest(
                 new Message.Append(5, LAST, 0, entries(LAST, 4, 5), 16, 0), "n1", new IdentityHashMap<>());
-        assertThat(WireMessages.appendRequest(good)).isNotNull();
+        assertThat(WireMessages.decodeAppendRequest(good)).isNotNull();
         refused(good.toBuilder().setTerm(-5));
         refused(good.toBuilder().setTerm(4));
         refused(good.toBuilder().setPrevLogIndex(-17));
@@ -230,11 +236,11 @@ class WireMessagesTest {
     }
 
     private static void refused(VoteRequest wire) {
-        assertThatThrownBy(() -> WireMessages.voteRequest(wire)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> WireMessages.convertVoteRequest(wire)).isInstanceOf(IllegalArgumentException.class);
     }
 
     private static void refused(AppendEntriesRequest.Builder wire) {
-        assertThatThrownBy(() -> WireMessages.appendRequest(
+        assertThatThrownBy(() -> WireMessages.decodeAppendRequest(
                         AppendEntriesRequest.parseFrom(wire.build().toByteArray())))
                 .isInstanceOf(IllegalArgumentException.class)
                 .isNotInstanceOf(InvalidProtocolBufferException.class);

@@ -45,7 +45,7 @@ class AccountLinkOverHttpTest {
                         campus.issuer(),
                         "dlsms",
                         Optional.of(StrictOidcProvider.SECRET),
-                        OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                        OidcClientConfig.parseScopes(OidcClientConfig.DEFAULT_SCOPES),
                         ClaimMapping.parse("student_id=uid,name=displayName"),
                         Optional.empty()));
         String boss = "{\"student_id\":\"boss\",\"password\":\"password123\",\"name\":\"First Administrator\"}";

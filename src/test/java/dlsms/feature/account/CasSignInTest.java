@@ -74,7 +74,7 @@ class CasSignInTest {
                 campus.address(),
                 "dlsms",
                 Optional.empty(),
-                OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                OidcClientConfig.parseScopes(OidcClientConfig.DEFAULT_SCOPES),
                 ClaimMapping.parse(ClaimMapping.DEFAULT),
                 Optional.empty()));
     }

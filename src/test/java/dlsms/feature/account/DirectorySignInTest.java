@@ -70,7 +70,7 @@ class DirectorySignInTest {
         passwords.close();
     }
 
-    private Result<SignInFlow.SignedIn> logIn(String id, String password) {
+    private Result<SignInFlow.UserSession> logIn(String id, String password) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         return logIns.signIn(call, HERE, id, password).join();
     }
@@ -81,7 +81,7 @@ class DirectorySignInTest {
             assertThat(logIn(typed, "of-the-university"))
                     .isInstanceOfSatisfying(
                             Result.Ok.class,
-                            result -> assertThat(((SignInFlow.SignedIn) result.value()).user())
+                            result -> assertThat(((SignInFlow.UserSession) result.value()).user())
                                     .satisfies(user -> {
                                         assertThat(user.studentId()).isEqualTo("s77");
                                         assertThat(user.name()).isEqualTo("Ada, Countess");
@@ -117,7 +117,7 @@ class DirectorySignInTest {
             assertThat(logIn(each[0], each[1]))
                     .as(each[0])
                     .matches(result -> result
-                            instanceof Result.Failed<SignInFlow.SignedIn>(Failure.Unauthenticated why, var basis));
+                            instanceof Result.Failed<SignInFlow.UserSession>(Failure.Unauthenticated why, var basis));
         }
     }
 
@@ -133,7 +133,7 @@ class DirectorySignInTest {
         assertThat(logIn("b.oss", "of-the-university"))
                 .matches(result -> result
                                 instanceof
-                                Result.Failed<SignInFlow.SignedIn>(Failure.Rejected(Outcome.Rejected why), var basis)
+                                Result.Failed<SignInFlow.UserSession>(Failure.Rejected(Outcome.Rejected why), var basis)
                         && why.refusal() == Refusal.LINK_NEEDS_PASSWORD);
         assertThat(logIn("boss", "of-the-library")).isInstanceOf(Result.Ok.class);
     }
@@ -143,7 +143,7 @@ class DirectorySignInTest {
         for (int i = 0; i < 3; i++) {
             assertThat(logIn("s77", "guessed"))
                     .matches(result -> result
-                            instanceof Result.Failed<SignInFlow.SignedIn>(Failure.Unauthenticated why, var basis));
+                            instanceof Result.Failed<SignInFlow.UserSession>(Failure.Unauthenticated why, var basis));
         }
         assertThat(logIn("s77", "of-the-university"))
                 .isEqualTo(Result.failed(new Failure.Busy("directoryFailuresMax", 1_800_000)));
@@ -153,19 +153,20 @@ class DirectorySignInTest {
     void unreachableDirectoryCausesATemporaryFailure() {
         directory.close();
         assertThat(logIn("s77", "of-the-university"))
-                .matches(result -> result instanceof Result.Failed<SignInFlow.SignedIn>(Failure.NotNow why, var basis));
+                .matches(result ->
+                        result instanceof Result.Failed<SignInFlow.UserSession>(Failure.NotNow why, var basis));
     }
 
     /** Signs in a person whom Kerberos has authenticated. Kerberos provides only a name. */
-    private Result<SignInFlow.SignedIn> logInWithKerberos(String name) {
+    private Result<SignInFlow.UserSession> logInWithKerberos(String name) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         var person = new Person(Optional.empty(), name, name, Optional.empty(), Optional.empty());
         String statement = tokens.confirmations().issue(person).orElseThrow();
         return logIns.signInAtUniversity(call, HERE, statement, "", "").join();
     }
 
-    private static User user(Result<SignInFlow.SignedIn> result) {
-        return ((Result.Ok<SignInFlow.SignedIn>) result).value().user();
+    private static User user(Result<SignInFlow.UserSession> result) {
+        return ((Result.Ok<SignInFlow.UserSession>) result).value().user();
     }
 
     @Test

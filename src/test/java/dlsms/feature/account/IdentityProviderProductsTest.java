@@ -131,7 +131,7 @@ class IdentityProviderProductsTest {
                             accounts.issuer(),
                             "dlsms",
                             Optional.of(StrictOidcProvider.SECRET),
-                            OidcClientConfig.scopes(scopes),
+                            OidcClientConfig.parseScopes(scopes),
                             ClaimMapping.parse(claims),
                             Optional.empty()));
         }

@@ -55,7 +55,7 @@ class LargeIdTokenIT {
                 campus.issuer(),
                 "dlsms",
                 Optional.of(StrictOidcProvider.SECRET),
-                OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                OidcClientConfig.parseScopes(OidcClientConfig.DEFAULT_SCOPES),
                 ClaimMapping.parse("student_id=uid,name=displayName"),
                 Optional.empty());
     }

@@ -81,7 +81,14 @@ public final class StrictOidcProvider implements AutoCloseable {
      */
     public static StrictOidcProvider secured(Path keys) throws GeneralSecurityException, IOException {
         var context = SSLContext.getInstance("TLS");
-        context.init(new TlsFolder(keys).current().node().keyManagerFactory().getKeyManagers(), null, null);
+        context.init(
+                new TlsFolder(keys)
+                        .currentMaterial()
+                        .node()
+                        .createKeyManagerFactory()
+                        .getKeyManagers(),
+                null,
+                null);
         var server = HttpsServer.create(HERE, 0);
         server.setHttpsConfigurator(new HttpsConfigurator(context));
         return new StrictOidcProvider("https://localhost/sign-in/done", server);

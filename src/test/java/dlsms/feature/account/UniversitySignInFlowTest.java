@@ -44,7 +44,7 @@ class UniversitySignInFlowTest {
                         campus.issuer(),
                         "dlsms",
                         Optional.of(StrictOidcProvider.SECRET),
-                        OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                        OidcClientConfig.parseScopes(OidcClientConfig.DEFAULT_SCOPES),
                         claims,
                         Optional.empty()));
     }

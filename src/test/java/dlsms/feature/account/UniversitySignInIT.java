@@ -65,7 +65,7 @@ class UniversitySignInIT {
                         campus.issuer(),
                         "dlsms",
                         Optional.of(Keycloak.SECRET),
-                        OidcClientConfig.scopes(OidcClientConfig.DEFAULT_SCOPES),
+                        OidcClientConfig.parseScopes(OidcClientConfig.DEFAULT_SCOPES),
                         claims,
                         Optional.empty()));
         campus.awaitReady();

@@ -116,7 +116,7 @@ class StaffHistoryTest {
         List<String> needed = Stream.of(
                         events,
                         Stream.of("Gap"),
-                        Stream.of(Cause.values()).map(Cause::label),
+                        Stream.of(Cause.values()).map(Cause::auditName),
                         records.stream().map(kind -> "some-" + kind))
                 .flatMap(names -> names)
                 .toList();

@@ -78,7 +78,9 @@ class ExpirySchedulerTest {
                     .map(Reservation::status)
                     .isEmpty();
         });
-        assertThat(machine.past(new ReservationId(1))).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+        assertThat(machine.readPastReservation(new ReservationId(1)))
+                .map(Reservation::status)
+                .contains(Reservation.Status.NO_SHOW);
     }
 
     @Test
@@ -110,7 +112,7 @@ class ExpirySchedulerTest {
         propose(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         propose(new LibraryCommand.Reserve(
                 new UserId(1), new SeatId(1), new Slot(now.plusSeconds(60), now.plusSeconds(3_600))));
-        assertThat(machine.nextDue()).isPresent();
+        assertThat(machine.nextTickAt()).isPresent();
         clock.advance(Duration.ofMinutes(30));
     }
 

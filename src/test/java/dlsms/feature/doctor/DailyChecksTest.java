@@ -242,7 +242,7 @@ class DailyChecksTest {
         }
 
         @Override
-        public SortedMap<String, Health> peerHealth() {
+        public SortedMap<String, Health> fetchPeerHealth() {
             var records = new TreeMap<String, Health>();
             running.forEach((peer, node) ->
                     records.put(peer, DoctorProtos.decodeHealth(DoctorProtos.encodeHealth(node.history.current()))));

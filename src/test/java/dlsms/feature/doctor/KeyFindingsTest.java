@@ -48,7 +48,7 @@ class KeyFindingsTest {
         assertThat(onDay(1).severity()).isEqualTo(Finding.Severity.WARNING);
         assertThat(onDay(1).text()).contains("without warning: api:Door.");
         assertThat(onDay(1, key(1, 365)).severity()).isEqualTo(Finding.Severity.OK);
-        User revoked = DOOR.with(DOOR.details().signedOutAt(day(1)));
+        User revoked = DOOR.with(DOOR.details().withSignOutAt(day(1)));
         assertThat(KeyFindings.of(List.of(revoked), day(1)).getFirst().severity())
                 .isEqualTo(Finding.Severity.OK);
     }

@@ -81,7 +81,7 @@ class ExportImportRoundTripTest {
 
     private static void awaitDeadlines(WebNode node) {
         await().atMost(Duration.ofMinutes(1))
-                .until(() -> node.testNode.gateway.machine().nextDue().stream()
+                .until(() -> node.testNode.gateway.machine().nextTickAt().stream()
                         .allMatch(node.testNode.clock.now()::isBefore));
     }
 

@@ -248,7 +248,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     private void restoreInto(Path folder) {
         var file = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(one.database(), InstantSource.system())) {
-            Stream.generate(backup::next)
+            Stream.generate(backup::nextPiece)
                     .takeWhile(Optional::isPresent)
                     .forEach(piece -> file.writeBytes(piece.orElseThrow()));
         }

@@ -26,11 +26,11 @@ class SeatFieldsTest {
 
     static Stream<String> values() {
         return Stream.<NamedField>concat(Stream.of(SeatText.values()), Stream.of(SeatQuantity.values()))
-                .map(NamedField::field);
+                .map(NamedField::fieldName);
     }
 
     static Stream<String> all() {
-        return Stream.concat(values(), Stream.of(SeatFeature.values()).map(SeatFeature::field));
+        return Stream.concat(values(), Stream.of(SeatFeature.values()).map(SeatFeature::fieldName));
     }
 
     @ParameterizedTest
@@ -51,7 +51,7 @@ class SeatFieldsTest {
     @MethodSource("all")
     void seatSpreadsheetHasEverySeatField(String field) {
         LibraryState state = Library.open().state;
-        assertThat(new SeatTable().cells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
+        assertThat(new SeatTable().toCells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
                 .as("the columns of SeatTable")
                 .extracting(ImportTable.Cell::column)
                 .contains(field);

@@ -152,7 +152,7 @@ public final class AllocationFixture {
         await("nothing is due")
                 .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(20))
-                .until(() -> node.testNode.gateway.machine().nextDue().stream()
+                .until(() -> node.testNode.gateway.machine().nextTickAt().stream()
                         .allMatch(node.testNode.clock.now()::isBefore));
     }
 

@@ -33,7 +33,7 @@ class DrawProgramTest {
             for (int step = 0; step < 300; step++) {
                 walk.step();
                 for (Allocation allocation :
-                        book.recentAllocations().filter(Allocation::isDrawn).toList()) {
+                        book.unarchivedAllocations().filter(Allocation::isDrawn).toList()) {
                     Long version = book.version(allocation.number());
                     if (!version.equals(seen.put(allocation.number(), version))) {
                         draws.add(json(book, allocation));

@@ -164,7 +164,7 @@ class OverviewTest extends SingleNodeTestBase {
                 .join();
         var query = new Overviews.Query(Scope.ALL, false, false);
         var found = (Result.Ok<Overviews.OverviewData>)
-                overviews.of(call.withActor(user.value()), id, query).join();
+                overviews.load(call.withActor(user.value()), id, query).join();
         return found.value().snapshot().place().orElseThrow();
     }
 

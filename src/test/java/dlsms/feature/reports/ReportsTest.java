@@ -99,10 +99,10 @@ class ReportsTest {
         var day = LocalDate.of(2026, 12, 7);
         var all =
                 new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
-        assertThat(lines(ReportTable.HOURS.file(all, false)))
+        assertThat(lines(ReportTable.HOURS.toSpreadsheet(all, false)))
                 .hasSize(5)
                 .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes,lent_minutes");
-        assertThat(lines(ReportTable.AREAS.file(all, false)))
+        assertThat(lines(ReportTable.AREAS.toSpreadsheet(all, false)))
                 .hasSize(2)
                 .last()
                 .asString()
@@ -114,12 +114,13 @@ class ReportsTest {
         var day = LocalDate.of(2026, 12, 7);
         var all =
                 new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
-        try (var workbook = new ReadableWorkbook(new ByteArrayInputStream(ReportTable.AREAS.file(all, true)))) {
+        try (var workbook =
+                new ReadableWorkbook(new ByteArrayInputStream(ReportTable.AREAS.toSpreadsheet(all, true)))) {
             Row area = workbook.getFirstSheet().read().getLast();
             assertThat(area.getCell(0).getType()).isEqualTo(CellType.STRING);
             assertThat(area.getCell(7).asNumber()).isEqualByComparingTo("480");
         }
-        assertThat(ReportTable.values()).allMatch(table -> table.file(all, true).length > 0);
+        assertThat(ReportTable.values()).allMatch(table -> table.toSpreadsheet(all, true).length > 0);
     }
 
     @Test
@@ -184,8 +185,8 @@ class ReportsTest {
     }
 
     private static void take(ConcurrentSeatCounter counts, int from, int until) {
-        counts.change(hour(from), 1);
-        counts.change(hour(until), -1);
+        counts.addDelta(hour(from), 1);
+        counts.addDelta(hour(until), -1);
     }
 
     private static Reservation of(int user, Status status) {
@@ -211,7 +212,7 @@ class ReportsTest {
             var named = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
             var nameless = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
             named.add(night);
-            sums.all()
+            sums.toList()
                     .forEach(day -> nameless.add(NameRetentionCodec.decode(NameRetentionCodec.encode(day)), CALENDAR));
             assertThat(nameless.areas()).usingRecursiveComparison().isEqualTo(named.areas());
             assertThat(nameless.inUse().peak())
@@ -229,7 +230,7 @@ class ReportsTest {
             attendance.add(of(user, Status.COMPLETED));
         }
         attendance.add(of(99, Status.NO_SHOW));
-        assertThat(attendance.groups(user -> "g" + user.value()))
+        assertThat(attendance.countsByGroup(user -> "g" + user.value()))
                 .hasSize(Attendance.GROUPS_MAX)
                 .startsWith(new Attendance.Group("g99", new Attendance.Counts(0, 1)));
     }

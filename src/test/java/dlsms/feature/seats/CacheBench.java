@@ -101,7 +101,7 @@ public final class CacheBench implements Runnable {
                     usual.ttl(),
                     variant.localBytes().get(),
                     usual.answerBytesMax(),
-                    usual.concurrentStoresMax());
+                    usual.concurrentWritesMax());
             var address = RedisAddress.of(redis.uri(), Optional.empty());
             return TestNode.withCache(folder, new AnswerCache.Settings(Optional.of(address), settings));
         } catch (IOException e) {

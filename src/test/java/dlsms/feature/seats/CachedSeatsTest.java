@@ -69,7 +69,7 @@ class CachedSeatsTest {
         var address = Optional.of(RedisAddress.of(redis.uri(), Optional.empty()));
         one = TestNode.withCache(folder, new AnswerCache.Settings(address, settings));
         plain = new Seats(one.gateway, TestNode.disabledCache());
-        await().atMost(SOON).until(() -> one.cache().statistics().redis().connected());
+        await().atMost(SOON).until(() -> one.cache().statistics().redis().isConnected());
     }
 
     @AfterEach

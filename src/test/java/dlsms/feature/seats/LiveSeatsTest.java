@@ -157,7 +157,7 @@ class LiveSeatsTest extends SingleNodeTestBase {
         }
 
         @Override
-        public void onNotice(SeatFeed.Change change) {
+        public void onChange(SeatFeed.Change change) {
             received.add(change);
         }
     }
@@ -211,7 +211,7 @@ class LiveSeatsTest extends SingleNodeTestBase {
             }
 
             @Override
-            public void onNotice(SeatFeed.Change change) {
+            public void onChange(SeatFeed.Change change) {
                 held.join();
             }
         });

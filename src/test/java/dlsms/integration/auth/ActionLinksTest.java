@@ -125,7 +125,7 @@ class ActionLinksTest {
 
     @Test
     void linkExpiresWhenItsUserSignsOutEverywhere() {
-        User later = ANN.with(ANN.details().signedOutAt(NOON));
+        User later = ANN.with(ANN.details().withSignOutAt(NOON));
         assertThat(links.isValid(checkIn(), later, NOON)).isFalse();
     }
 

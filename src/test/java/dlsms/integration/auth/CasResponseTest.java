@@ -19,7 +19,7 @@ class CasResponseTest {
     private static Map<String, Object> read(String content) throws Refused {
         String xml =
                 "<cas:serviceResponse xmlns:cas='http://www.yale.edu/tp/cas'>" + content + "</cas:serviceResponse>";
-        return CasResponse.attributes(xml.getBytes(StandardCharsets.UTF_8));
+        return CasResponse.parseAttributes(xml.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Map<String, Object> success(String content) throws Refused {
@@ -85,7 +85,7 @@ class CasResponseTest {
                 + "</serviceResponse>";
         for (String definition : List.of("'s1'", "SYSTEM '" + secret.toUri() + "'")) {
             String xml = "<!DOCTYPE serviceResponse [<!ENTITY a " + definition + ">]>" + answer;
-            assertThatThrownBy(() -> CasResponse.attributes(xml.getBytes(StandardCharsets.UTF_8)))
+            assertThatThrownBy(() -> CasResponse.parseAttributes(xml.getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(Refused.class)
                     .hasMessageContaining("DTD");
         }

@@ -181,7 +181,10 @@ class TokensTest {
     @Test
     void fingerprintsRevealNodesWithADifferentSecret() {
         Tokens here = tokensOf(List.of(secretOf(1)));
-        assertThat(here.fingerprints().local()).singleElement().asString().matches("[0-9a-f]{16}");
+        assertThat(here.fingerprints().localFingerprints())
+                .singleElement()
+                .asString()
+                .matches("[0-9a-f]{16}");
         here.fingerprints()
                 .recordPeer("n2", tokensOf(List.of(secretOf(2))).fingerprints().encode());
         here.fingerprints().recordPeer("n3", here.fingerprints().encode());

@@ -105,7 +105,7 @@ class AnswerCacheTest {
         assertThat(one.made).hasValue(1);
         CacheStatistics figures = one.cache.statistics();
         assertThat(figures.misses()).isEqualTo(1);
-        assertThat(figures.localHits() + figures.joined()).isEqualTo(63);
+        assertThat(figures.localHits() + figures.coalescedLookups()).isEqualTo(63);
     }
 
     @Test
@@ -145,7 +145,7 @@ class AnswerCacheTest {
         Instant end = NOW.plusSeconds(60);
         var early = new CachedAnswer<>("until the hour", 7, Instant.MIN, end);
         one.cache.get(key, NOW, () -> CompletableFuture.completedFuture(early));
-        await().atMost(SOON).until(() -> one.redis().stores() == 1);
+        await().atMost(SOON).until(() -> one.redis().writes() == 1);
 
         for (TestCache node : List.of(one, two)) {
             var late = new CachedAnswer<>("after the hour", 7, end, Instant.MAX);
@@ -165,7 +165,7 @@ class AnswerCacheTest {
             assertThat(alone.ask(key)).isEqualTo(right(key));
             assertThat(alone.made).hasValue(1);
             alone.cache.invalidate(new TreeMap<>(Map.of("Main", 9L)));
-            assertThat(alone.redis().connected()).isFalse();
+            assertThat(alone.redis().isConnected()).isFalse();
         }
     }
 
@@ -195,7 +195,7 @@ class AnswerCacheTest {
         CacheKey key = key("Main", 7, "x".repeat(SETTINGS.answerBytesMax()));
 
         assertThat(one.ask(key)).isEqualTo(right(key));
-        await().atMost(SOON).until(() -> one.redis().storesDropped() == 1);
+        await().atMost(SOON).until(() -> one.redis().writesDropped() == 1);
         assertThat(redis.keyCount()).isZero();
     }
 
@@ -205,7 +205,7 @@ class AnswerCacheTest {
         for (int batch = 1; batch <= 6; batch++) {
             int stores = 100 * batch;
             IntStream.range(stores - 100, stores).forEach(i -> one.askLater(key("Main", 7, "q" + i)));
-            await().atMost(SOON).pollInterval(POLL).until(() -> one.redis().stores() == stores);
+            await().atMost(SOON).pollInterval(POLL).until(() -> one.redis().writes() == stores);
         }
         one.putIntoRedis(new CacheKey("c1", CacheKey.ALL_SCOPE, 8, "q"));
         one.putIntoRedis(new CacheKey("c1", CacheKey.CATALOGUE_SCOPE, 2, "branches"));

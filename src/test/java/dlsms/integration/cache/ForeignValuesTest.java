@@ -142,7 +142,7 @@ class ForeignValuesTest {
     private void assertComputedAndStored(TestCache node) {
         assertThat(node.ask(KEY)).isEqualTo(right(KEY));
         assertThat(node.made).hasValue(1);
-        await().atMost(SOON).until(() -> node.redis().stores() == 1);
+        await().atMost(SOON).until(() -> node.redis().writes() == 1);
         try (var other = TestCache.on(redis)) {
             assertThat(other.ask(KEY)).isEqualTo(right(KEY));
             assertThat(other.made).hasValue(0);

@@ -65,7 +65,7 @@ class LocalCacheTest {
         assertThat(get(key("Main", 7, "q0"))).isEqualTo("a0");
         answers.put(key("Main", 7, "q8"), answer("a8", 7), 1_000);
 
-        assertThat(answers.bytes()).isEqualTo(BYTES_MAX);
+        assertThat(answers.usedBytes()).isEqualTo(BYTES_MAX);
         assertThat(get(key("Main", 7, "q1"))).isEqualTo("none");
         assertThat(get(key("Main", 7, "q0"))).isEqualTo("a0");
         assertThat(get(key("Main", 7, "q8"))).isEqualTo("a8");
@@ -85,7 +85,7 @@ class LocalCacheTest {
         answers.put(key("Main", 7, "q"), answer("a", 7), 700);
         answers.put(key("Main", 7, "q"), answer("b", 7), 300);
 
-        assertThat(answers.bytes()).isEqualTo(300);
+        assertThat(answers.usedBytes()).isEqualTo(300);
         assertThat(get(key("Main", 7, "q"))).isEqualTo("b");
     }
 
@@ -100,7 +100,7 @@ class LocalCacheTest {
         assertThat(get(key("Main", 7, "q"))).isEqualTo("none");
         assertThat(get(key("Science", 7, "q"))).isEqualTo("b");
         answers.evictOlderThan("Science", 8);
-        assertThat(answers.bytes()).isZero();
+        assertThat(answers.usedBytes()).isZero();
         answers.evictOlderThan("Nowhere", 8);
     }
 

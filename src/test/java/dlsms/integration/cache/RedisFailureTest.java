@@ -46,7 +46,7 @@ class RedisFailureTest {
         redis.stop();
         try (var node = new TestCache(redis.uri(), SETTINGS)) {
             assertRight(node);
-            assertThat(node.redis().connected()).isFalse();
+            assertThat(node.redis().isConnected()).isFalse();
             redis.launch();
             node.awaitConnected();
             awaitShared(node);
@@ -58,7 +58,7 @@ class RedisFailureTest {
         try (var node = TestCache.on(redis)) {
             awaitShared(node);
             redis.stop();
-            await().atMost(SOON).until(() -> !node.redis().connected());
+            await().atMost(SOON).until(() -> !node.redis().isConnected());
             assertRight(node);
             assertThat(node.redis().lookupsSkipped()).isPositive();
             redis.launch();
@@ -170,12 +170,12 @@ class RedisFailureTest {
             redis.setMemoryLimit(1);
             await("stores to stop").atMost(SOON).until(() -> {
                 assertRight(node);
-                return node.redis().storesBreaker() == CircuitBreaker.State.OPEN.ordinal();
+                return node.redis().writeBreakerState() == CircuitBreaker.State.OPEN.ordinal();
             });
 
             assertThat(other.ask(kept)).isEqualTo(right(kept));
             assertThat(other.made).hasValue(0);
-            assertThat(node.redis().readsBreaker()).isEqualTo(CircuitBreaker.State.CLOSED.ordinal());
+            assertThat(node.redis().readBreakerState()).isEqualTo(CircuitBreaker.State.CLOSED.ordinal());
             // Deleting outdated keys must still work, or Redis would stay full.
             node.cache.invalidate(new TreeMap<>(Map.of("Main", 8L)));
             await().atMost(SOON)
@@ -221,18 +221,18 @@ class RedisFailureTest {
 
     /** Waits until this node stores answers in Redis and reads from it again. */
     private void awaitShared(TestCache node) {
-        long before = node.redis().stores();
+        long before = node.redis().writes();
         await("answers to be shared").atMost(SOON).until(() -> {
             assertRight(node);
-            return node.redis().stores() > before
-                    && node.redis().readsBreaker() == CircuitBreaker.State.CLOSED.ordinal();
+            return node.redis().writes() > before
+                    && node.redis().readBreakerState() == CircuitBreaker.State.CLOSED.ordinal();
         });
     }
 
     private void awaitOpen(TestCache node) {
         await("the breaker to open").atMost(SOON).until(() -> {
             assertRight(node);
-            return node.redis().readsBreaker() == CircuitBreaker.State.OPEN.ordinal();
+            return node.redis().readBreakerState() == CircuitBreaker.State.OPEN.ordinal();
         });
     }
 }

@@ -48,7 +48,7 @@ final class TestCache implements AutoCloseable {
     }
 
     void awaitConnected() {
-        await("a connection").atMost(SOON).until(() -> redis().connected());
+        await("a connection").atMost(SOON).until(() -> redis().isConnected());
     }
 
     CacheStatistics.Redis redis() {
@@ -85,9 +85,9 @@ final class TestCache implements AutoCloseable {
 
     /** Computes the answer, and waits until it is stored in Redis. */
     void putIntoRedis(CacheKey key) {
-        long before = redis().stores();
+        long before = redis().writes();
         ask(key);
-        await("a store").atMost(SOON).pollInterval(POLL).until(() -> redis().stores() > before);
+        await("a store").atMost(SOON).pollInterval(POLL).until(() -> redis().writes() > before);
     }
 
     @Override

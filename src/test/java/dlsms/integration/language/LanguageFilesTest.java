@@ -82,8 +82,10 @@ class LanguageFilesTest {
         language:formats      | dd/mm        | language:formats must be a language tag
         """)
     void invalidTextsAreNamedAndNeverUsed(String key, String wording, String problem) {
-        LocalizedText text =
-                LocalizedText.group(Map.of(key, wording)).values().iterator().next();
+        LocalizedText text = LocalizedText.groupByBaseKey(Map.of(key, wording))
+                .values()
+                .iterator()
+                .next();
         assertThat(TranslationValidator.validate("cy", text).orElseThrow()).startsWith(problem);
         assertThat(Translations.withCustomTexts(Map.of("cy", Map.of(key, wording)))
                         .choose("cy")

@@ -67,7 +67,7 @@ class FaultsTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(one.statistics().events() + two.statistics().events())
+        assertThat(one.statistics().eventCount() + two.statistics().eventCount())
                 .isEqualTo(site.number("SELECT count(*) FROM audit_log"));
     }
 
@@ -80,7 +80,7 @@ class FaultsTest {
                     site.start(site.database.url(relay.port()), site.library.source("n1"), ProjectionFixture.LIMITS);
             int round = 0;
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
-            while (projection.statistics().failures() < 12 && System.nanoTime() - deadline < 0) {
+            while (projection.statistics().failureCount() < 12 && System.nanoTime() - deadline < 0) {
                 // Half of the faults drop responses, so PostgreSQL does the work but the node never finds out.
                 var way = random.nextBoolean() ? TcpRelay.Direction.TO_SERVER : TcpRelay.Direction.TO_CLIENT;
                 relay.holdAfter(way, random.nextInt(8_000)).thenRun(relay::drop);
@@ -93,7 +93,7 @@ class FaultsTest {
             relay.release();
             site.caughtUp();
             site.isRight();
-            assertThat(projection.statistics().failures()).isGreaterThan(10);
+            assertThat(projection.statistics().failureCount()).isGreaterThan(10);
         }
     }
 
@@ -244,7 +244,7 @@ class FaultsTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.statistics().rebuilds()).isZero();
+        assertThat(projection.statistics().rebuildCount()).isZero();
     }
 
     @Test
@@ -327,14 +327,14 @@ class FaultsTest {
         site.library.leads = true;
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.STOPPED);
         assertThat(projection.status(site.clock()).problem()).contains("reservations 1 and 999 of seat 2");
-        assertThat(projection.statistics().rebuilds()).isEqualTo(1);
+        assertThat(projection.statistics().rebuildCount()).isEqualTo(1);
         assertThat(site.rows("SELECT id FROM reservations")).containsExactly("1");
 
         site.database.run("DROP TRIGGER plant ON projection.seats");
         projection.rebuild(false);
         site.caughtUp();
         site.isRight();
-        assertThat(projection.statistics().rebuilds()).isEqualTo(2);
+        assertThat(projection.statistics().rebuildCount()).isEqualTo(2);
     }
 
     @Test

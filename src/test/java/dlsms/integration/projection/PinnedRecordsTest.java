@@ -38,7 +38,7 @@ class PinnedRecordsTest {
             AuditEvent event = AuditEvent.of(LibraryEvent.Changed.added(Cause.NO_SHOW, record));
             List<String> texts = AuditSealer.sealedValues(
                     new AuditRow(new LogPosition(1, 2), 0, Instant.EPOCH, Actor.SYSTEM, event));
-            return HexFormat.of().formatHex(seal.compute(1, texts)) + " " + texts;
+            return HexFormat.of().formatHex(seal.computeHmac(1, texts)) + " " + texts;
         });
     }
 

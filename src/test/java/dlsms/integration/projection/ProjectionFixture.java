@@ -56,7 +56,7 @@ final class ProjectionFixture implements AutoCloseable {
 
     Projection start(PostgresUrl url, ProjectionSource source, ProjectionLimits limits) {
         var projection = new Projection(url, source, limits, this::tell);
-        library.machine.onStateChanged(projection::wake);
+        library.machine.addStateListener(projection::wake);
         running.push(projection);
         projection.start();
         return projection;

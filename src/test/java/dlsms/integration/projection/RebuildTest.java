@@ -73,7 +73,7 @@ class RebuildTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(after.statistics().rebuilds()).isEqualTo(1);
+        assertThat(after.statistics().rebuildCount()).isEqualTo(1);
         List<String> gaps = site.rows("SELECT after->>'from', after->>'to' FROM audit_log WHERE event = 'Gap'");
         assertThat(gaps).hasSize(1);
         long to = Long.parseLong(gaps.getFirst().split("\\|")[1]);
@@ -94,7 +94,7 @@ class RebuildTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.statistics().batches())
+        assertThat(projection.statistics().batchCount())
                 .as("of events that the rebuild has left out")
                 .isZero();
         assertThat(site.rows("SELECT after->>'from' FROM audit_log WHERE event = 'Gap'"))
@@ -119,7 +119,7 @@ class RebuildTest {
             long begun = site.library.applied();
             site.until(() -> projection.status(site.clock()).state() == ProjectionState.PROJECTING);
             assertThat(site.library.applied() - begun).isGreaterThan(80);
-            assertThat(projection.statistics().rebuilds()).isEqualTo(1);
+            assertThat(projection.statistics().rebuildCount()).isEqualTo(1);
             on.set(false);
             load.join();
             site.caughtUp();
@@ -147,7 +147,7 @@ class RebuildTest {
         site.caughtUp();
 
         site.isRight();
-        assertThat(projection.statistics().rebuilds()).isEqualTo(2);
+        assertThat(projection.statistics().rebuildCount()).isEqualTo(2);
         assertThat(site.rows("SELECT after->>'from' FROM audit_log WHERE event = 'Gap'"))
                 .isEmpty();
     }

@@ -100,8 +100,8 @@ class TransactionSizesTest {
         site.database.run("UPDATE projection.position SET rebuild_wanted = true");
         Projection projection = site.start("n2", FEW_BYTES);
         site.caughtUp();
-        assertThat(projection.statistics().rebuilds()).isEqualTo(1);
-        assertThat(projection.statistics().batches()).isZero();
+        assertThat(projection.statistics().rebuildCount()).isEqualTo(1);
+        assertThat(projection.statistics().batchCount()).isZero();
         assertCutByBytes(from, bytes);
     }
 

@@ -26,7 +26,7 @@ class CalendarLimitsTest {
     }
 
     private static void assertRefused(FileLimit limit, String content) {
-        assertThat(read(content)).isEqualTo(new HolidayFile.Unreadable(limit.refusal()));
+        assertThat(read(content)).isEqualTo(new HolidayFile.Unreadable(limit.errorMessage()));
     }
 
     @Test

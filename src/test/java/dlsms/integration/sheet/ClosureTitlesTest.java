@@ -198,8 +198,17 @@ class ClosureTitlesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Reopening", "Library reopening", "Summer hours", "Staff meeting", "Library hours",
-"Staff Christmas party", "Christmas Eve 9-1", "Closing at 3"})
+    @ValueSource(
+            strings = {
+                "Reopening",
+                "Library reopening",
+                "Summer hours",
+                "Staff meeting",
+                "Library hours",
+                "Staff Christmas party",
+                "Christmas Eve 9-1",
+                "Closing at 3"
+            })
     void titleThatNamesNoClosureClosesNothingInAnyCalendar(String title) {
         assertThat(closes("Library closures", title, "")).isFalse();
         assertThat(closes("Library Holidays", title, "")).isFalse();

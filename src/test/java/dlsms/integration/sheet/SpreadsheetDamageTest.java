@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests files whose content differs from what people see, or from what it was before a spreadsheet opened it. */
 class SpreadsheetDamageTest {
 
-    private static final Column ID = Column.of("id").asShown();
+    private static final Column ID = Column.of("id").asDisplayedText();
     private static final Column DAY = Column.of("day").asDates();
     private static final Column SIZE = Column.of("size");
     private static final SheetReader READER = new SheetReader(List.of(ID, DAY, SIZE), ID);

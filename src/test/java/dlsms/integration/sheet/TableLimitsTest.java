@@ -66,7 +66,7 @@ class TableLimitsTest {
     }
 
     private static void assertRefused(FileLimit limit, SheetFile file) {
-        assertThat(((SheetFile.Unreadable) file).message()).startsWith(limit.refusal());
+        assertThat(((SheetFile.Unreadable) file).message()).startsWith(limit.errorMessage());
     }
 
     @Test
@@ -142,7 +142,7 @@ class TableLimitsTest {
         var budget = new ReadBudget();
         budget.consume(FileLimit.UNPACKED_BYTES, FileLimit.UNPACKED_BYTES.max() - 999);
         try (InputStream part = new ZipParts(Workbooks.zip(Map.of("a", " ".repeat(1_000))), budget).open("a")) {
-            assertThatThrownBy(part::readAllBytes).hasMessage(FileLimit.UNPACKED_BYTES.refusal());
+            assertThatThrownBy(part::readAllBytes).hasMessage(FileLimit.UNPACKED_BYTES.errorMessage());
         }
     }
 

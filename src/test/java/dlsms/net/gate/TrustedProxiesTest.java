@@ -22,7 +22,7 @@ class TrustedProxiesTest {
 
     private static CallerAddress caller(String trusted, String peer, String forwarded) {
         return TrustedProxies.parse(trusted)
-                .caller(new InetSocketAddress(InetAddress.ofLiteral(peer), 1), Optional.ofNullable(forwarded));
+                .resolveCaller(new InetSocketAddress(InetAddress.ofLiteral(peer), 1), Optional.ofNullable(forwarded));
     }
 
     @Test
@@ -47,7 +47,7 @@ class TrustedProxiesTest {
                 for (String from : List.of("10.0.0.2", "198.51.100.1", "198.51.100.2")) {
                     // 198.51.100.2 always forwards for the same caller, like a computer with its own local proxy.
                     var named = Optional.of("203.0.113." + (from.endsWith("2") ? 7 : i % 256));
-                    proxies.caller(new InetSocketAddress(InetAddress.ofLiteral(from), 1), named);
+                    proxies.resolveCaller(new InetSocketAddress(InetAddress.ofLiteral(from), 1), named);
                 }
             }
             assertThat(log.list)

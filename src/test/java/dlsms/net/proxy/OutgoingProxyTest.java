@@ -17,7 +17,7 @@ class OutgoingProxyTest {
     private static OutgoingProxy read(String url, String direct) {
         return ServerConfig.read(
                         Map.of(NodeOption.ID, "n1"), Map.of("DLSMS_OUTGOING_PROXY", url, "DLSMS_NO_PROXY", direct))
-                .external()
+                .externalServices()
                 .outgoingProxy()
                 .orElseThrow();
     }

@@ -18,8 +18,11 @@ class KeyAndCertificatesTest {
     void handshakesShareTheDecryptedKey(@TempDir Path folder) throws IOException {
         Path keys = CertificateAuthority.openOrCreate(folder, Instant.now())
                 .issue("n1", List.of("localhost"), Instant.now());
-        var manager = (X509KeyManager)
-                new TlsFolder(keys).current().node().keyManagerFactory().getKeyManagers()[0];
+        var manager = (X509KeyManager) new TlsFolder(keys)
+                .currentMaterial()
+                .node()
+                .createKeyManagerFactory()
+                .getKeyManagers()[0];
 
         assertThat(keyForHandshake(manager)).isNotNull().isSameAs(keyForHandshake(manager));
     }

@@ -32,7 +32,7 @@ class SelfRenewalTest {
         node = CertificateAuthority.openOrCreate(folder, START)
                 .issue("n1", List.of("seats.example.org", "10.0.0.1"), START);
         Files.copy(folder.resolve("ca.key"), node.resolve("ca.key"));
-        first = new TlsFolder(node).current();
+        first = new TlsFolder(node).currentMaterial();
         renewal = new SelfRenewal(node);
     }
 
@@ -43,7 +43,8 @@ class SelfRenewalTest {
             assertThat(keys.expiry()).isAfter(day(days + 89));
             assertThat(keys.authorityExpiry().orElseThrow()).isAfter(keys.expiry());
         }
-        X509Certificate last = new TlsFolder(node).current().node().chain().getFirst();
+        X509Certificate last =
+                new TlsFolder(node).currentMaterial().node().chain().getFirst();
         last.verify(first.authorities().getFirst().getPublicKey());
         assertThat(last.getSubjectAlternativeNames())
                 .containsExactlyElementsOf(first.node().chain().getFirst().getSubjectAlternativeNames());
@@ -68,22 +69,22 @@ class SelfRenewalTest {
         CertificateAuthority.openOrCreate(folder.resolve("other"), START);
         Files.copy(folder.resolve("other/ca.key"), node.resolve("ca.key"), StandardCopyOption.REPLACE_EXISTING);
         assertThat(onDay(390)).isEqualTo(first);
-        assertThat(renewal.obstacle().orElseThrow()).contains("ca.key is not the key of");
+        assertThat(renewal.findRenewalProblem().orElseThrow()).contains("ca.key is not the key of");
 
         Files.copy(folder.resolve("other/ca.crt"), node.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
         assertThat(onDay(391).node()).isEqualTo(first.node());
-        assertThat(renewal.obstacle().orElseThrow()).contains("has not signed");
+        assertThat(renewal.findRenewalProblem().orElseThrow()).contains("has not signed");
     }
 
     @Test
     void issuingExtendsAnAuthorityThatWouldExpireFirst() throws IOException {
         CertificateAuthority.openOrCreate(folder, day(3_500)).issue("n1", List.of("10.0.0.1"), day(3_500));
-        assertThat(new TlsFolder(node).current().authorityExpiry()).contains(day(2 * 3_650));
+        assertThat(new TlsFolder(node).currentMaterial().authorityExpiry()).contains(day(2 * 3_650));
     }
 
     private TlsFolder.Material onDay(int days) {
         renewal.renewIfDue(day(days));
-        return new TlsFolder(node).current();
+        return new TlsFolder(node).currentMaterial();
     }
 
     private static Instant day(int days) {

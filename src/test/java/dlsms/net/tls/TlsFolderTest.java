@@ -59,10 +59,10 @@ class TlsFolderTest {
 
     @Test
     void nodeCertificateNamesTheNodeAndItsHosts() throws IOException {
-        var material = new TlsFolder(node).current();
+        var material = new TlsFolder(node).currentMaterial();
         var certificate = material.node().chain().getFirst();
-        assertThat(CertificateNames.node(certificate)).contains("n1");
-        assertThat(CertificateNames.hosts(certificate))
+        assertThat(CertificateNames.readNodeId(certificate)).contains("n1");
+        assertThat(CertificateNames.readHosts(certificate))
                 .containsExactlyInAnyOrder("10.0.0.1", "seats.example.org", CertificateNames.normalize("fd00::1"));
         assertThat(material.callers()).isEqualTo(material.node());
         assertThat(Files.getPosixFilePermissions(node.resolve("node.key")))
@@ -74,26 +74,26 @@ class TlsFolderTest {
     @Test
     void renewedKeysAreReloadedWithTheSameAuthority() throws IOException {
         var folder = new TlsFolder(node);
-        var before = folder.current();
+        var before = folder.currentMaterial();
         folder.reloadIfChanged(NOW);
-        assertThat(folder.current()).isSameAs(before);
+        assertThat(folder.currentMaterial()).isSameAs(before);
 
         CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW.plus(Duration.ofDays(300)));
         folder.reloadIfChanged(NOW);
-        assertThat(folder.current().authorities()).isEqualTo(before.authorities());
-        assertThat(folder.current().expiry()).isAfter(before.expiry());
+        assertThat(folder.currentMaterial().authorities()).isEqualTo(before.authorities());
+        assertThat(folder.currentMaterial().expiry()).isAfter(before.expiry());
     }
 
     @Test
     void invalidKeyFilesDoNotReplaceTheLoadedKeys() throws IOException {
         var folder = new TlsFolder(node);
-        var before = folder.current();
+        var before = folder.currentMaterial();
         Files.writeString(node.resolve("node.crt"), "half a fi");
         folder.reloadIfChanged(NOW);
-        assertThat(folder.current()).isSameAs(before);
+        assertThat(folder.currentMaterial()).isSameAs(before);
         CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
         folder.reloadIfChanged(NOW);
-        assertThat(folder.current()).isNotEqualTo(before);
+        assertThat(folder.currentMaterial()).isNotEqualTo(before);
     }
 
     @Test
@@ -105,8 +105,8 @@ class TlsFolderTest {
         refused("public.key is not the key of", "public.crt");
         Files.delete(node.resolve("public.key"));
         Files.copy(other.resolve("node.key"), node.resolve("public.key"));
-        assertThat(CertificateNames.node(
-                        new TlsFolder(node).current().callers().chain().getFirst()))
+        assertThat(CertificateNames.readNodeId(
+                        new TlsFolder(node).currentMaterial().callers().chain().getFirst()))
                 .contains("web");
     }
 
@@ -115,12 +115,13 @@ class TlsFolderTest {
     void serverOnlyCertificateIsRefusedForAClusterNode() throws Exception {
         writeForServersOnly("node", NOW.plus(Duration.ofDays(90)));
         refused("node.crt is a certificate for servers only", "dlsms certs", "public.crt");
-        assertThat(new TlsFolder(node, false).current().node().allowsClientAuth())
+        assertThat(new TlsFolder(node, false).currentMaterial().node().allowsClientAuth())
                 .isFalse();
 
         CertificateAuthority.openOrCreate(own, NOW).issue("n1", List.of("10.0.0.1"), NOW);
         writeForServersOnly("public", NOW.plus(Duration.ofDays(90)));
-        assertThat(new TlsFolder(node).current().callers().allowsClientAuth()).isFalse();
+        assertThat(new TlsFolder(node).currentMaterial().callers().allowsClientAuth())
+                .isFalse();
     }
 
     @Test
@@ -173,7 +174,7 @@ class TlsFolderTest {
         var key = newKey(kind);
         Path file = own.resolve("some.key");
         Files.writeString(file, pem(new JcaPKCS8Generator(key, null)));
-        assertThat(Pem.key(file).getEncoded()).isEqualTo(key.getEncoded());
+        assertThat(Pem.readPrivateKey(file).getEncoded()).isEqualTo(key.getEncoded());
     }
 
     /** These are the formats that "openssl genrsa" and "openssl ecparam -genkey" write. */
@@ -183,15 +184,15 @@ class TlsFolderTest {
         var rsa = newKey("RSA");
         Files.writeString(file, pem(rsa));
         assertThat(file).content().startsWith("-----BEGIN RSA PRIVATE KEY-----");
-        assertThat(Pem.key(file)).isEqualTo(rsa);
+        assertThat(Pem.readPrivateKey(file)).isEqualTo(rsa);
 
-        var curve = (ECPrivateKey) new TlsFolder(node).current().node().key();
+        var curve = (ECPrivateKey) new TlsFolder(node).currentMaterial().node().key();
         var named = new org.bouncycastle.asn1.sec.ECPrivateKey(256, curve.getS(), SECObjectIdentifiers.secp256r1);
         Files.writeString(
                 file,
                 pem(new PemObject("EC PARAMETERS", SECObjectIdentifiers.secp256r1.getEncoded()))
                         + pem(new PemObject("EC PRIVATE KEY", named.getEncoded())));
-        assertThat(((ECPrivateKey) Pem.key(file)).getS()).isEqualTo(curve.getS());
+        assertThat(((ECPrivateKey) Pem.readPrivateKey(file)).getS()).isEqualTo(curve.getS());
     }
 
     /** Covers a byte order mark, leading text, CRLF line endings, and the UTF-16 that Windows PowerShell writes. */

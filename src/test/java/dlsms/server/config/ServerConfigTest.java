@@ -36,10 +36,10 @@ class ServerConfigTest {
 
         assertThat(config.peers()).isEmpty();
         assertThat(config.peerAddress()).isEmpty();
-        assertThat(config.data()).isEqualTo(Path.of("data/n1"));
+        assertThat(config.dataDir()).isEqualTo(Path.of("data/n1"));
         assertThat(config.grpcAddress()).isEqualTo(new HostPort("127.0.0.1", 9090));
         assertThat(config.httpAddress()).isEqualTo(new HostPort("127.0.0.1", 8080));
-        assertThat(config.sampleData()).isFalse();
+        assertThat(config.loadsSampleData()).isFalse();
         assertThat(config.limits()).isEqualTo(new ServerConfig.Limits(64L << 20, 200_000, 256L << 20, 16L << 20));
         assertThat(config.access().allowUnauthenticated()).isFalse();
         assertThat(config.access().tokenSecrets()).isEqualTo(TokenSecrets.DEFAULT);
@@ -126,10 +126,12 @@ class ServerConfigTest {
                     .as("the others call it by '%s'", elsewhere)
                     .contains(new HostPort("0.0.0.0", 9190));
         }
-        assertThat(config.bind().exposesPeerPortImplicitly("0.0.0.0")).isTrue();
-        assertThat(config.bind().exposesPeerPortImplicitly("127.0.0.1")).isFalse();
+        assertThat(config.listenAddresses().exposesPeerPortImplicitly("0.0.0.0"))
+                .isTrue();
+        assertThat(config.listenAddresses().exposesPeerPortImplicitly("127.0.0.1"))
+                .isFalse();
         var meant = Map.of(NodeOption.ID, "n1", NodeOption.PEER_BIND, "0.0.0.0");
-        assertThat(ServerConfig.read(meant, Map.of()).bind().exposesPeerPortImplicitly("0.0.0.0"))
+        assertThat(ServerConfig.read(meant, Map.of()).listenAddresses().exposesPeerPortImplicitly("0.0.0.0"))
                 .isFalse();
     }
 
@@ -147,8 +149,8 @@ class ServerConfigTest {
 
         assertThat(config.grpcPort()).isEqualTo(3);
         assertThat(config.httpPort()).isEqualTo(2);
-        assertThat(config.data()).isEqualTo(Path.of("from-file"));
-        assertThat(config.sampleData()).isTrue();
+        assertThat(config.dataDir()).isEqualTo(Path.of("from-file"));
+        assertThat(config.loadsSampleData()).isTrue();
     }
 
     @Test
@@ -175,7 +177,7 @@ class ServerConfigTest {
 
         ServerConfig.Access access = ServerConfig.read(given, Map.of()).access();
 
-        assertThat(access.tokenSecrets().configured())
+        assertThat(access.tokenSecrets().configuredSecrets())
                 .containsExactly("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.UTF_8));
         assertThat(access.firstStaff()).contains(new ServerConfig.FirstStaff("librarian", "correct horse"));
         assertThat(access.firstStaff().orElseThrow().toString()).doesNotContain("horse");
@@ -183,7 +185,7 @@ class ServerConfigTest {
         assertThat(ServerConfig.read(Map.of(NodeOption.ID, "n1"), environment)
                         .access()
                         .tokenSecrets()
-                        .configured())
+                        .configuredSecrets())
                 .containsExactly("f".repeat(32).getBytes(StandardCharsets.UTF_8));
     }
 
@@ -265,12 +267,13 @@ class ServerConfigTest {
         Map<NodeOption, String> both =
                 Map.of(NodeOption.ID, "n1", NodeOption.POSTGRES, url, NodeOption.POSTGRES_PASSWORD_FILE, file);
 
-        assertThat(ServerConfig.read(both, Map.of()).external().postgres()).hasValueSatisfying(postgres -> {
-            assertThat(postgres).hasToString("jdbc:postgresql://h1:1,h2:2/library");
-            assertThat(postgres.password()).contains("secret");
-        });
+        assertThat(ServerConfig.read(both, Map.of()).externalServices().postgres())
+                .hasValueSatisfying(postgres -> {
+                    assertThat(postgres).hasToString("jdbc:postgresql://h1:1,h2:2/library");
+                    assertThat(postgres.password()).contains("secret");
+                });
         assertThat(ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of())
-                        .external()
+                        .externalServices()
                         .postgres())
                 .isEmpty();
         assertUsageError(
@@ -296,7 +299,7 @@ class ServerConfigTest {
         Map<NodeOption, String> both =
                 Map.of(NodeOption.ID, "n1", NodeOption.REDIS, "redis://h:7000/2", NodeOption.REDIS_PASSWORD_FILE, file);
 
-        assertThat(ServerConfig.read(both, Map.of()).external().redis())
+        assertThat(ServerConfig.read(both, Map.of()).externalServices().redis())
                 .hasValueSatisfying(redis -> assertThat(redis).hasToString("redis://h:7000/2"));
         assertUsageError(Map.of(NodeOption.ID, "n1", NodeOption.REDIS_PASSWORD_FILE, file), Map.of(), "needs --redis");
         assertUsageError(

@@ -41,11 +41,11 @@ class TokenSecretsTest {
     void shortAndSurplusLinesOfTheSecretFileAreIgnored() {
         var wrapped = TokenSecrets.parse(List.of("a".repeat(64), "b".repeat(24)));
         assertThat(wrapped.resolve(Optional.of(OWN))).containsExactly(bytes("a".repeat(64)));
-        assertThat(wrapped.ignoredLines()).isEqualTo(1);
+        assertThat(wrapped.ignoredLineCount()).isEqualTo(1);
 
         var many = TokenSecrets.parse(List.of(OLD, OLD + 1, OLD + 2, OLD + 3, OLD + 4, OLD + 5));
-        assertThat(many.configured()).hasSize(TokenSecrets.SECRETS_MAX);
-        assertThat(many.ignoredLines()).isEqualTo(2);
+        assertThat(many.configuredSecrets()).hasSize(TokenSecrets.SECRETS_MAX);
+        assertThat(many.ignoredLineCount()).isEqualTo(2);
     }
 
     @Test

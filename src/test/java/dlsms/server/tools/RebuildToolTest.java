@@ -28,7 +28,7 @@ class RebuildToolTest {
 
     @Test
     void oneOfThreeNodesMayBeRebuilt() {
-        assertThat(RebuildTool.findObstacle(N1, answers("n2", "n3"))).isEmpty();
+        assertThat(RebuildTool.findUnsafeReason(N1, answers("n2", "n3"))).isEmpty();
     }
 
     @Test
@@ -36,12 +36,12 @@ class RebuildToolTest {
         var ofTwo = new TreeMap<>(answers("n2"));
         ofTwo.put(new NodeId("n2"), new Answer(members("n1", "n2"), "library", false));
 
-        assertThat(RebuildTool.findObstacle(N1, ofTwo)).get().asString().contains("2 of its 2 voters", "only [n2]");
+        assertThat(RebuildTool.findUnsafeReason(N1, ofTwo)).get().asString().contains("2 of its 2 voters", "only [n2]");
     }
 
     @Test
     void rebuildIsRefusedWhileAnotherNodeIsDown() {
-        assertThat(RebuildTool.findObstacle(N1, answers("n3")))
+        assertThat(RebuildTool.findUnsafeReason(N1, answers("n3")))
                 .get()
                 .asString()
                 .contains("2 of its 3 voters", "only [n3]");
@@ -61,17 +61,17 @@ class RebuildToolTest {
         SortedMap<NodeId, Answer> answers = new TreeMap<>();
         answers.put(new NodeId("n2"), new Answer(new MembershipAt(9, now), "library", false));
 
-        assertThat(RebuildTool.unqueriedVoters(N1, asked, answers))
+        assertThat(RebuildTool.findUnqueriedVoters(N1, asked, answers))
                 .isEqualTo(Map.of(
                         new NodeId("n3"), InetSocketAddress.createUnresolved("moved", 9190),
                         new NodeId("n4"), InetSocketAddress.createUnresolved("lib4", 9190)));
-        assertThat(RebuildTool.unqueriedVoters(known("another"), asked, answers))
+        assertThat(RebuildTool.findUnqueriedVoters(known("another"), asked, answers))
                 .isEmpty();
     }
 
     @Test
     void rebuildIsRefusedIfNoNodeAnswers() {
-        assertThat(RebuildTool.findObstacle(N1, new TreeMap<>()))
+        assertThat(RebuildTool.findUnsafeReason(N1, new TreeMap<>()))
                 .get()
                 .asString()
                 .contains("none of the other nodes");
@@ -79,7 +79,7 @@ class RebuildToolTest {
 
     @Test
     void emptyClusterWithTheSameNodesDoesNotCountAsACopy() {
-        assertThat(RebuildTool.findObstacle(known("of before"), answers("n2", "n3")))
+        assertThat(RebuildTool.findUnsafeReason(known("of before"), answers("n2", "n3")))
                 .get()
                 .asString()
                 .contains("[n2, n3] belong to cluster library", "cluster of before");
@@ -90,12 +90,12 @@ class RebuildToolTest {
         SortedMap<NodeId, Answer> successors = new TreeMap<>();
         successors.put(new NodeId("n2"), new Answer(members("n2"), "the next one", true));
 
-        assertThat(RebuildTool.findObstacle(N1, successors)).isEmpty();
+        assertThat(RebuildTool.findUnsafeReason(N1, successors)).isEmpty();
     }
 
     @Test
     void knownMembersFileSurvivesARoundTrip(@TempDir Path folder) throws Exception {
-        var written = N1.withAddresses(ConfigReader.peers("n1@[::1]:9190,n2@lib2.example.org:9190"))
+        var written = N1.withAddresses(ConfigReader.parsePeers("n1@[::1]:9190,n2@lib2.example.org:9190"))
                 .withTlsFolder(Path.of("/etc/dlsms/tls"));
         Files.writeString(folder.resolve(KnownMembers.FILE_NAME), written.format());
 

@@ -26,14 +26,14 @@ class SurvivorsTest {
     }
 
     private static Optional<String> objection(String survivors) {
-        return Survivors.parse(survivors).findObstacle(standing("n1", 7, 1234));
+        return Survivors.parse(survivors).findProblem(standing("n1", 7, 1234));
     }
 
     @Test
     void newestLogIsChosenByTermAndThenByLength() {
-        assertThat(Survivors.parse("n1=7.1234,n2=8.1230").newest()).isEqualTo(new NodeId("n2"));
-        assertThat(Survivors.parse("n1=7.1234,n2=7.1230").newest()).isEqualTo(new NodeId("n1"));
-        assertThat(Survivors.parse("n4=7.1234,n2=7.1234").newest())
+        assertThat(Survivors.parse("n1=7.1234,n2=8.1230").mostUpToDateNode()).isEqualTo(new NodeId("n2"));
+        assertThat(Survivors.parse("n1=7.1234,n2=7.1230").mostUpToDateNode()).isEqualTo(new NodeId("n1"));
+        assertThat(Survivors.parse("n4=7.1234,n2=7.1234").mostUpToDateNode())
                 .as("of equal ones the first by name, wherever it stands")
                 .isEqualTo(new NodeId("n2"));
     }

@@ -19,7 +19,7 @@ class CompressedListsTest {
         try (GrpcTestNode loopback = GrpcTestNode.withSampleData(folder)) {
             Caller staff = loopback.staff();
             assertThat(seats(staff).getCount()).isLessThan(200);
-            assertThat(staff.encoding()).isNotEqualTo(Gzip.NAME);
+            assertThat(staff.encoding()).isNotEqualTo(Gzip.ENCODING_NAME);
             for (int more = 0; more < 200; more++) {
                 staff.operator()
                         .addSeat(AddSeatRequest.newBuilder()
@@ -29,7 +29,7 @@ class CompressedListsTest {
             }
             GetSeatsResponse list = seats(staff);
             assertThat(list.getSeatsCount()).isGreaterThan(200);
-            assertThat(staff.encoding()).isEqualTo(Gzip.NAME);
+            assertThat(staff.encoding()).isEqualTo(Gzip.ENCODING_NAME);
             assertThat(seats(staff)).isEqualTo(list);
 
             ManagedChannel plain = loopback.connect()
@@ -38,7 +38,7 @@ class CompressedListsTest {
             try {
                 Caller old = staff.withChannel(plain);
                 assertThat(seats(old)).isEqualTo(list);
-                assertThat(old.encoding()).isNotEqualTo(Gzip.NAME);
+                assertThat(old.encoding()).isNotEqualTo(Gzip.ENCODING_NAME);
             } finally {
                 plain.shutdownNow();
             }

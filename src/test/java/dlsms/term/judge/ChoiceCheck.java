@@ -32,7 +32,7 @@ import java.util.Set;
  */
 final class ChoiceCheck {
 
-    private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.field();
+    private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.fieldName();
 
     /** The refusals that make an offer worthless, whenever they begin to apply. */
     private static final Set<Refusal> UNAVAILABLE_REFUSALS = EnumSet.of(
@@ -68,14 +68,15 @@ final class ChoiceCheck {
         }
         for (LibraryEvent event : step.events()) {
             if (event instanceof LibraryEvent.WaiterNotified told
-                    && told.entry().span().isPresent()
+                    && told.entry().requestedPeriod().isPresent()
                     && !isWithdrawn(told)) {
                 checkNewOffer(step, told);
             }
         }
         if (!step.events().isEmpty()) {
             observations.state.waitlist().all().stream()
-                    .filter(entry -> entry.offer().isPresent() && entry.span().isPresent())
+                    .filter(entry ->
+                            entry.offer().isPresent() && entry.requestedPeriod().isPresent())
                     .forEach(entry -> checkOpenOffer(step, entry));
         }
     }
@@ -124,7 +125,7 @@ final class ChoiceCheck {
         boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60))
                 && step.changes(Seat.class).stream()
                         .noneMatch(reported -> reported.cause() == Cause.SEAT_REPORTED
-                                && !reported.record().isReported(wanted));
+                                && !reported.record().hasOpenReport(wanted));
         checkSeat(
                 how,
                 given.user(),
@@ -185,7 +186,7 @@ final class ChoiceCheck {
 
     private void checkNewOffer(Step step, LibraryEvent.WaiterNotified told) {
         WaitlistEntry entry = told.entry();
-        Slot slot = step.remainder(entry.span().orElseThrow());
+        Slot slot = step.remainder(entry.requestedPeriod().orElseThrow());
         // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
         boolean couldSpare = entry.seat().isEmpty()
                 && entry.offer().isPresent()

@@ -137,7 +137,7 @@ public final class FairnessCheck {
                 .preferences()
                 .getFirst()
                 .features()
-                .contains(SeatFeature.ACCESSIBLE.field());
+                .contains(SeatFeature.ACCESSIBLE.fieldName());
     }
 
     private void checkRooms(Step step) {
@@ -158,11 +158,11 @@ public final class FairnessCheck {
 
     /** Returns whether the room's guests include the user, or have rooms at that time whose guests do. */
     private static boolean isLinkedByGuests(UserId user, Reservation room, List<Reservation> rooms, int stepsMax) {
-        return room.party().guest(user).isPresent()
+        return room.party().findGuest(user).isPresent()
                 || stepsMax > 0
                         && rooms.stream()
                                 .filter(next -> next.slot().overlaps(room.slot())
-                                        && room.party().guest(next.user()).isPresent())
+                                        && room.party().findGuest(next.user()).isPresent())
                                 .anyMatch(next -> isLinkedByGuests(user, next, rooms, stepsMax - 1));
     }
 

@@ -132,7 +132,7 @@ final class LimitCheck {
         Calendar calendar = observations.calendar(got.seat());
         for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
             BookingRules settings = observations.settings(got.user(), got.seat(), moment);
-            List<String> groups = settings.list(BookingRule.GROUPS_ONLY);
+            List<String> groups = settings.listValue(BookingRule.GROUPS_ONLY);
             if (!groups.isEmpty()
                     && !groups.contains(observations.accountDetails(got.user()).group())) {
                 report("a seat on a day for other groups", got);
@@ -167,13 +167,13 @@ final class LimitCheck {
                         || each.details().stay().relinquishedAt().isEmpty()
                         || observations.wasRelinquishedLate(each))
                 .count();
-        if (stays > settings.limit(BookingRule.DAY_RESERVATIONS_MAX)) {
+        if (stays > settings.upperLimit(BookingRule.DAY_RESERVATIONS_MAX)) {
             report("more reservations than a day allows", got);
         }
     }
 
     private void checkLength(Reservation got, BookingRules settings) {
-        long max = (long) settings.limit(BookingRule.MINUTES_MAX)
+        long max = (long) settings.upperLimit(BookingRule.MINUTES_MAX)
                 + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
         if (got.staySlot().length().toMinutes() > max + 1
                 && !shortenedEntries.contains(List.of(got.user(), got.slot()))) {
@@ -186,7 +186,7 @@ final class LimitCheck {
                 .anyMatch(other -> !other.id().equals(got.id())
                         && other.status().isOpen()
                         && other.slot().overlaps(added));
-        if (hasAnother && settings.limit(BookingRule.SEATS_AT_A_TIME_MAX) == 1) {
+        if (hasAnother && settings.upperLimit(BookingRule.SEATS_AT_A_TIME_MAX) == 1) {
             report("two seats at a time", got);
         }
     }
@@ -201,12 +201,13 @@ final class LimitCheck {
                     .filter(day::overlaps)
                     .mapToLong(slot -> slot.intersection(day).length().toMinutes())
                     .sum();
-            if (minutes > observations.settings(got.user(), got.seat(), moment).limit(BookingRule.DAY_MINUTES_MAX)) {
+            if (minutes
+                    > observations.settings(got.user(), got.seat(), moment).upperLimit(BookingRule.DAY_MINUTES_MAX)) {
                 report("more time than a day allows", got);
             }
         }
         RuleTerms.Days days =
-                QuotaPeriod.WEEK.containing(calendar.day(got.slot().start()), settings);
+                QuotaPeriod.WEEK.daysContaining(calendar.day(got.slot().start()), settings);
         var week = new Slot(
                 calendar.startOfDay(days.first()),
                 calendar.startOfDay(days.last().plusDays(1)));
@@ -215,7 +216,7 @@ final class LimitCheck {
                 .filter(each -> week.contains(each.slot().start()))
                 .mapToLong(each -> counted(each).length().toMinutes())
                 .sum();
-        if (minutes > settings.limit(BookingRule.WEEK_MINUTES_MAX)) {
+        if (minutes > settings.upperLimit(BookingRule.WEEK_MINUTES_MAX)) {
             report("more time than a week allows", got);
         }
     }

@@ -124,7 +124,7 @@ final class Observations {
 
     /** Returns whether somebody has told the system that the seat can't be used then. */
     boolean isReported(Seat seat, Slot slot) {
-        return seat.isReported(slot)
+        return seat.hasOpenReport(slot)
                 || reportedSeats.containsKey(seat.id())
                         && reportedSeats.get(seat.id()).overlaps(slot);
     }

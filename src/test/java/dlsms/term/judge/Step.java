@@ -33,7 +33,7 @@ public record Step(
     <T> List<Change<T>> changes(Class<T> type) {
         List<Change<T>> changes = new ArrayList<>();
         for (LibraryEvent event : events) {
-            event.changed()
+            event.recordChange()
                     .filter(changed -> type.isInstance(changed.record()))
                     .ifPresent(changed -> changes.add(new Change<>(
                             changed.cause(),

@@ -59,19 +59,22 @@ final class WasteCheck {
     private void checkSeat(Step step, SeatId seat, Slot freed) {
         if (freed.end().isAfter(step.time())) {
             observations.state.waitlist().all().stream()
-                    .filter(entry ->
-                            entry.span().filter(step.remainder(freed)::overlaps).isPresent())
+                    .filter(entry -> entry.requestedPeriod()
+                            .filter(step.remainder(freed)::overlaps)
+                            .isPresent())
                     .forEach(entry -> check(step, entry, observations.seat(seat)));
         }
     }
 
     private void check(Step step, WaitlistEntry entry, Seat seat) {
         boolean waits = entry.notified().isEmpty()
-                && entry.span().filter(span -> span.end().isAfter(step.time())).isPresent();
+                && entry.requestedPeriod()
+                        .filter(span -> span.end().isAfter(step.time()))
+                        .isPresent();
         if (!waits || !entry.seat().map(seat.id()::equals).orElse(entry.isForPlaceOf(seat)) || !entry.accepts(seat)) {
             return;
         }
-        Slot slot = step.remainder(entry.span().orElseThrow());
+        Slot slot = step.remainder(entry.requestedPeriod().orElseThrow());
         var party = new PartyRequest(
                 entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
         if (observations.isFree(seat, slot)

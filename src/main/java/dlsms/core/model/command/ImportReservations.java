@@ -25,7 +25,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         implements LibraryCommand.FeatureCommand, LibraryCommand.StaffOnly {
 
     /** The rules read at most this many reservations after {@code comparedUpTo}. */
-    public static final int UNCOMPARED_MAX = 5_000;
+    public static final int UNCOMPARED_RESERVATIONS_MAX = 5_000;
 
     public ImportReservations {
         rows = List.copyOf(rows);
@@ -55,20 +55,20 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
 
         public static final Extras NONE = new Extras(1, false, Optional.empty(), Optional.empty());
 
-        private static Extras of(Reservation known) {
-            Optional<Instant> released = switch (known.status()) {
-                case CANCELLED -> known.details().stay().relinquishedAt();
-                case NO_SHOW -> known.checkInDeadline();
+        private static Extras of(Reservation reservation) {
+            Optional<Instant> released = switch (reservation.status()) {
+                case CANCELLED -> reservation.details().stay().relinquishedAt();
+                case NO_SHOW -> reservation.checkInDeadline();
                 case CONFIRMED, CHECKED_IN, COMPLETED -> Optional.empty();
             };
             return new Extras(
-                    known.party().people(),
-                    known.isContinued(),
+                    reservation.party().people(),
+                    reservation.isContinued(),
                     released,
-                    known.details().proof());
+                    reservation.details().proof());
         }
 
-        private ReservationDetails details(Reservation.Status status) {
+        private ReservationDetails toDetails(Reservation.Status status) {
             Optional<Instant> cancelledAt = status == Reservation.Status.CANCELLED ? released : Optional.empty();
             return ReservationDetails.DEFAULT
                     .with(new Party(people, List.of(), 0, Optional.empty(), Optional.empty(), false))
@@ -93,16 +93,16 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
             Optional<String> sourceId,
             Extras extras) {
 
-        public static Row of(Reservation known) {
+        public static Row of(Reservation reservation) {
             return new Row(
-                    known.user(),
-                    known.seat(),
-                    known.slot(),
-                    known.status(),
-                    known.created(),
-                    known.checkedIn(),
-                    known.details().source().map(ImportSource::id),
-                    Extras.of(known));
+                    reservation.user(),
+                    reservation.seat(),
+                    reservation.slot(),
+                    reservation.status(),
+                    reservation.created(),
+                    reservation.checkedIn(),
+                    reservation.details().source().map(ImportSource::id),
+                    Extras.of(reservation));
         }
 
         public Reservation toReservation(int number) {
@@ -115,7 +115,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
                     created,
                     checkedIn,
                     status == Reservation.Status.NO_SHOW ? extras.released() : Optional.empty(),
-                    extras.details(status)
+                    extras.toDetails(status)
                             .withUncounted(true)
                             .withSource(sourceId.map(id -> new ImportSource(
                                     id, status.isOpen() ? Optional.of(slot.end()) : Optional.empty()))));

@@ -45,7 +45,7 @@ public sealed interface LibraryCommand {
      * Returns the command without the data that a cluster at this level can't store. Explicitly requested changes are
      * never dropped.
      */
-    default LibraryCommand supportedAt(Level level) {
+    default LibraryCommand restrictToLevel(Level level) {
         return this;
     }
 
@@ -270,7 +270,7 @@ public sealed interface LibraryCommand {
 
         /** Drops the columns that the cluster can store only after an upgrade. */
         @Override
-        public ImportSeats supportedAt(Level level) {
+        public ImportSeats restrictToLevel(Level level) {
             return new ImportSeats(seats.stream()
                     .map(row -> new SeatRow(
                             row.seat(), row.branch(), row.area(), row.change().supportedAt(level)))
@@ -373,12 +373,12 @@ public sealed interface LibraryCommand {
     /**
      * Sets a password, and signs the user out everywhere.
      *
-     * @param proof the stored hash of the password or code that the user has entered, or {@link #BY_EMAIL}. Empty for
-     *     staff, and below level 4
+     * @param proof the stored hash of the password or code that the user has entered, or {@link #PROOF_BY_EMAIL}. Empty
+     *     for staff, and below level 4
      */
     record SetPassword(UserId user, String passwordHash, String proof) implements LibraryCommand, AccountScoped {
 
-        public static final String BY_EMAIL = "email";
+        public static final String PROOF_BY_EMAIL = "email";
 
         public SetPassword(UserId user, String passwordHash) {
             this(user, passwordHash, "");
@@ -407,7 +407,7 @@ public sealed interface LibraryCommand {
 
         /** Drops the columns that the cluster can store only after an upgrade. The other columns are imported. */
         @Override
-        public ImportUsers supportedAt(Level level) {
+        public ImportUsers restrictToLevel(Level level) {
             return new ImportUsers(
                     users.stream()
                             .map(row ->

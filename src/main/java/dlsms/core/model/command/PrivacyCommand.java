@@ -38,7 +38,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
         }
 
         /** Describes the exported data for logs. */
-        public String subject() {
+        public String describeExport() {
             return user.map(id -> "the data of user " + id).orElse(table.isEmpty() ? "all accounts" : table);
         }
     }

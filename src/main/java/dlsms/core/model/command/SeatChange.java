@@ -58,8 +58,8 @@ public record SeatChange(
         return new Builder();
     }
 
-    /** Returns a copy with the area name resolved to its stored spelling by {@code names}. */
-    public SeatChange withResolvedArea(UnaryOperator<String> names) {
+    /** Returns a copy with the area name resolved to its stored spelling by {@code resolveName}. */
+    public SeatChange withResolvedArea(UnaryOperator<String> resolveName) {
         return new SeatChange(
                 label,
                 power,
@@ -70,7 +70,7 @@ public record SeatChange(
                 closing,
                 position,
                 retired,
-                area.map(names),
+                area.map(resolveName),
                 texts);
     }
 
@@ -104,16 +104,16 @@ public record SeatChange(
      * ones.
      */
     public Seat applyTo(Seat seat, Instant now) {
-        return closing.filter(next -> !next.removesAll())
-                .map(next -> applyTo(seat).withClosures(closures(seat, next, now)))
+        return closing.filter(closure -> !closure.removesAll())
+                .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
                 .orElseGet(() -> applyTo(seat));
     }
 
-    private static List<SeatDetails.Closure> closures(Seat seat, SeatDetails.Closure next, Instant now) {
-        Stream<SeatDetails.Closure> kept = seat.details().closings().stream()
+    private static List<SeatDetails.Closure> mergeClosures(Seat seat, SeatDetails.Closure closure, Instant now) {
+        Stream<SeatDetails.Closure> keptClosures = seat.details().closings().stream()
                 .filter(each -> each.slot().end().isAfter(now)
-                        && !each.slot().start().equals(next.slot().start()));
-        return Stream.concat(kept, Stream.of(next).filter(added -> !added.isRemoval()))
+                        && !each.slot().start().equals(closure.slot().start()));
+        return Stream.concat(keptClosures, Stream.of(closure).filter(added -> !added.isRemoval()))
                 .sorted(Comparator.comparing(SeatDetails.Closure::slot, Slot.ORDER))
                 .toList();
     }
@@ -142,25 +142,25 @@ public record SeatChange(
                         .filter(feature ->
                                 features.getOrDefault(feature, before.features().contains(feature)))
                         .toList(),
-                quantities(before),
-                closing.map(next -> next.isRemoval() ? List.<SeatDetails.Closure>of() : List.of(next))
+                mergeQuantities(before),
+                closing.map(closure -> closure.isRemoval() ? List.<SeatDetails.Closure>of() : List.of(closure))
                         .orElse(before.closings()),
                 position.or(() -> staysInArea ? before.position() : Optional.empty())
                         .filter(SeatDetails.Position::isOnPlan),
                 isRetired(before),
-                texts(before),
+                mergeTexts(before),
                 before.lent(),
                 before.report(),
                 before.picture());
     }
 
-    private SortedMap<SeatQuantity, Integer> quantities(SeatDetails before) {
+    private SortedMap<SeatQuantity, Integer> mergeQuantities(SeatDetails before) {
         var after = new TreeMap<>(before.quantities());
         after.putAll(quantities);
         return after;
     }
 
-    private SortedMap<SeatText, String> texts(SeatDetails before) {
+    private SortedMap<SeatText, String> mergeTexts(SeatDetails before) {
         if (texts.isEmpty()) {
             return before.texts();
         }
@@ -183,38 +183,38 @@ public record SeatChange(
 
         private Builder() {}
 
-        public Builder label(String next) {
-            label = Optional.of(next);
+        public Builder label(String value) {
+            label = Optional.of(value);
             return this;
         }
 
-        public Builder maintenance(boolean next) {
-            maintenance = Optional.of(next);
+        public Builder maintenance(boolean value) {
+            maintenance = Optional.of(value);
             return this;
         }
 
-        public Builder closing(SeatDetails.Closure next) {
-            closing = Optional.of(next);
+        public Builder closing(SeatDetails.Closure value) {
+            closing = Optional.of(value);
             return this;
         }
 
-        public Builder position(SeatDetails.Position next) {
-            position = Optional.of(next);
+        public Builder position(SeatDetails.Position value) {
+            position = Optional.of(value);
             return this;
         }
 
-        public Builder retired(boolean next) {
-            retired = Optional.of(next);
+        public Builder retired(boolean value) {
+            retired = Optional.of(value);
             return this;
         }
 
-        public Builder area(String next) {
-            area = Optional.of(next);
+        public Builder area(String value) {
+            area = Optional.of(value);
             return this;
         }
 
-        public Builder text(SeatText field, String next) {
-            texts.put(field, next);
+        public Builder text(SeatText field, String value) {
+            texts.put(field, value);
             return this;
         }
 

@@ -54,7 +54,7 @@ public record UserChange(
 
     /** Returns a change of the user's name, role and group. */
     public static UserChange ofBasicFields(Optional<String> name, Optional<Role> role, Optional<String> group) {
-        return NONE.name(name).role(role).with(ProfileField.GROUP, group);
+        return NONE.withName(name).role(role).with(ProfileField.GROUP, group);
     }
 
     /** Returns a copy that also sets the field, if {@code text} is present. */
@@ -80,7 +80,7 @@ public record UserChange(
         return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
     }
 
-    public UserChange blocked(Optional<Boolean> next) {
+    public UserChange withBlocked(Optional<Boolean> next) {
         return with(AccountFlag.BLOCKED, next);
     }
 
@@ -88,7 +88,7 @@ public record UserChange(
         return Optional.ofNullable(flags.get(AccountFlag.BLOCKED));
     }
 
-    private UserChange name(Optional<String> next) {
+    private UserChange withName(Optional<String> next) {
         return new UserChange(next, role, texts, flags, forgive, assignment, studentId, unlink);
     }
 
@@ -96,7 +96,7 @@ public record UserChange(
         return new UserChange(name, next, texts, flags, forgive, assignment, studentId, unlink);
     }
 
-    public UserChange studentId(Optional<String> next) {
+    public UserChange withStudentId(Optional<String> next) {
         return new UserChange(name, role, texts, flags, forgive, assignment, next, unlink);
     }
 

@@ -53,19 +53,19 @@ public final class AccountReview {
 
     public Optional<Step> nextStep(User user) {
         if (user.isErasedPlaceholder()) {
-            Instant erased = user.details().signedOutTime().orElse(user.created());
-            return stepIf(!now.isBefore(erased.plus(ERASED_RETENTION)) && !hasOpenItems(user), Step.REMOVE);
+            Instant erasedAt = user.details().signedOutTime().orElse(user.created());
+            return stepIf(!now.isBefore(erasedAt.plus(ERASED_RETENTION)) && !hasOpenItems(user), Step.REMOVE);
         }
         // A reservation counts as a use, because users who reserve at the desk or at a screen never sign in.
         if (!user.lifecycle().endedByStaff() && shouldRecordUse(user) && hasReservation(user)) {
             return Optional.of(Step.NOTE_USE);
         }
-        Optional<Instant> ends = user.lifecycle().expiresAt();
-        if (ends.isEmpty()) {
+        Optional<Instant> expiresAt = user.lifecycle().expiresAt();
+        if (expiresAt.isEmpty()) {
             return stepIf(isUnused(user) && user.canExpire(), Step.ANNOUNCE_END);
         }
         return user.canExpire() && (user.lifecycle().endedByStaff() || isUnused(user))
-                ? stepIf(!now.isBefore(ends.get()) && !hasOpenItems(user), Step.END)
+                ? stepIf(!now.isBefore(expiresAt.get()) && !hasOpenItems(user), Step.END)
                 : Optional.of(Step.KEEP);
     }
 
@@ -82,8 +82,8 @@ public final class AccountReview {
     }
 
     private static Instant lastUse(User user, UnusedAccountExpiry setting) {
-        Instant known = later(user.created(), user.lifecycle().lastUsed().orElse(setting.since()));
-        return later(known, setting.since());
+        Instant lastKnownUse = later(user.created(), user.lifecycle().lastUsed().orElse(setting.since()));
+        return later(lastKnownUse, setting.since());
     }
 
     private static Instant later(Instant one, Instant other) {

@@ -19,7 +19,7 @@ public final class Applications {
     private final Map<Application.Status, SortedMap<Integer, Cell>> byStatus = new EnumMap<>(Application.Status.class);
 
     // The cached draw order. Sorting thousands of hashes takes milliseconds, so it is kept until the tickets change.
-    private Optional<DrawOrder<Cell>> order = Optional.empty();
+    private Optional<DrawOrder<Cell>> cachedOrder = Optional.empty();
 
     /** A mutable holder shared by all indexes, so that updating an application doesn't invalidate the draw order. */
     private static final class Cell {
@@ -38,7 +38,7 @@ public final class Applications {
 
     void put(Application application) {
         Cell cell = byCode.computeIfAbsent(application.ticket().code(), code -> {
-            order = Optional.empty();
+            cachedOrder = Optional.empty();
             return new Cell(application);
         });
         unindex(cell.application);
@@ -49,7 +49,7 @@ public final class Applications {
 
     void remove(Application application) {
         unindex(byCode.remove(application.ticket().code()).application);
-        order = Optional.empty();
+        cachedOrder = Optional.empty();
     }
 
     private void unindex(Application application) {
@@ -90,19 +90,21 @@ public final class Applications {
     }
 
     /** Returns the applications in the draw order that the public number determines. */
-    public Stream<Application> inDrawOrder(String number) {
-        return of(order(number).all());
+    public Stream<Application> inDrawOrder(String publicNumber) {
+        return of(drawOrderFor(publicNumber).all());
     }
 
     /** Precomputes part of the draw order. Returns whether the order is complete. */
-    boolean prepareOrder(String number, int hashesMax) {
-        return order(number).advance(hashesMax);
+    boolean precomputeOrder(String publicNumber, int hashesMax) {
+        return drawOrderFor(publicNumber).advance(hashesMax);
     }
 
-    private DrawOrder<Cell> order(String number) {
-        order = order.filter(kept -> kept.number().equals(number))
-                .or(() -> Optional.of(new DrawOrder<>(number, byCode.values(), cell -> cell.application.ticket())));
-        return order.orElseThrow();
+    private DrawOrder<Cell> drawOrderFor(String publicNumber) {
+        cachedOrder = cachedOrder
+                .filter(kept -> kept.number().equals(publicNumber))
+                .or(() ->
+                        Optional.of(new DrawOrder<>(publicNumber, byCode.values(), cell -> cell.application.ticket())));
+        return cachedOrder.orElseThrow();
     }
 
     private static Stream<Application> of(Collection<Cell> cells) {

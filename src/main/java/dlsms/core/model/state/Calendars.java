@@ -18,19 +18,22 @@ public final class Calendars {
 
     private final PlaceTable<OpeningHours> table;
     private final Map<Scope, Calendar> calendars = new TreeMap<>(); // only scopes with their own settings
-    private final Optional<Calendar> shared; // present if all scopes share one calendar
+    private final Optional<Calendar> sharedCalendar; // present if all scopes share one calendar
 
     private Calendars(PlaceTable<OpeningHours> table) {
         this.table = table;
-        table.all().forEach(each -> calendars.put(each.scope(), calendar(table.narrowestFirst(each.scope()))));
-        this.shared =
+        table.all().forEach(each -> calendars.put(each.scope(), buildCalendar(table.applicableRecords(each.scope()))));
+        this.sharedCalendar =
                 calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
     }
 
-    private static Calendar calendar(List<OpeningHours> near) {
+    private static Calendar buildCalendar(List<OpeningHours> narrowestFirst) {
         return new Calendar(
-                near.stream().flatMap(each -> each.zone().stream()).findFirst().orElse(ZoneOffsets.UTC),
-                near.stream().map(OpeningHours::hours).toList());
+                narrowestFirst.stream()
+                        .flatMap(each -> each.zone().stream())
+                        .findFirst()
+                        .orElse(ZoneOffsets.UTC),
+                narrowestFirst.stream().map(OpeningHours::hours).toList());
     }
 
     public Calendars with(OpeningHours hours) {
@@ -53,7 +56,7 @@ public final class Calendars {
 
     /** Returns the effective calendar of the scope, including inherited settings. */
     public Calendar at(Scope scope) {
-        for (Scope place : calendars.isEmpty() ? List.<Scope>of() : scope.narrowestFirst()) {
+        for (Scope place : calendars.isEmpty() ? List.<Scope>of() : scope.selfAndEnclosingScopes()) {
             Calendar nearest = calendars.get(place);
             if (nearest != null) {
                 return nearest;
@@ -64,10 +67,10 @@ public final class Calendars {
 
     /** Returns the effective calendar of the seat. */
     public Calendar at(Seat seat) {
-        return shared.isPresent() ? shared.get() : at(Scope.of(seat));
+        return sharedCalendar.isPresent() ? sharedCalendar.get() : at(Scope.of(seat));
     }
 
-    public Optional<Integer> numberFor(Scope scope) {
+    public Optional<Integer> recordNumberFor(Scope scope) {
         return table.numberFor(scope);
     }
 }

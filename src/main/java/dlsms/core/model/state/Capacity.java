@@ -32,22 +32,22 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     /** Computes the capacity figures by scanning all accounts and seats. */
     public static Capacity of(LibraryState state, Policy policy, Instant now) {
         return new Capacity(
-                users(state),
-                expectedNewUsers(state.users(), now),
+                countUsers(state),
+                estimateNewUsers(state.users(), now),
                 policy.usersMax(),
-                seats(state),
+                countSeats(state),
                 policy.seatsMax(),
-                state.seatIndex().reported().size());
+                state.seatIndex().reportedSeats().size());
     }
 
     /** Counts the accounts for {@link Policy#usersMax}. Below level 2 erased ones count, too. */
-    public static int users(LibraryState state) {
+    public static int countUsers(LibraryState state) {
         return state.users().size()
                 - (countsInactiveRecords(state) ? 0 : state.accounts().erasedCount());
     }
 
     /** Counts the seats for {@link Policy#seatsMax}. Below level 2 retired ones count, too. */
-    public static int seats(LibraryState state) {
+    public static int countSeats(LibraryState state) {
         return (int)
                 state.seats().stream().filter(seat -> isCounted(state, seat)).count();
     }
@@ -57,7 +57,7 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     }
 
     public static boolean hasRoomForSeat(LibraryState state, Policy policy) {
-        return state.seats().size() < policy.seatsMax() || seats(state) < policy.seatsMax();
+        return state.seats().size() < policy.seatsMax() || countSeats(state) < policy.seatsMax();
     }
 
     private static boolean countsInactiveRecords(LibraryState state) {
@@ -68,22 +68,22 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
      * Estimates the number of new accounts as the larger of two counts: those created recently, and those created at
      * this time last year. The second matters because most students arrive when a term begins.
      */
-    private static int expectedNewUsers(Collection<User> users, Instant now) {
+    private static int estimateNewUsers(Collection<User> users, Instant now) {
         Instant initialImportEnd =
                 users.isEmpty() ? now : users.iterator().next().created().plus(INITIAL_IMPORT_PERIOD);
-        Instant recently = now.minus(FORECAST_PERIOD);
+        Instant recentStart = now.minus(FORECAST_PERIOD);
         Instant yearAgo = now.minus(YEAR);
         Instant yearAgoEnd = yearAgo.plus(FORECAST_PERIOD);
-        int latest = 0;
-        int lastYear = 0;
+        int recentCount = 0;
+        int lastYearCount = 0;
         for (User user : users) {
             Instant created = user.created();
             if (created.isAfter(initialImportEnd)) {
-                latest += created.isAfter(recently) ? 1 : 0;
-                lastYear += created.isAfter(yearAgo) && created.isBefore(yearAgoEnd) ? 1 : 0;
+                recentCount += created.isAfter(recentStart) ? 1 : 0;
+                lastYearCount += created.isAfter(yearAgo) && created.isBefore(yearAgoEnd) ? 1 : 0;
             }
         }
-        return Math.max(latest, lastYear);
+        return Math.max(recentCount, lastYearCount);
     }
 
     public boolean areUsersNearlyFull() {

@@ -94,7 +94,7 @@ public final class DrawBook {
      * Returns when existing entries are drawn: the time at which their day opens for reservations. This applies even if
      * staff have since disabled the draw.
      */
-    public Instant servedAt(Scope area, LocalDate day) {
+    public Instant dueTime(Scope area, LocalDate day) {
         return rules(area, day).releaseTime(state.calendars().at(area), day).orElse(Instant.EPOCH);
     }
 
@@ -103,10 +103,10 @@ public final class DrawBook {
     }
 
     /** Returns when the next entries are due. */
-    public Optional<Instant> nextDue() {
+    public Optional<Instant> nextDueTime() {
         if (cachedNextDue.isEmpty() && !pools.isEmpty()) {
             cachedNextDue = pools.keySet().stream()
-                    .map(pool -> servedAt(pool.area(), pool.day()))
+                    .map(pool -> dueTime(pool.area(), pool.day()))
                     .min(Instant::compareTo);
         }
         return cachedNextDue;
@@ -114,7 +114,7 @@ public final class DrawBook {
 
     /** Returns whether any entry is due. */
     public boolean isDue(Instant now) {
-        return nextDue().isPresent() && !cachedNextDue.get().isAfter(now);
+        return nextDueTime().isPresent() && !cachedNextDue.get().isAfter(now);
     }
 
     /** Returns whether entries for the branch and day are due but not drawn yet. */
@@ -125,17 +125,17 @@ public final class DrawBook {
     /** Returns the due entries of one branch and day, starting with the earliest day. */
     public List<DrawEntry> dueEntries(Instant now) {
         List<Pool> due = duePools(now).toList();
-        List<DrawEntry> found = new ArrayList<>();
+        List<DrawEntry> dueEntries = new ArrayList<>();
         due.stream()
                 .filter(pool -> pool.matches(
                         due.getFirst().area().branch(), due.getFirst().day()))
-                .forEach(pool -> found.addAll(pools.get(pool).values()));
-        return found;
+                .forEach(pool -> dueEntries.addAll(pools.get(pool).values()));
+        return dueEntries;
     }
 
     private Stream<Pool> duePools(Instant now) {
         return pools.keySet().stream()
-                .filter(pool -> !servedAt(pool.area(), pool.day()).isAfter(now));
+                .filter(pool -> !dueTime(pool.area(), pool.day()).isAfter(now));
     }
 
     /** Counts the active entries that have not been drawn yet. */
@@ -148,7 +148,7 @@ public final class DrawBook {
     }
 
     /** Returns the days for which a branch has entries or a result, in order. */
-    public List<LocalDate> days(String branch) {
+    public List<LocalDate> drawDays(String branch) {
         return Stream.concat(
                         pools.keySet().stream()
                                 .filter(pool -> pool.area().branch().equals(branch))

@@ -14,47 +14,47 @@ import java.util.TreeMap;
  */
 final class IdTable<T> {
 
-    private final TreeMap<Integer, T> all = new TreeMap<>();
-    private List<T> beforeFirstGap = new ArrayList<>();
+    private final TreeMap<Integer, T> byNumber = new TreeMap<>();
+    private List<T> densePrefix = new ArrayList<>();
 
     /** Adds the value, or replaces the value with the same number. */
     void put(int number, T value) {
-        all.put(number, value);
-        if (isBeforeFirstGap(number)) {
-            beforeFirstGap.set(number - 1, value);
-        } else if (number == beforeFirstGap.size() + 1) {
-            beforeFirstGap.add(value);
+        byNumber.put(number, value);
+        if (isInDensePrefix(number)) {
+            densePrefix.set(number - 1, value);
+        } else if (number == densePrefix.size() + 1) {
+            densePrefix.add(value);
         }
     }
 
     void remove(int number) {
-        all.remove(number);
-        if (isBeforeFirstGap(number)) {
-            beforeFirstGap = new ArrayList<>(beforeFirstGap.subList(0, number - 1));
+        byNumber.remove(number);
+        if (isInDensePrefix(number)) {
+            densePrefix = new ArrayList<>(densePrefix.subList(0, number - 1));
         }
     }
 
     /** Returns at most {@code max} values whose numbers are greater than {@code number}, in order. */
-    List<T> after(int number, int max) {
-        var found = new ArrayList<T>();
-        for (var each = all.tailMap(number, false).values().iterator(); each.hasNext() && found.size() < max; ) {
-            found.add(each.next());
+    List<T> valuesAfter(int number, int max) {
+        var values = new ArrayList<T>();
+        for (var each = byNumber.tailMap(number, false).values().iterator(); each.hasNext() && values.size() < max; ) {
+            values.add(each.next());
         }
-        return found;
+        return values;
     }
 
     Optional<T> get(int number) {
-        return isBeforeFirstGap(number)
-                ? Optional.of(beforeFirstGap.get(number - 1))
-                : Optional.ofNullable(all.get(number));
+        return isInDensePrefix(number)
+                ? Optional.of(densePrefix.get(number - 1))
+                : Optional.ofNullable(byNumber.get(number));
     }
 
     /** Returns all values, ordered by number. */
     Collection<T> all() {
-        return Collections.unmodifiableCollection(all.values());
+        return Collections.unmodifiableCollection(byNumber.values());
     }
 
-    private boolean isBeforeFirstGap(int number) {
-        return number >= 1 && number <= beforeFirstGap.size();
+    private boolean isInDensePrefix(int number) {
+        return number >= 1 && number <= densePrefix.size();
     }
 }

@@ -20,7 +20,7 @@ public record LastIds(int user, int seat, int reservation, int waitlist) {
             case Seat any -> seat;
             case Reservation any -> reservation;
             case WaitlistEntry any -> waitlist;
-            case PlaceRecord any -> PlaceRecord.NUMBERS_MAX; // these numbers are reused
+            case PlaceRecord any -> PlaceRecord.RECORD_NUMBER_MAX; // these numbers are reused
             case CustomTexts any -> CustomTexts.LANGUAGES_MAX;
             case DailyDrawRecord any -> Integer.MAX_VALUE; // DrawBook assigns these numbers itself
             case LoanRecord any -> Integer.MAX_VALUE; // LoanBook assigns these numbers itself

@@ -40,99 +40,99 @@ final class LevelTwoHashStrings {
 
     static String of(LoanRecord record) {
         return switch (record) {
-            case LoanPlace place -> place(place);
-            case Loan loan -> loan(loan);
-            case Allocation allocation -> allocation(allocation);
-            case Application application -> application(application);
+            case LoanPlace place -> formatPlace(place);
+            case Loan loan -> formatLoan(loan);
+            case Allocation allocation -> formatAllocation(allocation);
+            case Application application -> formatApplication(application);
         };
     }
 
-    private static String place(LoanPlace place) {
-        return record(
+    private static String formatPlace(LoanPlace place) {
+        return formatRecord(
                 "LoanPlace",
                 "number=" + place.number(),
                 "branch=" + place.branch(),
                 "area=" + place.area(),
                 "label=" + place.label(),
                 "kind=" + place.kind().name(),
-                "seat=" + optional(place.seat(), SeatId::value),
+                "seat=" + formatOptional(place.seat(), SeatId::value),
                 "outOfOrder=" + place.outOfOrder());
     }
 
-    private static String loan(Loan loan) {
-        return record(
+    private static String formatLoan(Loan loan) {
+        return formatRecord(
                 "Loan",
                 "number=" + loan.number(),
                 "place=" + loan.place(),
                 "user=" + loan.user().value(),
                 "allocation=" + loan.allocation(),
-                "term=" + term(loan.term()),
-                "key=" + key(loan.key()),
+                "term=" + formatTerm(loan.term()),
+                "key=" + formatKey(loan.key()),
                 "toldOfEnd=" + loan.expiryNotified());
     }
 
-    private static String term(Loan.Term term) {
-        return record(
+    private static String formatTerm(Loan.Term term) {
+        return formatRecord(
                 "Term",
-                "days=" + days(term.days()),
-                "slot=" + slot(term.slot()),
+                "days=" + formatDays(term.days()),
+                "slot=" + formatSlot(term.slot()),
                 "extensionDays=" + term.extensionDays(),
                 "extended=" + term.extended(),
-                "ended=" + optional(term.ended(), time -> time));
+                "ended=" + formatOptional(term.ended(), time -> time));
     }
 
-    private static String key(LoanKey key) {
-        return record(
+    private static String formatKey(LoanKey key) {
+        return formatRecord(
                 "LoanKey",
                 "state=" + key.state().name(),
                 "name=" + key.name(),
                 "isCode=" + key.isCode(),
                 "since=" + key.since(),
-                "reminded=" + list(key.reminders(), time -> time));
+                "reminded=" + formatList(key.reminders(), time -> time));
     }
 
-    private static String allocation(Allocation allocation) {
-        return record(
+    private static String formatAllocation(Allocation allocation) {
+        return formatRecord(
                 "Allocation",
                 "number=" + allocation.number(),
-                "terms=" + terms(allocation.terms()),
-                "period=" + slot(allocation.period()),
+                "terms=" + formatTerms(allocation.terms()),
+                "period=" + formatSlot(allocation.period()),
                 "announced=" + allocation.announced(),
-                "draw=" + draw(allocation.draw()),
-                "changes=" + list(allocation.changes(), LevelTwoHashStrings::change),
-                "cancelled=" + optional(allocation.cancelled(), LevelTwoHashStrings::cancellation),
+                "draw=" + formatDraw(allocation.draw()),
+                "changes=" + formatList(allocation.changes(), LevelTwoHashStrings::formatChange),
+                "cancelled=" + formatOptional(allocation.cancelled(), LevelTwoHashStrings::formatCancellation),
                 "archived=" + allocation.archived());
     }
 
-    private static String terms(AllocationTerms terms) {
-        return record(
+    private static String formatTerms(AllocationTerms terms) {
+        return formatRecord(
                 "AllocationTerms",
                 "title=" + terms.title(),
                 "note=" + terms.note(),
                 "branch=" + terms.branch(),
-                "places=" + list(terms.places(), place -> place),
-                "days=" + days(terms.days()),
+                "places=" + formatList(terms.places(), place -> place),
+                "days=" + formatDays(terms.days()),
                 "applyUntil=" + terms.applyUntil(),
-                "applicants=" + applicants(terms.applicants()),
+                "applicants=" + formatApplicants(terms.applicants()),
                 "number=" + number(terms.number()),
                 "substitute=" + number(terms.substitute()),
                 "answerHours=" + terms.answerHours(),
                 "extensionDays=" + terms.extensionDays());
     }
 
-    private static String applicants(AllocationTerms.Applicants applicants) {
+    private static String formatApplicants(AllocationTerms.Applicants applicants) {
         String weights = applicants.weights().entrySet().stream()
                 .map(weight -> weight.getKey() + "=" + weight.getValue())
                 .collect(Collectors.joining(", ", "{", "}"));
-        return record(
+        return formatRecord(
                 "Applicants",
-                "groups=" + list(applicants.groups(), group -> group),
+                "groups=" + formatList(applicants.groups(), group -> group),
                 "unconfirmed=" + applicants.unconfirmed(),
                 "weights=" + weights);
     }
 
     private static String number(PublicNumber number) {
-        return record(
+        return formatRecord(
                 "PublicNumber",
                 "name=" + number.name(),
                 "url=" + number.url(),
@@ -140,30 +140,31 @@ final class LevelTwoHashStrings {
                 "count=" + number.count());
     }
 
-    private static String draw(DrawProgress draw) {
-        return record(
+    private static String formatDraw(DrawProgress draw) {
+        return formatRecord(
                 "DrawProgress",
-                "freeze=" + optional(draw.freeze(), LevelTwoHashStrings::freeze),
-                "entries=" + list(draw.entries(), LevelTwoHashStrings::entry),
+                "freeze=" + formatOptional(draw.freeze(), LevelTwoHashStrings::formatFreeze),
+                "entries=" + formatList(draw.entries(), LevelTwoHashStrings::formatEntry),
                 "mismatches=" + draw.mismatches(),
-                "drawn=" + optional(draw.drawn(), LevelTwoHashStrings::drawn),
+                "drawn=" + formatOptional(draw.drawn(), LevelTwoHashStrings::formatDrawn),
                 "rounds=" + draw.rounds());
     }
 
-    private static String freeze(DrawProgress.Freeze freeze) {
-        return record("Freeze", "time=" + freeze.time(), "sha256=" + freeze.sha256(), "tickets=" + freeze.tickets());
+    private static String formatFreeze(DrawProgress.Freeze freeze) {
+        return formatRecord(
+                "Freeze", "time=" + freeze.time(), "sha256=" + freeze.sha256(), "tickets=" + freeze.tickets());
     }
 
-    private static String entry(DrawProgress.Entry entry) {
-        return record("Entry", "by=" + entry.by().value(), "number=" + entry.number(), "time=" + entry.time());
+    private static String formatEntry(DrawProgress.Entry entry) {
+        return formatRecord("Entry", "by=" + entry.by().value(), "number=" + entry.number(), "time=" + entry.time());
     }
 
-    private static String drawn(DrawProgress.Drawn drawn) {
-        return record("Drawn", "number=" + drawn.number(), "time=" + drawn.time());
+    private static String formatDrawn(DrawProgress.Drawn drawn) {
+        return formatRecord("Drawn", "number=" + drawn.number(), "time=" + drawn.time());
     }
 
-    private static String change(Allocation.PlaceChange change) {
-        return record(
+    private static String formatChange(Allocation.PlaceChange change) {
+        return formatRecord(
                 "PlaceChange",
                 "kind=" + change.kind().name(),
                 "place=" + change.place(),
@@ -172,43 +173,43 @@ final class LevelTwoHashStrings {
                 "reason=" + change.reason());
     }
 
-    private static String cancellation(Allocation.Cancellation cancellation) {
-        return record("Cancellation", "time=" + cancellation.time(), "reason=" + cancellation.reason());
+    private static String formatCancellation(Allocation.Cancellation cancellation) {
+        return formatRecord("Cancellation", "time=" + cancellation.time(), "reason=" + cancellation.reason());
     }
 
-    private static String application(Application application) {
-        return record(
+    private static String formatApplication(Application application) {
+        return formatRecord(
                 "Application",
                 "number=" + application.number(),
                 "allocation=" + application.allocation(),
                 "user=" + application.user().value(),
-                "ticket=" + ticket(application.ticket()),
+                "ticket=" + formatTicket(application.ticket()),
                 "status=" + application.status().name(),
-                "award=" + award(application.award()),
-                "keptAfter=" + list(application.keptAfter(), round -> round),
-                "leaving=" + optional(application.leaving(), LevelTwoHashStrings::leaving));
+                "award=" + formatAward(application.award()),
+                "keptAfter=" + formatList(application.keptAfter(), round -> round),
+                "leaving=" + formatOptional(application.leaving(), LevelTwoHashStrings::formatLeaving));
     }
 
-    private static String ticket(Ticket ticket) {
-        return record(
+    private static String formatTicket(Ticket ticket) {
+        return formatRecord(
                 "Ticket",
                 "code=" + ticket.code(),
                 "weight=" + ticket.weight(),
-                "wishes=" + list(ticket.wishes(), wish -> wish),
+                "wishes=" + formatList(ticket.wishes(), wish -> wish),
                 "anyOther=" + ticket.anyOther());
     }
 
-    private static String award(Application.Award award) {
-        return record(
+    private static String formatAward(Application.Award award) {
+        return formatRecord(
                 "Award",
                 "place=" + award.place(),
-                "answerBy=" + optional(award.answerBy(), time -> time),
+                "answerBy=" + formatOptional(award.answerBy(), time -> time),
                 "loan=" + award.loan(),
                 "kept=" + award.kept());
     }
 
-    private static String leaving(Application.Leaving leaving) {
-        return record(
+    private static String formatLeaving(Application.Leaving leaving) {
+        return formatRecord(
                 "Leaving",
                 "why=" + leaving.why().name(),
                 "afterRound=" + leaving.afterRound(),
@@ -216,24 +217,24 @@ final class LevelTwoHashStrings {
                 "reason=" + leaving.reason());
     }
 
-    private static String days(RuleTerms.Days days) {
-        return record("Days", "first=" + days.first(), "last=" + days.last());
+    private static String formatDays(RuleTerms.Days days) {
+        return formatRecord("Days", "first=" + days.first(), "last=" + days.last());
     }
 
-    private static String slot(Slot slot) {
-        return record("Slot", "start=" + slot.start(), "end=" + slot.end());
+    private static String formatSlot(Slot slot) {
+        return formatRecord("Slot", "start=" + slot.start(), "end=" + slot.end());
     }
 
-    private static String record(String name, String... fields) {
+    private static String formatRecord(String name, String... fields) {
         return name + "[" + String.join(", ", fields) + "]";
     }
 
     /** @param text returns a string, a number or an instant; the JDK specifies how these are formatted */
-    private static <T> String optional(Optional<T> value, Function<T, Object> text) {
+    private static <T> String formatOptional(Optional<T> value, Function<T, Object> text) {
         return value.map(present -> "Optional[" + text.apply(present) + "]").orElse("Optional.empty");
     }
 
-    private static <T> String list(List<T> values, Function<T, Object> text) {
+    private static <T> String formatList(List<T> values, Function<T, Object> text) {
         return values.stream().map(text).map(String::valueOf).collect(Collectors.joining(", ", "[", "]"));
     }
 }

@@ -61,7 +61,7 @@ public final class LibraryState {
     private final LoanBook loans = new LoanBook();
     private final DrawBook draws = new DrawBook(this);
     private final PictureUsage pictures = new PictureUsage();
-    private final SeatIndex index;
+    private final SeatIndex seatIndex;
     private Calendars calendars = Calendars.NONE;
     private List<CustomTexts> customTexts = List.of();
     private Optional<Cluster> cluster = Optional.empty();
@@ -81,7 +81,7 @@ public final class LibraryState {
     public LibraryState(Policy policy) {
         this.policy = policy;
         this.reservations = new LiveReservations(policy);
-        this.index = new SeatIndex(this, reservations.bySeat().quarters());
+        this.seatIndex = new SeatIndex(this, reservations.bySeat().quarterHourIndex());
     }
 
     public Policy policy() {
@@ -99,13 +99,13 @@ public final class LibraryState {
             case LibraryEvent.Changed changed -> apply(changed);
             case LibraryEvent.WaiterNotified notified -> apply(notified.change());
             case LibraryEvent.RetentionSet(int before, int days) -> retention = retention.withDays(days);
-            case LibraryEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
-            case NameRetentionEvent names -> retention = retention.after(names, reservations, waitlist);
-            case LibraryEvent.LevelRaised(Level before, Level raised) -> {
-                if (!before.has(Behaviour.CALENDAR_IDS_PER_STAY) && raised.has(Behaviour.CALENDAR_IDS_PER_STAY)) {
+            case LibraryEvent.HistoryDropped dropped -> retention = retention.apply(dropped, reservations);
+            case NameRetentionEvent names -> retention = retention.apply(names, reservations, waitlist);
+            case LibraryEvent.LevelRaised(Level before, Level newLevel) -> {
+                if (!before.has(Behaviour.CALENDAR_IDS_PER_STAY) && newLevel.has(Behaviour.CALENDAR_IDS_PER_STAY)) {
                     lastReservationBelowLevelThree = lastIds().reservation();
                 }
-                restore(raised);
+                restore(newLevel);
             }
             case LibraryEvent.TimeSetBack(Instant before, Instant now) ->
                 outageEnd = outageEnd.isAfter(now) ? now : outageEnd;
@@ -130,7 +130,7 @@ public final class LibraryState {
             case Reservation past when isInHistory(changed.before().orElseThrow()) -> {}
             case Reservation reservation -> update(reservation);
             case WaitlistEntry entry -> {
-                waitlistEntry(entry.id()).ifPresent(this::offerChanged);
+                waitlistEntry(entry.id()).ifPresent(this::markOfferedSeatChanged);
                 waitlist.remove(entry.id());
                 changed.after().ifPresent(this::restore);
             }
@@ -141,7 +141,7 @@ public final class LibraryState {
                 pictures.replace(places.detailsOf(removed.scope()).picture(), Picture.NONE);
                 places.remove(removed);
             }
-            case PlaceRecord set -> restore(changed.record());
+            case PlaceRecord settings -> restore(changed.record());
             case CustomTexts own -> setCustomTexts(own.number(), changed.after().map(CustomTexts.class::cast));
             case LoanRecord record -> loans.apply(changed);
             case DailyDrawRecord record -> {
@@ -149,9 +149,9 @@ public final class LibraryState {
                 changed.after().ifPresent(this::restore);
             }
         }
-        if (changed.record() instanceof PlaceRecord set) {
+        if (changed.record() instanceof PlaceRecord settings) {
             draws.invalidateDrawTimes();
-            index.invalidateNeighbours(set.scope());
+            seatIndex.invalidateNeighbours(settings.scope());
         }
     }
 
@@ -174,11 +174,11 @@ public final class LibraryState {
             case Seat seat -> restore(seat);
             case Reservation live -> restore(live);
             case WaitlistEntry entry -> restore(entry);
-            case BookingRules set -> rules.put(set);
-            case OpeningHours set -> calendars = calendars.with(set);
-            case PlaceDetails set -> {
-                pictures.replace(places.detailsOf(set.scope()).picture(), set.picture());
-                places.put(set);
+            case BookingRules settings -> rules.put(settings);
+            case OpeningHours settings -> calendars = calendars.with(settings);
+            case PlaceDetails settings -> {
+                pictures.replace(places.detailsOf(settings.scope()).picture(), settings.picture());
+                places.put(settings);
             }
             case LoanRecord record -> loans.put(record);
             case CustomTexts own -> setCustomTexts(own.number(), Optional.of(own));
@@ -283,7 +283,7 @@ public final class LibraryState {
     }
 
     public SeatIndex seatIndex() {
-        return index;
+        return seatIndex;
     }
 
     public DrawBook draws() {
@@ -346,7 +346,7 @@ public final class LibraryState {
     }
 
     /** Returns the seat's earliest live reservation that overlaps the slot. */
-    public Optional<Reservation> overlapping(SeatId seat, Slot slot) {
+    public Optional<Reservation> findOverlapping(SeatId seat, Slot slot) {
         return reservations.overlapping(seat, slot).map(LiveReservation::toReservation);
     }
 
@@ -360,14 +360,17 @@ public final class LibraryState {
                 .flatMap(entry -> entry.offer().stream())
                 .filter(Offer::held)
                 .map(Offer::slot);
-        return Stream.concat(offered, checkedInEarly(seat).stream().flatMap(each -> each.earlyUse().stream()))
+        return Stream.concat(
+                        offered, earlyCheckInsOf(seat).stream().flatMap(each -> each.earlyCheckInPeriod().stream()))
                 .toList();
     }
 
-    /** Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyUse}. */
-    public List<Reservation> checkedInEarly(SeatId seat) {
+    /**
+     * Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyCheckInPeriod}.
+     */
+    public List<Reservation> earlyCheckInsOf(SeatId seat) {
         List<LiveReservation> early = reservations.checkedInEarly(seat);
-        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT) ? List.of() : reservations(early);
+        return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT) ? List.of() : toReservations(early);
     }
 
     /** Returns an immutable snapshot of all seats. The cost is proportional to the changes since the last call. */
@@ -377,7 +380,7 @@ public final class LibraryState {
 
     /** Returns the user's live reservations, ordered by id. */
     public List<Reservation> reservationsOf(UserId user) {
-        return reservations(reservations.of(user));
+        return toReservations(reservations.of(user));
     }
 
     /**
@@ -394,29 +397,29 @@ public final class LibraryState {
 
     /** Returns at most {@code max} live reservations whose deadline has passed by {@code now}, earliest first. */
     public List<Reservation> dueReservations(Instant now, int max) {
-        return reservations(reservations.due(now, max));
+        return toReservations(reservations.findDue(now, max));
     }
 
     /**
      * If a member of the party is inside the building, returns when they entered through a gate. The reservation is
      * then checked in at its start. Below level 4 only the host counts.
      */
-    public Optional<Instant> insideSince(Reservation reservation) {
+    public Optional<Instant> gateEntryTime(Reservation reservation) {
         if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)
                 || reservation.status() != Reservation.Status.CONFIRMED
                 || reservation.isPending()) {
             return Optional.empty();
         }
-        Optional<Instant> since = insideSince(reservation.user(), reservation);
+        Optional<Instant> since = gateEntryTime(reservation.user(), reservation);
         if (has(Behaviour.PARTY_PRESENCE)) {
             for (UserId guest : reservation.party().confirmedGuests()) {
-                since = earlier(since, insideSince(guest, reservation));
+                since = earlier(since, gateEntryTime(guest, reservation));
             }
         }
         return since;
     }
 
-    private Optional<Instant> insideSince(UserId member, Reservation reservation) {
+    private Optional<Instant> gateEntryTime(UserId member, Reservation reservation) {
         return user(member)
                 .flatMap(LibraryState::lastPassage)
                 .filter(passage -> passage.time().isBefore(reservation.slot().end())
@@ -429,13 +432,13 @@ public final class LibraryState {
         return user.details().history().passage();
     }
 
-    /** Reschedules the user's reservations and meetings after a change that affects {@link #insideSince}. */
-    private void updateArrivals(User user) {
+    /** Reschedules the user's reservations and meetings after a change that affects {@link #gateEntryTime}. */
+    private void rescheduleAutoCheckIns(User user) {
         for (Reservation each : Stream.concat(
                         reservationsOf(user.id()).stream(), parties().confirmedBy(user.id()))
                 .toList()) {
             if (reservations.get(each.id()).orElseThrow().isUserInside
-                    != insideSince(each).isPresent()) {
+                    != gateEntryTime(each).isPresent()) {
                 update(each);
             }
         }
@@ -492,9 +495,9 @@ public final class LibraryState {
     }
 
     /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
-    public Optional<Instant> nextDue() {
+    public Optional<Instant> nextDeadline() {
         Optional<Instant> due = earlier(
-                earlier(reservations.nextDue(), index.nextReportEnd()),
+                earlier(reservations.nextDue(), seatIndex.nextReportEnd()),
                 earlier(waitlist.nextOfferExpiry(), waitlist.nextExpiry()));
         return loanTasks().isEmpty()
                 ? due
@@ -565,7 +568,7 @@ public final class LibraryState {
     /** Sets the level, such as the stored one after a restart. */
     public void restore(Level stored) {
         level = stored;
-        users().stream().filter(user -> lastPassage(user).isPresent()).forEach(this::updateArrivals);
+        users().stream().filter(user -> lastPassage(user).isPresent()).forEach(this::rescheduleAutoCheckIns);
     }
 
     /** Returns the most recent upgrade hold known to this node. */
@@ -574,8 +577,8 @@ public final class LibraryState {
     }
 
     /** Records an upgrade hold from the log or from another node, unless a newer one is known. */
-    public void restore(UpgradeHold known) {
-        upgradeHold = upgradeHold.newer(known);
+    public void restore(UpgradeHold hold) {
+        upgradeHold = upgradeHold.newer(hold);
     }
 
     /** Returns the last assigned record numbers. They never decrease, so no number is assigned twice. */
@@ -594,7 +597,7 @@ public final class LibraryState {
                 !user(user.id()).flatMap(LibraryState::lastPassage).equals(lastPassage(user));
         users.put(user);
         if (isPassageNew) {
-            updateArrivals(user);
+            rescheduleAutoCheckIns(user);
         }
         lastIds = lastIds.atLeast(new LastIds(user.id().value(), 0, 0, 0));
     }
@@ -610,9 +613,9 @@ public final class LibraryState {
                 before.map(old -> old.details().picture()).orElse(Picture.NONE),
                 seat.details().picture());
         places.put(before, seat);
-        index.put(before, seat);
+        seatIndex.put(before, seat);
         seats.put(seat.id().value(), seat);
-        reservations.bySeat().changed(seat.id());
+        reservations.bySeat().markChanged(seat.id());
         lastIds = lastIds.atLeast(new LastIds(0, seat.id().value(), 0, 0));
     }
 
@@ -625,19 +628,20 @@ public final class LibraryState {
     public void restore(Reservation live) {
         UserId user = user(live.user()).map(User::id).orElse(live.user());
         SeatId seat = seat(live.seat()).map(Seat::id).orElse(live.seat());
-        reservations.add(new LiveReservation(live, user, seat, insideSince(live).isPresent()));
+        reservations.add(
+                new LiveReservation(live, user, seat, gateEntryTime(live).isPresent()));
         lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
     }
 
     /** Adds or replaces a waitlist entry, such as one loaded from disk. */
     public void restore(WaitlistEntry entry) {
         waitlist.put(entry);
-        offerChanged(entry);
+        markOfferedSeatChanged(entry);
         lastIds = lastIds.atLeast(new LastIds(0, 0, 0, entry.id().value()));
     }
 
-    private void offerChanged(WaitlistEntry entry) {
-        entry.offer().map(Offer::seat).ifPresent(reservations.bySeat()::changed);
+    private void markOfferedSeatChanged(WaitlistEntry entry) {
+        entry.offer().map(Offer::seat).ifPresent(reservations.bySeat()::markChanged);
     }
 
     /** Loads the stored value after a restart. */
@@ -650,7 +654,7 @@ public final class LibraryState {
         return StateHash.of(this, reservations.all(), waitlist.all());
     }
 
-    private static List<Reservation> reservations(Collection<LiveReservation> found) {
-        return found.stream().map(LiveReservation::toReservation).toList();
+    private static List<Reservation> toReservations(Collection<LiveReservation> liveReservations) {
+        return liveReservations.stream().map(LiveReservation::toReservation).toList();
     }
 }

@@ -26,8 +26,8 @@ public final class LiveReservation {
     final SeatId seat;
     final long start;
     final long end;
-    private final long created;
-    private final long checkedIn;
+    private final long createdMicros;
+    private final long checkedInMicros;
     private final long checkInDeadline;
     private final Reservation.Status status;
     private final ReservationDetails details;
@@ -43,12 +43,12 @@ public final class LiveReservation {
         this.isUserInside = isUserInside;
         this.start = Micros.of(reservation.slot().start());
         this.end = Micros.of(reservation.slot().end());
-        this.created = Micros.of(reservation.created());
+        this.createdMicros = Micros.of(reservation.created());
         this.status = reservation.status();
         this.details = reservation.details().equals(ReservationDetails.DEFAULT)
                 ? ReservationDetails.DEFAULT
                 : reservation.details();
-        this.checkedIn = reservation.checkedIn().map(Micros::of).orElse(NO_TIME);
+        this.checkedInMicros = reservation.checkedIn().map(Micros::of).orElse(NO_TIME);
         this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NO_TIME);
     }
 
@@ -86,7 +86,7 @@ public final class LiveReservation {
     }
 
     boolean isCheckedInEarly() {
-        return status == Reservation.Status.CHECKED_IN && checkedIn != NO_TIME && checkedIn < start;
+        return status == Reservation.Status.CHECKED_IN && checkedInMicros != NO_TIME && checkedInMicros < start;
     }
 
     /** Returns whether the daily, weekly, monthly and term limits ignore this reservation. */
@@ -119,8 +119,8 @@ public final class LiveReservation {
                 seat,
                 slot,
                 status,
-                Micros.toInstant(created),
-                toOptionalInstant(checkedIn),
+                Micros.toInstant(createdMicros),
+                toOptionalInstant(checkedInMicros),
                 toOptionalInstant(checkInDeadline),
                 details);
     }
@@ -133,7 +133,7 @@ public final class LiveReservation {
      * Returns the time, in microseconds, from which the reservation needs somebody to act. This is the start, or the
      * grace period before a confirmation or approval deadline if that is earlier. Returns 0 during a break.
      */
-    long awaitedSince(long graceMicros) {
+    long actionNeededSince(long graceMicros) {
         if (status != Reservation.Status.CONFIRMED) {
             return 0;
         }
@@ -142,7 +142,7 @@ public final class LiveReservation {
     }
 
     /** Returns whether the user has yet to check in or to return from a break. */
-    boolean isAwaited() {
+    boolean isAwaitingUser() {
         return status == Reservation.Status.CONFIRMED
                 || status == Reservation.Status.CHECKED_IN && checkInDeadline != NO_TIME;
     }
@@ -158,9 +158,9 @@ public final class LiveReservation {
         if (status == Reservation.Status.CHECKED_IN) {
             return checkInDeadline == NO_TIME ? end : Math.min(checkInDeadline, end);
         }
-        long released = checkInDeadline == NO_TIME ? start + graceMicros : checkInDeadline;
+        long releaseTime = checkInDeadline == NO_TIME ? start + graceMicros : checkInDeadline;
         Optional<Instant> pendingUntil = party().deadline();
-        return pendingUntil.isEmpty() ? released : Math.min(released, Micros.of(pendingUntil.get()));
+        return pendingUntil.isEmpty() ? releaseTime : Math.min(releaseTime, Micros.of(pendingUntil.get()));
     }
 
     void hashInto(StableHash hash) {
@@ -169,8 +169,8 @@ public final class LiveReservation {
                 .add(seat.value())
                 .add(start)
                 .add(end)
-                .add(created)
-                .add(checkedIn);
+                .add(createdMicros)
+                .add(checkedInMicros);
         hash.add(status.name());
         // The oldest release has no check-in deadline and must compute the same hash.
         if (checkInDeadline != NO_TIME) {

@@ -24,8 +24,8 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> byUser = new NumberMap<>();
     private final NumberMap<LiveReservation> openByDeadline = new NumberMap<>();
     private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
-    private final NumberMap<LiveReservation> awaited = new NumberMap<>();
-    private final NumberMap<LiveReservation> checkedInEarly = new NumberMap<>();
+    private final NumberMap<LiveReservation> awaitingUser = new NumberMap<>();
+    private final NumberMap<LiveReservation> earlyCheckInsBySeat = new NumberMap<>();
     private final PartyIndex parties = new PartyIndex();
 
     LiveReservations(Policy policy) {
@@ -43,10 +43,10 @@ final class LiveReservations {
         queueOf(live).add(queueKey(live), live.id, live);
         parties.add(live);
         if (live.isCheckedInEarly()) {
-            checkedInEarly.add(live.seat.value(), live.id, live);
+            earlyCheckInsBySeat.add(live.seat.value(), live.id, live);
         }
-        if (live.isAwaited()) {
-            awaited.add(live.awaitedSince(graceMicros), live.id, live);
+        if (live.isAwaitingUser()) {
+            awaitingUser.add(live.actionNeededSince(graceMicros), live.id, live);
         }
     }
 
@@ -79,13 +79,13 @@ final class LiveReservations {
 
     /** Returns the seat's earliest reservation that overlaps the slot. */
     Optional<LiveReservation> overlapping(SeatId seat, Slot slot) {
-        return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
+        return bySeat.of(seat).findOverlapping(Micros.of(slot.start()), Micros.of(slot.end()));
     }
 
     List<LiveReservation> checkedInEarly(SeatId seat) {
-        return checkedInEarly.isEmpty()
+        return earlyCheckInsBySeat.isEmpty()
                 ? List.of()
-                : checkedInEarly.values(seat.value(), seat.value(), Integer.MAX_VALUE);
+                : earlyCheckInsBySeat.values(seat.value(), seat.value(), Integer.MAX_VALUE);
     }
 
     PartyIndex parties() {
@@ -97,13 +97,15 @@ final class LiveReservations {
     }
 
     /** Returns at most {@code max} reservations whose deadline has passed by {@code now}, earliest first. */
-    List<LiveReservation> due(Instant now, int max) {
+    List<LiveReservation> findDue(Instant now, int max) {
         return openByDeadline.values(Long.MIN_VALUE, Micros.of(now), max);
     }
 
-    /** Returns the earliest {@link LiveReservation#awaitedSince} of the reservations whose users are not present. */
+    /**
+     * Returns the earliest {@link LiveReservation#actionNeededSince} of the reservations whose users are not present.
+     */
     Optional<Instant> awaitedSince() {
-        return awaited.first().map(live -> Micros.toInstant(live.awaitedSince(graceMicros)));
+        return awaitingUser.first().map(live -> Micros.toInstant(live.actionNeededSince(graceMicros)));
     }
 
     Optional<Instant> nextDue() {
@@ -112,21 +114,21 @@ final class LiveReservations {
 
     /** Removes and returns the completed reservations that new reservations can no longer overlap as of {@code now}. */
     List<Reservation> evict(Instant now, int max) {
-        List<LiveReservation> old = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - retentionMicros, max);
-        if (old.isEmpty()) {
+        List<LiveReservation> evictable = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - retentionMicros, max);
+        if (evictable.isEmpty()) {
             return List.of(); // fast path: this runs for every command
         }
-        old.forEach(this::remove);
-        return old.stream().map(LiveReservation::toReservation).toList();
+        evictable.forEach(this::remove);
+        return evictable.stream().map(LiveReservation::toReservation).toList();
     }
 
     private void remove(LiveReservation live) {
         bySeat.remove(live);
         parties.remove(live);
         if (live.isCheckedInEarly()) {
-            checkedInEarly.remove(live.seat.value(), live.id);
+            earlyCheckInsBySeat.remove(live.seat.value(), live.id);
         }
-        awaited.remove(live.awaitedSince(graceMicros), live.id);
+        awaitingUser.remove(live.actionNeededSince(graceMicros), live.id);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);
         queueOf(live).remove(queueKey(live), live.id);

@@ -45,10 +45,10 @@ public final class LoanBook {
     private final SortedMap<Integer, Applications> byAllocation = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
-    private final SortedMap<Integer, Long> versions = new TreeMap<>();
+    private final SortedMap<Integer, Long> allocationVersions = new TreeMap<>();
     // The drawn or most recently entered public number of each allocation whose draw order has not been precomputed
     // yet.
-    private final NavigableMap<Integer, String> pendingOrders = new TreeMap<>();
+    private final NavigableMap<Integer, String> pendingDrawOrders = new TreeMap<>();
 
     private final NavigableSet<LoanTask> tasks = new TreeSet<>();
     private final SortedMap<Integer, LoanTask> allocationTasks = new TreeMap<>();
@@ -86,7 +86,10 @@ public final class LoanBook {
                 allocations.put(allocation.number(), allocation);
                 byAllocation.computeIfAbsent(allocation.number(), any -> new Applications());
                 markChanged(allocation.number());
-                allocation.draw().likelyNumber().ifPresent(number -> pendingOrders.put(allocation.number(), number));
+                allocation
+                        .draw()
+                        .drawnOrLatestNumber()
+                        .ifPresent(number -> pendingDrawOrders.put(allocation.number(), number));
             }
             case Application application -> {
                 if (!allocations.containsKey(application.allocation())) {
@@ -104,8 +107,8 @@ public final class LoanBook {
     private void remove(LoanRecord record) {
         switch (record) {
             case LoanPlace place -> places.remove(place.number());
-            case Loan named -> {
-                Loan loan = loans.remove(named.number());
+            case Loan removedLoan -> {
+                Loan loan = loans.remove(removedLoan.number());
                 unindex(loansByPlace, loan.place(), loan);
                 unindex(loansByUser, loan.user().value(), loan);
                 Optional.ofNullable(loanTasks.remove(loan.number())).ifPresent(tasks::remove);
@@ -130,43 +133,43 @@ public final class LoanBook {
             byAllocation.remove(allocation);
         }
         changedAllocations.add(allocation);
-        versions.merge(allocation, 1L, Long::sum);
+        allocationVersions.merge(allocation, 1L, Long::sum);
     }
 
     /**
      * Precomputes a small part of a draw order, once a member of staff has entered the public number. This spreads out
      * the work, so that the draw doesn't delay reservations on a busy node. Results don't depend on this call.
      */
-    public void prepareOrders() {
-        Map.Entry<Integer, String> next = pendingOrders.firstEntry();
-        if (next != null && applications(next.getKey()).prepareOrder(next.getValue(), HASHES_PER_CALL_MAX)) {
-            pendingOrders.pollFirstEntry();
+    public void precomputeDrawOrders() {
+        Map.Entry<Integer, String> next = pendingDrawOrders.firstEntry();
+        if (next != null && applications(next.getKey()).precomputeOrder(next.getValue(), HASHES_PER_CALL_MAX)) {
+            pendingDrawOrders.pollFirstEntry();
         }
     }
 
     /** Returns a counter that increases whenever the allocation or one of its applications changes. */
     public long version(int allocation) {
-        return versions.getOrDefault(allocation, 0L);
+        return allocationVersions.getOrDefault(allocation, 0L);
     }
 
     /** Returns the scheduled steps, earliest first. Each loan and each allocation has at most one. */
-    SortedSet<LoanTask> tasks(NameRetention names, Level level, Calendars calendars) {
+    SortedSet<LoanTask> tasks(NameRetention nameRetention, Level level, Calendars calendars) {
         boolean schedulesKeys = level.has(Behaviour.SCHEDULED_KEY_HANDLING);
-        if (names.days() != settings.nameRetentionDays
+        if (nameRetention.days() != settings.nameRetentionDays
                 || schedulesKeys != settings.schedulesKeys
                 || calendars != settings.calendars) {
-            settings = new Settings(names.days(), schedulesKeys, calendars);
+            settings = new Settings(nameRetention.days(), schedulesKeys, calendars);
             changedPlaces.addAll(loansByPlace.keySet());
             changedAllocations.addAll(byAllocation.keySet());
         }
         while (!changedPlaces.isEmpty()) {
-            loansAt(changedPlaces.removeFirst()).forEach(loan -> schedule(loan, names));
+            loansAt(changedPlaces.removeFirst()).forEach(loan -> scheduleTask(loan, nameRetention));
         }
         while (!changedAllocations.isEmpty()) {
             int number = changedAllocations.removeFirst();
             Optional.ofNullable(allocationTasks.remove(number)).ifPresent(tasks::remove);
             if (byAllocation.containsKey(number)) {
-                LoanTask next = LoanTask.of(allocations.get(number), byAllocation.get(number), names);
+                LoanTask next = LoanTask.of(allocations.get(number), byAllocation.get(number), nameRetention);
                 allocationTasks.put(number, next);
                 tasks.add(next);
             }
@@ -174,7 +177,7 @@ public final class LoanBook {
         return tasks;
     }
 
-    private void schedule(Loan loan, NameRetention names) {
+    private void scheduleTask(Loan loan, NameRetention nameRetention) {
         Optional.ofNullable(loanTasks.remove(loan.number())).ifPresent(tasks::remove);
         boolean isKeyScheduled = loan.key().isOut() && settings.schedulesKeys;
         Calendar calendar = isKeyScheduled
@@ -182,7 +185,7 @@ public final class LoanBook {
                         .map(place -> settings.calendars.at(new Scope(place.branch(), "")))
                         .orElse(Calendar.ALWAYS_OPEN)
                 : Calendar.ALWAYS_OPEN;
-        LoanTask.of(loan, names, isKeyScheduled && successor(loan).isPresent(), calendar)
+        LoanTask.of(loan, nameRetention, isKeyScheduled && findSuccessor(loan).isPresent(), calendar)
                 .ifPresent(task -> {
                     loanTasks.put(loan.number(), task);
                     tasks.add(task);
@@ -190,7 +193,7 @@ public final class LoanBook {
     }
 
     /** Returns the holder's next loan of the same place, if it follows this one without interruption. */
-    public Optional<Loan> successor(Loan loan) {
+    public Optional<Loan> findSuccessor(Loan loan) {
         return loansAt(loan.place()).filter(loan::isFollowedBy).findFirst();
     }
 
@@ -254,7 +257,7 @@ public final class LoanBook {
     }
 
     /** Returns the allocations that aren't archived, by number. */
-    public Stream<Allocation> recentAllocations() {
+    public Stream<Allocation> unarchivedAllocations() {
         return byAllocation.keySet().stream().map(allocations::get).filter(each -> !each.archived());
     }
 

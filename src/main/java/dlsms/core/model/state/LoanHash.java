@@ -30,108 +30,111 @@ final class LoanHash {
     void add(LoanRecord record) {
         hash.add(record.number());
         switch (record) {
-            case LoanPlace place -> place(place);
-            case Loan loan -> loan(loan);
-            case Allocation allocation -> allocation(allocation);
-            case Application application -> application(application);
+            case LoanPlace place -> addPlace(place);
+            case Loan loan -> addLoan(loan);
+            case Allocation allocation -> addAllocation(allocation);
+            case Application application -> addApplication(application);
         }
     }
 
-    private void place(LoanPlace place) {
+    private void addPlace(LoanPlace place) {
         hash.add("loan place").add(place.branch()).add(place.area()).add(place.label());
         hash.add(place.kind().name()).add(place.outOfOrder());
-        optional(place.seat(), seat -> hash.add(seat.value()));
+        addOptional(place.seat(), seat -> hash.add(seat.value()));
     }
 
-    private void loan(Loan loan) {
+    private void addLoan(Loan loan) {
         hash.add("loan").add(loan.place()).add(loan.user().value());
         hash.add(loan.allocation()).add(loan.expiryNotified());
         Loan.Term term = loan.term();
-        days(term.days());
-        slot(term.slot());
+        addDays(term.days());
+        addSlot(term.slot());
         hash.add(term.extensionDays()).add(term.extended());
-        optional(term.ended(), this::time);
+        addOptional(term.ended(), this::addTime);
         LoanKey key = loan.key();
         hash.add(key.state().name()).add(key.name()).add(key.isCode());
-        time(key.since());
-        list(key.reminders(), this::time);
+        addTime(key.since());
+        addList(key.reminders(), this::addTime);
     }
 
-    private void allocation(Allocation allocation) {
+    private void addAllocation(Allocation allocation) {
         hash.add("allocation").add(allocation.archived());
-        terms(allocation.terms());
-        slot(allocation.period());
-        time(allocation.announced());
-        draw(allocation.draw());
-        list(allocation.changes(), change -> {
+        addTerms(allocation.terms());
+        addSlot(allocation.period());
+        addTime(allocation.announced());
+        addDraw(allocation.draw());
+        addList(allocation.changes(), change -> {
             hash.add(change.kind().name()).add(change.place()).add(change.afterRound());
-            time(change.time()).add(change.reason());
+            addTime(change.time()).add(change.reason());
         });
-        optional(allocation.cancelled(), cancelled -> time(cancelled.time()).add(cancelled.reason()));
+        addOptional(
+                allocation.cancelled(), cancelled -> addTime(cancelled.time()).add(cancelled.reason()));
     }
 
-    private void terms(AllocationTerms terms) {
+    private void addTerms(AllocationTerms terms) {
         hash.add(terms.title()).add(terms.note()).add(terms.branch());
-        list(terms.places(), hash::add);
-        days(terms.days());
-        time(terms.applyUntil());
+        addList(terms.places(), hash::add);
+        addDays(terms.days());
+        addTime(terms.applyUntil());
         AllocationTerms.Applicants applicants = terms.applicants();
-        list(applicants.groups(), hash::add);
+        addList(applicants.groups(), hash::add);
         hash.add(applicants.unconfirmed());
-        list(applicants.weights().entrySet(), each -> hash.add(each.getKey()).add(each.getValue()));
+        addList(applicants.weights().entrySet(), each -> hash.add(each.getKey()).add(each.getValue()));
         number(terms.number());
         number(terms.substitute());
         hash.add(terms.answerHours()).add(terms.extensionDays());
     }
 
     private void number(PublicNumber number) {
-        time(number.time()).add(number.name()).add(number.url()).add(number.count());
+        addTime(number.time()).add(number.name()).add(number.url()).add(number.count());
     }
 
-    private void draw(DrawProgress draw) {
-        optional(
+    private void addDraw(DrawProgress draw) {
+        addOptional(
                 draw.freeze(),
-                freeze -> time(freeze.time()).add(freeze.sha256()).add(freeze.tickets()));
-        list(draw.entries(), entry -> time(entry.time()).add(entry.by().value()).add(entry.number()));
-        optional(draw.drawn(), drawn -> time(drawn.time()).add(drawn.number()));
+                freeze -> addTime(freeze.time()).add(freeze.sha256()).add(freeze.tickets()));
+        addList(
+                draw.entries(),
+                entry -> addTime(entry.time()).add(entry.by().value()).add(entry.number()));
+        addOptional(draw.drawn(), drawn -> addTime(drawn.time()).add(drawn.number()));
         hash.add(draw.mismatches()).add(draw.rounds());
     }
 
-    private void application(Application application) {
+    private void addApplication(Application application) {
         hash.add("application").add(application.allocation());
         hash.add(application.user().value()).add(application.status().name());
         var ticket = application.ticket();
         hash.add(ticket.code()).add(ticket.weight()).add(ticket.anyOther());
-        list(ticket.wishes(), hash::add);
+        addList(ticket.wishes(), hash::add);
         Application.Award award = application.award();
         hash.add(award.place()).add(award.loan()).add(award.kept());
-        optional(award.answerBy(), this::time);
-        list(application.keptAfter(), hash::add);
-        optional(application.leaving(), leaving -> {
+        addOptional(award.answerBy(), this::addTime);
+        addList(application.keptAfter(), hash::add);
+        addOptional(application.leaving(), leaving -> {
             hash.add(leaving.why().name()).add(leaving.afterRound());
-            time(leaving.time()).add(leaving.reason());
+            addTime(leaving.time()).add(leaving.reason());
         });
     }
 
-    private void days(RuleTerms.Days days) {
+    private void addDays(RuleTerms.Days days) {
         hash.add(days.first().toEpochDay()).add(days.last().toEpochDay());
     }
 
-    private void slot(Slot slot) {
-        time(slot.start());
-        time(slot.end());
+    private void addSlot(Slot slot) {
+        addTime(slot.start());
+        addTime(slot.end());
     }
 
-    private StableHash time(Instant time) {
+    private StableHash addTime(Instant time) {
         return hash.add(Micros.of(time));
     }
 
-    private <T> void optional(Optional<T> value, Consumer<T> add) {
+    private <T> void addOptional(Optional<T> value, Consumer<T> add) {
         hash.add(value.isPresent());
         value.ifPresent(add);
     }
 
-    private <T> void list(Collection<T> values, Consumer<T> add) {
+    private <T> void addList(Collection<T> values, Consumer<T> add) {
         hash.add(values.size());
         values.forEach(add);
     }

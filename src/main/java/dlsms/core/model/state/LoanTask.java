@@ -50,7 +50,7 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
      * @param keepsKey true if the holder's next loan takes over the key
      * @param calendar the opening hours; a reminder is postponed until the branch is open
      */
-    static Optional<LoanTask> of(Loan loan, NameRetention names, boolean keepsKey, Calendar calendar) {
+    static Optional<LoanTask> of(Loan loan, NameRetention nameRetention, boolean keepsKey, Calendar calendar) {
         if (keepsKey && loan.key().isOut()) {
             return Optional.of(new LoanTask(loan.end(), Kind.PASS_KEY_ON, loan.number()));
         }
@@ -67,24 +67,25 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
                     ? loan.end().plus(FIRST_REMINDER_DELAY)
                     : key.reminders().getLast().plus(REMINDER_INTERVAL);
             return Optional.of(new LoanTask(
-                    calendar.nextOpenFor(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()));
+                    calendar.findOpenPeriodStart(Duration.ofMinutes(1), due).orElse(due), Kind.REMIND, loan.number()));
         }
-        Instant settled = Collections.max(List.of(loan.end(), key.since()));
-        Optional<Instant> anonymizeAt = loan.owner().isPresent() ? anonymizeAt(settled, names) : Optional.empty();
+        Instant settledAt = Collections.max(List.of(loan.end(), key.since()));
+        Optional<Instant> anonymizeAt =
+                loan.owner().isPresent() ? anonymizationTime(settledAt, nameRetention) : Optional.empty();
         return Optional.of(anonymizeAt
                 .map(due -> new LoanTask(due, Kind.FORGET_HOLDER, loan.number()))
-                .orElseGet(() -> new LoanTask(settled.plus(LoanLimits.RETENTION), Kind.DELETE_LOAN, loan.number())));
+                .orElseGet(() -> new LoanTask(settledAt.plus(LoanLimits.RETENTION), Kind.DELETE_LOAN, loan.number())));
     }
 
     /** Returns the next step for an allocation. */
-    static LoanTask of(Allocation allocation, Applications applications, NameRetention names) {
+    static LoanTask of(Allocation allocation, Applications applications, NameRetention nameRetention) {
         int number = allocation.number();
-        return nextBeforeEnd(allocation, applications)
-                .or(() -> anonymizationTask(allocation, applications, names))
+        return nextWorkflowTask(allocation, applications)
+                .or(() -> anonymizationTask(allocation, applications, nameRetention))
                 .orElseGet(() -> new LoanTask(allocation.end().plus(LoanLimits.RETENTION), Kind.ARCHIVE, number));
     }
 
-    private static Optional<LoanTask> nextBeforeEnd(Allocation allocation, Applications applications) {
+    private static Optional<LoanTask> nextWorkflowTask(Allocation allocation, Applications applications) {
         int number = allocation.number();
         DrawProgress draw = allocation.draw();
         if (allocation.cancelled().isPresent()) {
@@ -111,18 +112,18 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
     }
 
     private static Optional<LoanTask> anonymizationTask(
-            Allocation allocation, Applications applications, NameRetention names) {
-        Optional<Instant> due = anonymizeAt(allocation.end(), names);
+            Allocation allocation, Applications applications, NameRetention nameRetention) {
+        Optional<Instant> due = anonymizationTime(allocation.end(), nameRetention);
         return due.isPresent() && applications.nonAnonymized().findAny().isPresent()
                 ? Optional.of(new LoanTask(due.get(), Kind.FORGET_APPLICANTS, allocation.number()))
                 : Optional.empty();
     }
 
     /** Returns when the record must be anonymized, or empty if it is deleted before then. */
-    private static Optional<Instant> anonymizeAt(Instant end, NameRetention names) {
-        return names.days() == 0 || names.days() >= LoanLimits.RETENTION.toDays()
+    private static Optional<Instant> anonymizationTime(Instant end, NameRetention nameRetention) {
+        return nameRetention.days() == 0 || nameRetention.days() >= LoanLimits.RETENTION.toDays()
                 ? Optional.empty()
-                : Optional.of(end.plus(Duration.ofDays(names.days())));
+                : Optional.of(end.plus(Duration.ofDays(nameRetention.days())));
     }
 
     @Override

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** The queue of outgoing messages, with the position up to which notices have been processed. Not thread-safe. */
 public final class MessageQueue {
 
-    private static final Comparator<QueuedMessage> BY_TIME =
+    private static final Comparator<QueuedMessage> BY_NEXT_ATTEMPT =
             Comparator.comparing(QueuedMessage::nextAttempt).thenComparing(QueuedMessage::id);
 
     private final SortedMap<String, QueuedMessage> byId = new TreeMap<>();
@@ -41,7 +41,7 @@ public final class MessageQueue {
 
     private NavigableSet<QueuedMessage> lane(MessageChannel channel, MessagePriority priority) {
         return lanes.computeIfAbsent(channel, any -> new EnumMap<>(MessagePriority.class))
-                .computeIfAbsent(priority, any -> new TreeSet<>(BY_TIME));
+                .computeIfAbsent(priority, any -> new TreeSet<>(BY_NEXT_ATTEMPT));
     }
 
     public void apply(LibraryEvent.MessagesChanged event) {
@@ -69,7 +69,7 @@ public final class MessageQueue {
     }
 
     public void restore(Announcement announcement) {
-        announcements.put(announcement.key(), announcement);
+        announcements.put(announcement.storageKey(), announcement);
     }
 
     /** Returns the announcements, newest first. */
@@ -97,7 +97,7 @@ public final class MessageQueue {
 
     private void adjustWebhookCount(QueuedMessage message, int change) {
         if (message.channel() == MessageChannel.WEBHOOK) {
-            sizeByWebhook.merge(message.target(), change, (known, more) -> known + more == 0 ? null : known + more);
+            sizeByWebhook.merge(message.target(), change, (count, delta) -> count + delta == 0 ? null : count + delta);
         }
     }
 
@@ -146,18 +146,18 @@ public final class MessageQueue {
      * than {@link QueuedMessage#RETRY_DELAY_MAX} ahead count as due, because only a wrong clock can have scheduled
      * them.
      */
-    public List<QueuedMessage> due(MessageChannel channel, Instant now, int max) {
+    public List<QueuedMessage> findDue(MessageChannel channel, Instant now, int max) {
         return Stream.of(MessagePriority.values())
-                .flatMap(priority -> due(lane(channel, priority), now))
+                .flatMap(priority -> findDue(lane(channel, priority), now))
                 .limit(max)
                 .toList();
     }
 
-    private static Stream<QueuedMessage> due(NavigableSet<QueuedMessage> lane, Instant now) {
-        Instant latest = now.plus(QueuedMessage.RETRY_DELAY_MAX);
+    private static Stream<QueuedMessage> findDue(NavigableSet<QueuedMessage> lane, Instant now) {
+        Instant latestValidAttempt = now.plus(QueuedMessage.RETRY_DELAY_MAX);
         return Stream.concat(
                 lane.stream().takeWhile(message -> !message.nextAttempt().isAfter(now)),
                 lane.descendingSet().stream()
-                        .takeWhile(message -> message.nextAttempt().isAfter(latest)));
+                        .takeWhile(message -> message.nextAttempt().isAfter(latestValidAttempt)));
     }
 }

@@ -28,8 +28,8 @@ final class Neighbours {
      */
     private static final double SPACING_FACTOR_MAX = 1.95;
 
-    private static final int SPACING_SAMPLES = 15;
-    private static final int ADJACENT_MAX = 16;
+    private static final int SPACING_SAMPLE_COUNT = 15;
+    private static final int ADJACENT_SEATS_MAX = 16;
 
     private final Map<SeatId, List<Seat>> bySeat = new TreeMap<>();
     private final Picture.File picture;
@@ -37,13 +37,13 @@ final class Neighbours {
     /** @param seats the area's seats, ordered by id */
     Neighbours(List<Seat> seats, PlaceDetails area) {
         picture = area.picture().file();
-        List<Seat> placed = seats.stream()
+        List<Seat> seatsOnPlan = seats.stream()
                 .filter(seat -> seat.details().position().isPresent())
                 .toList();
-        double spacing = placed.size() > 1 ? typicalSpacing(placed) : 0;
-        addTables(placed, area.plan(), spacing);
-        if (bySeat.isEmpty() && placed.size() == seats.size()) {
-            addAdjacent(placed, SPACING_FACTOR_MAX * spacing);
+        double spacing = seatsOnPlan.size() > 1 ? typicalSpacing(seatsOnPlan) : 0;
+        groupByTable(seatsOnPlan, area.plan(), spacing);
+        if (bySeat.isEmpty() && seatsOnPlan.size() == seats.size()) {
+            groupByDistance(seatsOnPlan, SPACING_FACTOR_MAX * spacing);
         } else if (bySeat.isEmpty()) {
             for (int at = 0; at < seats.size(); at++) {
                 bySeat.put(seats.get(at).id(), seats.subList(Math.max(0, at - 1), Math.min(seats.size(), at + 2)));
@@ -58,7 +58,7 @@ final class Neighbours {
 
     /** Returns the median distance from a seat to its nearest neighbour, estimated from a sample. */
     private double typicalSpacing(List<Seat> seats) {
-        int step = Math.ceilDiv(seats.size(), SPACING_SAMPLES);
+        int step = Math.ceilDiv(seats.size(), SPACING_SAMPLE_COUNT);
         double[] distances = IntStream.iterate(0, at -> at < seats.size(), at -> at + step)
                 .mapToObj(seats::get)
                 .mapToDouble(one -> seats.stream()
@@ -72,7 +72,7 @@ final class Neighbours {
     }
 
     /** Assigns each seat to the nearest table within reach. */
-    private void addTables(List<Seat> seats, List<PlanShape> plan, double distanceMax) {
+    private void groupByTable(List<Seat> seats, List<PlanShape> plan, double distanceMax) {
         Map<PlanShape, List<Seat>> tables = new LinkedHashMap<>();
         for (Seat seat : seats) {
             plan.stream()
@@ -86,7 +86,7 @@ final class Neighbours {
                 .forEach(table -> table.forEach(seat -> bySeat.put(seat.id(), table)));
     }
 
-    private void addAdjacent(List<Seat> seats, double distanceMax) {
+    private void groupByDistance(List<Seat> seats, double distanceMax) {
         int reachX = (int) (distanceMax / picture.relativeWidth());
         NavigableMap<Integer, List<Seat>> byX = new TreeMap<>();
         seats.forEach(seat -> byX.computeIfAbsent(position(seat).x(), any -> new ArrayList<>())
@@ -98,7 +98,7 @@ final class Neighbours {
                     byX.subMap(x - reachX, true, x + reachX, true).values().stream()
                             .flatMap(List::stream)
                             .filter(other -> seat.distanceTo(other, picture) <= distanceMax)
-                            .limit(ADJACENT_MAX)
+                            .limit(ADJACENT_SEATS_MAX)
                             .toList());
         }
     }

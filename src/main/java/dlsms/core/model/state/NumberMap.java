@@ -26,13 +26,13 @@ final class NumberMap<V> {
     }
 
     Optional<V> get(long number, int id) {
-        int runIndex = runs.floor(number, id);
+        int runIndex = runs.floorIndex(number, id);
         if (runIndex < 0) {
             return Optional.empty();
         }
         SortedArray<V> run = runs.value(runIndex);
-        int index = run.floor(number, id);
-        return run.has(index, number, id) ? Optional.of(run.value(index)) : Optional.empty();
+        int index = run.floorIndex(number, id);
+        return run.hasKeyAt(index, number, id) ? Optional.of(run.value(index)) : Optional.empty();
     }
 
     Optional<V> first() {
@@ -44,33 +44,33 @@ final class NumberMap<V> {
         if (isEmpty()) {
             runs.insert(0, number, id, new SortedArray<>());
         }
-        int runIndex = runs.floor(number, id);
+        int runIndex = runs.floorIndex(number, id);
         if (runIndex < 0) {
             runIndex = 0;
             runs.setKey(0, number, id);
         }
         SortedArray<V> run = runs.value(runIndex);
-        int index = run.floor(number, id);
-        if (run.has(index, number, id)) {
+        int index = run.floorIndex(number, id);
+        if (run.hasKeyAt(index, number, id)) {
             throw new IllegalStateException("key " + number + ", " + id + " is taken by " + run.value(index));
         }
         run.insert(index + 1, number, id, value);
         size += 1;
         if (run.size() == RUN_SIZE_MAX) {
-            SortedArray<V> upper = run.split();
-            runs.insert(runIndex + 1, upper.number(0), upper.id(0), upper);
+            SortedArray<V> upperHalf = run.split();
+            runs.insert(runIndex + 1, upperHalf.number(0), upperHalf.id(0), upperHalf);
         }
     }
 
     /** Removes the entry with this key, if there is one. */
     void remove(long number, int id) {
-        int runIndex = runs.floor(number, id);
+        int runIndex = runs.floorIndex(number, id);
         if (runIndex < 0) {
             return;
         }
         SortedArray<V> run = runs.value(runIndex);
-        int index = run.floor(number, id);
-        if (run.has(index, number, id)) {
+        int index = run.floorIndex(number, id);
+        if (run.hasKeyAt(index, number, id)) {
             run.remove(index);
             size -= 1;
             if (run.size() == 0) {
@@ -81,19 +81,21 @@ final class NumberMap<V> {
 
     /** Returns at most {@code max} values with numbers from {@code first} to {@code last}, both included, in order. */
     List<V> values(long first, long last, int max) {
-        var found = new ArrayList<V>();
-        for (int runIndex = Math.max(0, runs.floor(first, Integer.MIN_VALUE)); runIndex < runs.size(); runIndex++) {
+        var result = new ArrayList<V>();
+        for (int runIndex = Math.max(0, runs.floorIndex(first, Integer.MIN_VALUE));
+                runIndex < runs.size();
+                runIndex++) {
             SortedArray<V> run = runs.value(runIndex);
-            for (int index = Math.max(0, run.floor(first, Integer.MIN_VALUE)); index < run.size(); index++) {
-                if (run.number(index) > last || found.size() == max) {
-                    return found;
+            for (int index = Math.max(0, run.floorIndex(first, Integer.MIN_VALUE)); index < run.size(); index++) {
+                if (run.number(index) > last || result.size() == max) {
+                    return result;
                 }
                 if (run.number(index) >= first) {
-                    found.add(run.value(index));
+                    result.add(run.value(index));
                 }
             }
         }
-        return found;
+        return result;
     }
 
     List<V> values() {

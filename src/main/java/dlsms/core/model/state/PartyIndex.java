@@ -19,7 +19,7 @@ public final class PartyIndex {
                 .distinctGuests()
                 .forEach(guest -> guestIndexFor(live).add(guest.user().value(), live.id, live));
         if (live.status() == Reservation.Status.CONFIRMED) {
-            live.party().approveBy().ifPresent(by -> byApprovalDeadline.add(Micros.of(by), live.id, live));
+            live.party().approveBy().ifPresent(deadline -> byApprovalDeadline.add(Micros.of(deadline), live.id, live));
         }
     }
 
@@ -27,7 +27,7 @@ public final class PartyIndex {
         live.party()
                 .guests()
                 .forEach(guest -> guestIndexFor(live).remove(guest.user().value(), live.id));
-        live.party().approveBy().ifPresent(by -> byApprovalDeadline.remove(Micros.of(by), live.id));
+        live.party().approveBy().ifPresent(deadline -> byApprovalDeadline.remove(Micros.of(deadline), live.id));
     }
 
     private NumberMap<LiveReservation> guestIndexFor(LiveReservation live) {
@@ -48,17 +48,17 @@ public final class PartyIndex {
 
     /** Returns the completed reservations in memory that the user had confirmed as a guest, ordered by id. */
     public Stream<Reservation> attendedBy(UserId guest) {
-        return completed(guest).filter(each -> each.party().isConfirmedBy(guest));
+        return completedMeetingsOf(guest).filter(each -> each.party().isConfirmedBy(guest));
     }
 
     /** Returns the open reservations, and the completed ones in memory, that the user has declined as a guest. */
     public Stream<Reservation> declinedBy(UserId guest) {
-        return Stream.concat(invitationsOf(guest).stream(), completed(guest))
+        return Stream.concat(invitationsOf(guest).stream(), completedMeetingsOf(guest))
                 .filter(each ->
-                        each.party().guest(guest).filter(Guest::hasDeclined).isPresent());
+                        each.party().findGuest(guest).filter(Guest::hasDeclined).isPresent());
     }
 
-    private Stream<Reservation> completed(UserId guest) {
+    private Stream<Reservation> completedMeetingsOf(UserId guest) {
         return completedByGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
                 .map(LiveReservation::toReservation);
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** Counts the areas and seats that use each picture file. Not thread-safe. */
 public final class PictureUsage {
 
-    private final SortedMap<String, Integer> byHash = new TreeMap<>();
+    private final SortedMap<String, Integer> useCountByHash = new TreeMap<>();
     private long totalBytes;
 
     PictureUsage() {}
@@ -21,14 +21,15 @@ public final class PictureUsage {
 
     private void adjustCount(Picture.File file, int change) {
         if (file.exists()) {
-            byHash.merge(file.hash(), change, (uses, more) -> uses + more == 0 ? null : uses + more);
+            useCountByHash.merge(
+                    file.hash(), change, (useCount, delta) -> useCount + delta == 0 ? null : useCount + delta);
             totalBytes += (long) change * file.bytes();
         }
     }
 
     /** Returns the hashes of the files in use. */
     public Set<String> hashes() {
-        return Collections.unmodifiableSet(byHash.keySet());
+        return Collections.unmodifiableSet(useCountByHash.keySet());
     }
 
     /** Returns the total size. A file counts once for each use. */

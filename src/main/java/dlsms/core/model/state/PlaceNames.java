@@ -60,8 +60,8 @@ public final class PlaceNames {
     }
 
     /** Returns whether a branch with this name has any seats. */
-    public boolean hasBranch(String typed) {
-        return branches.find(typed).isPresent();
+    public boolean hasBranch(String input) {
+        return branches.find(input).isPresent();
     }
 
     /** Returns a branch's or area's details, including its display names, or empty details if staff have set none. */
@@ -70,50 +70,53 @@ public final class PlaceNames {
     }
 
     /** Returns the stored spelling of a branch name, or empty if the branch doesn't exist or its name is empty. */
-    public Optional<String> findBranch(String typed) {
-        return Optional.of(typed).filter(this::hasBranch).map(this::branch).filter(name -> !name.isEmpty());
+    public Optional<String> findBranch(String input) {
+        return Optional.of(input)
+                .filter(this::hasBranch)
+                .map(this::resolveBranch)
+                .filter(name -> !name.isEmpty());
     }
 
     /** Returns the scope with its names in their stored spelling, or empty if the branch doesn't exist. */
-    public Optional<Scope> find(Scope typed) {
-        String group = ProfileField.GROUP.clean(typed.group());
-        if (typed.branch().isEmpty()) {
+    public Optional<Scope> find(Scope input) {
+        String group = ProfileField.GROUP.normalize(input.group());
+        if (input.branch().isEmpty()) {
             return Optional.of(Scope.ALL.of(group));
         }
-        return hasBranch(typed.branch())
-                ? Optional.of(
-                        new Scope(branch(typed.branch()), typed.area().isEmpty() ? "" : area(typed.area()), group))
+        return hasBranch(input.branch())
+                ? Optional.of(new Scope(
+                        resolveBranch(input.branch()), input.area().isEmpty() ? "" : resolveArea(input.area()), group))
                 : Optional.empty();
     }
 
     /**
      * Resolves a branch name in a batch that may add new branches.
      *
-     * @param added the spellings of the batch's new names, by key; a new name is added to this map
+     * @param newNames the spellings of the batch's new names, by key; a new name is added to this map
      */
-    public String branch(String typed, Map<String, String> added) {
-        return hasBranch(typed)
-                ? branch(typed)
-                : added.computeIfAbsent("b" + TypedText.key(typed), key -> branch(typed));
+    public String resolveBranch(String input, Map<String, String> newNames) {
+        return hasBranch(input)
+                ? resolveBranch(input)
+                : newNames.computeIfAbsent("b" + TypedText.comparisonKey(input), key -> resolveBranch(input));
     }
 
     /** Resolves an area name in the same way as a branch name. */
-    public String area(String typed, Map<String, String> added) {
-        return areas.find(typed).isPresent()
-                ? area(typed)
-                : added.computeIfAbsent("a" + TypedText.key(typed), key -> area(typed));
+    public String resolveArea(String input, Map<String, String> newNames) {
+        return areas.find(input).isPresent()
+                ? resolveArea(input)
+                : newNames.computeIfAbsent("a" + TypedText.comparisonKey(input), key -> resolveArea(input));
     }
 
     /** Returns the stored spelling of a branch name or, for an unknown branch, the normalized input. */
-    public String branch(String typed) {
-        return branches.find(typed).orElseGet(() -> TypedText.clean(typed));
+    public String resolveBranch(String input) {
+        return branches.find(input).orElseGet(() -> TypedText.clean(input));
     }
 
     /** Resolves an area name in the same way as a branch name. */
-    public String area(String typed) {
-        return areas.find(typed)
-                .or(() -> typed.isEmpty() ? Optional.empty() : areaWithoutSeats(typed))
-                .orElseGet(() -> TypedText.clean(typed));
+    public String resolveArea(String input) {
+        return areas.find(input)
+                .or(() -> input.isEmpty() ? Optional.empty() : findAreaWithoutSeats(input))
+                .orElseGet(() -> TypedText.clean(input));
     }
 
     /** Returns whether the area has any settings, even if it currently has no seats. */
@@ -127,10 +130,10 @@ public final class PlaceNames {
         return Stream.concat(settings.get(), details.all().stream());
     }
 
-    private Optional<String> areaWithoutSeats(String typed) {
+    private Optional<String> findAreaWithoutSeats(String input) {
         return allSettings()
                 .map(each -> each.scope().area())
-                .filter(area -> TypedText.areEquivalent(area, typed))
+                .filter(area -> TypedText.areEquivalent(area, input))
                 .findFirst();
     }
 }

@@ -25,15 +25,15 @@ public final class PlaceTable<R extends PlaceRecord> {
     }
 
     PlaceTable<R> with(R settings) {
-        var next = new TreeMap<>(byNumber);
-        next.put(settings.number(), settings);
-        return new PlaceTable<>(next);
+        var copy = new TreeMap<>(byNumber);
+        copy.put(settings.number(), settings);
+        return new PlaceTable<>(copy);
     }
 
     PlaceTable<R> without(int number) {
-        var next = new TreeMap<>(byNumber);
-        next.remove(number);
-        return new PlaceTable<>(next);
+        var copy = new TreeMap<>(byNumber);
+        copy.remove(number);
+        return new PlaceTable<>(copy);
     }
 
     /** Returns all records, ordered by number. */
@@ -47,15 +47,15 @@ public final class PlaceTable<R extends PlaceRecord> {
     }
 
     /** Returns the records that apply to the scope: its own first, then those of the enclosing scopes. */
-    List<R> narrowestFirst(Scope scope) {
-        return scope.narrowestFirst().stream()
+    List<R> applicableRecords(Scope scope) {
+        return scope.selfAndEnclosingScopes().stream()
                 .flatMap(each -> get(each).stream())
                 .toList();
     }
 
     /** Returns the scope's record number, or an unused one if it has no record. Empty if the table is full. */
     public Optional<Integer> numberFor(Scope scope) {
-        return get(scope).map(PlaceRecord::number).or(() -> freeNumber(byNumber.keySet()));
+        return get(scope).map(PlaceRecord::number).or(() -> findUnusedNumber(byNumber.keySet()));
     }
 
     /**
@@ -63,14 +63,14 @@ public final class PlaceTable<R extends PlaceRecord> {
      *
      * @param usedNumbers the numbers in use, in ascending order
      */
-    static Optional<Integer> freeNumber(Collection<Integer> usedNumbers) {
+    static Optional<Integer> findUnusedNumber(Collection<Integer> usedNumbers) {
         int number = 1;
-        for (int taken : usedNumbers) {
-            if (taken != number) {
+        for (int usedNumber : usedNumbers) {
+            if (usedNumber != number) {
                 break;
             }
             number += 1;
         }
-        return number <= PlaceRecord.NUMBERS_MAX ? Optional.of(number) : Optional.empty();
+        return number <= PlaceRecord.RECORD_NUMBER_MAX ? Optional.of(number) : Optional.empty();
     }
 }

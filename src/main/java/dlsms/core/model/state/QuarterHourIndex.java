@@ -20,7 +20,7 @@ final class QuarterHourIndex {
     private static final long DAY_MICROS = QUARTERS_PER_DAY * QUARTER_MICROS;
 
     /** The maximum number of indexed days. Each takes 240 kB with 20,000 seats. */
-    private static final int DAYS_MAX = 16;
+    private static final int INDEXED_DAYS_MAX = 16;
 
     /** The seat numbers for each quarter, by UTC day, least recently searched first. */
     private final SequencedMap<Long, BitSet[]> days = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class QuarterHourIndex {
     }
 
     /** Records a new or a removed reservation. A seat's reservations never overlap, so each bit has one owner. */
-    void set(LiveReservation live, boolean isReserved) {
+    void setReserved(LiveReservation live, boolean isReserved) {
         if (days.isEmpty()) {
             return;
         }
@@ -45,39 +45,39 @@ final class QuarterHourIndex {
     }
 
     /** Removes the seats that are reserved at a full quarter of an hour within the slot's first 24 hours. */
-    void removeReserved(BitSet seats, Slot slot, int lastSeat) {
+    void removeReserved(BitSet seats, Slot slot, int lastSeatId) {
         long start = Micros.of(slot.start());
         long end = Math.min(Micros.of(slot.end()), start + DAY_MICROS);
         BitSet[] day = null;
         for (long quarter = Math.ceilDiv(start, QUARTER_MICROS);
                 quarter * QUARTER_MICROS < end && !seats.isEmpty();
                 quarter++) {
-            int ofDay = Math.floorMod(quarter, QUARTERS_PER_DAY);
-            if (day == null || ofDay == 0) {
-                day = day(Math.floorDiv(quarter, QUARTERS_PER_DAY), lastSeat);
+            int quarterOfDay = Math.floorMod(quarter, QUARTERS_PER_DAY);
+            if (day == null || quarterOfDay == 0) {
+                day = loadDay(Math.floorDiv(quarter, QUARTERS_PER_DAY), lastSeatId);
             }
-            seats.andNot(day[ofDay]);
+            seats.andNot(day[quarterOfDay]);
         }
     }
 
-    private BitSet[] day(long number, int lastSeat) {
-        BitSet[] known = days.get(number);
-        if (known != null) {
-            return days.putLast(number, known);
+    private BitSet[] loadDay(long epochDay, int lastSeatId) {
+        BitSet[] cachedDay = days.get(epochDay);
+        if (cachedDay != null) {
+            return days.putLast(epochDay, cachedDay);
         }
-        if (days.size() == DAYS_MAX) {
+        if (days.size() == INDEXED_DAYS_MAX) {
             days.pollFirstEntry();
         }
-        days.put(number, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
-        long end = (number + 1) * DAY_MICROS;
-        for (int seat = 1; seat <= lastSeat; seat++) {
+        days.put(epochDay, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
+        long end = (epochDay + 1) * DAY_MICROS;
+        for (int seat = 1; seat <= lastSeatId; seat++) {
             SeatReservations all = reservations.apply(new SeatId(seat));
-            for (var next = all.overlapping(end - DAY_MICROS, end);
+            for (var next = all.findOverlapping(end - DAY_MICROS, end);
                     next.isPresent();
-                    next = all.overlapping(next.get().end, end)) {
-                set(next.get(), true);
+                    next = all.findOverlapping(next.get().end, end)) {
+                setReserved(next.get(), true);
             }
         }
-        return days.get(number);
+        return days.get(epochDay);
     }
 }

@@ -10,8 +10,8 @@ import java.util.function.Function;
 final class ReservationsBySeat {
 
     private final NumberMap<SeatEntry> seats = new NumberMap<>();
-    private final TreeSet<SeatId> changed = new TreeSet<>();
-    private final QuarterHourIndex quarters = new QuarterHourIndex(this::of);
+    private final TreeSet<SeatId> changedSeats = new TreeSet<>();
+    private final QuarterHourIndex quarterHourIndex = new QuarterHourIndex(this::of);
     private Timetable timetable = Timetable.EMPTY;
 
     private static final class SeatEntry {
@@ -20,29 +20,29 @@ final class ReservationsBySeat {
     }
 
     SeatReservations of(SeatId seat) {
-        Optional<SeatEntry> found = find(seat);
-        return found.isPresent() ? found.get().reservations : SeatReservations.NONE;
+        Optional<SeatEntry> entry = find(seat);
+        return entry.isPresent() ? entry.get().reservations : SeatReservations.NONE;
     }
 
     /** @throws IllegalStateException if the reservation overlaps another one */
     void add(LiveReservation live) {
         SeatEntry seat = entryForUpdate(live.seat);
         seat.reservations = seat.reservations.with(live);
-        quarters.set(live, true);
+        quarterHourIndex.setReserved(live, true);
     }
 
     void remove(LiveReservation live) {
         SeatEntry seat = entryForUpdate(live.seat);
         seat.reservations = seat.reservations.without(live);
-        quarters.set(live, false);
+        quarterHourIndex.setReserved(live, false);
     }
 
-    QuarterHourIndex quarters() {
-        return quarters;
+    QuarterHourIndex quarterHourIndex() {
+        return quarterHourIndex;
     }
 
     /** Records that the seat itself is new or has changed. */
-    void changed(SeatId seat) {
+    void markChanged(SeatId seat) {
         entryForUpdate(seat);
     }
 
@@ -54,7 +54,7 @@ final class ReservationsBySeat {
         });
         if (!seat.isChanged) {
             seat.isChanged = true;
-            changed.add(id);
+            changedSeats.add(id);
         }
         return seat;
     }
@@ -69,13 +69,13 @@ final class ReservationsBySeat {
      * @param scheduleOf returns a seat's schedule, or empty if the seat doesn't exist
      */
     Timetable timetable(Function<SeatId, Optional<SeatSchedule>> scheduleOf) {
-        if (!changed.isEmpty()) {
-            List<SeatSchedule> schedules = changed.stream()
+        if (!changedSeats.isEmpty()) {
+            List<SeatSchedule> schedules = changedSeats.stream()
                     .flatMap(id -> scheduleOf.apply(id).stream())
                     .toList();
             timetable = timetable.with(schedules);
-            changed.forEach(id -> find(id).orElseThrow().isChanged = false);
-            changed.clear();
+            changedSeats.forEach(id -> find(id).orElseThrow().isChanged = false);
+            changedSeats.clear();
         }
         return timetable;
     }

@@ -37,13 +37,13 @@ public record Retention(int days, int oldestKept, NameRetention names) {
     }
 
     /** Removes the deleted reservations from memory, and returns the retention state after the event. */
-    Retention after(LibraryEvent.HistoryDropped event, LiveReservations live) {
+    Retention apply(LibraryEvent.HistoryDropped event, LiveReservations live) {
         event.reservations().forEach(reservation -> live.removeIfPresent(reservation.id()));
         return new Retention(days, event.next(), names);
     }
 
     /** Evicts the event's deleted records from memory, and returns the new retention state. */
-    Retention after(NameRetentionEvent event, LiveReservations live, WaitlistIndex waitlist) {
+    Retention apply(NameRetentionEvent event, LiveReservations live, WaitlistIndex waitlist) {
         return switch (event) {
             case NameRetentionEvent.NamesKept kept -> with(new NameRetention(kept.days(), names.droppedBefore()));
             case NameRetentionEvent.NamesDropped dropped -> {

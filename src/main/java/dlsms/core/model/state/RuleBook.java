@@ -43,7 +43,7 @@ public final class RuleBook {
     private final TreeSet<LocalDate> boundaryDays = new TreeSet<>(); // days on which rules begin or cease to apply
     private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> rulesSetLocally = EnumSet.noneOf(BookingRule.class);
-    private boolean hasWeekdays;
+    private boolean hasWeekdayRules;
 
     // Caches the effective rules by first day and scope, because one command looks up the same rules many times.
     private final TreeMap<LocalDate, TreeMap<Scope, EffectiveRules>> cache = new TreeMap<>();
@@ -86,7 +86,7 @@ public final class RuleBook {
         boundaryDays.clear();
         rulesSetAnywhere.clear();
         rulesSetLocally.clear();
-        hasWeekdays = false;
+        hasWeekdayRules = false;
         cache.clear();
         lastLookup = Optional.empty();
         for (BookingRules each : byNumber.values().stream().sorted(PRECEDENCE).toList()) {
@@ -95,7 +95,7 @@ public final class RuleBook {
                     .days()
                     .ifPresent(days -> boundaryDays.addAll(
                             List.of(days.first(), days.last().plusDays(1))));
-            hasWeekdays |= !each.terms().weekdays().isEmpty();
+            hasWeekdayRules |= !each.terms().weekdays().isEmpty();
             each.rules().forEach(rulesSetAnywhere::add);
             if (!each.scope().branch().isEmpty()) {
                 each.rules().forEach(rulesSetLocally::add);
@@ -117,28 +117,32 @@ public final class RuleBook {
 
     /** Returns the effective rules for a reservation that starts at this moment. The result is cached. */
     public BookingRules at(Scope scope, Instant moment) {
-        return byNumber.isEmpty() ? BookingRules.NONE : cached(scope, moment).rules();
+        return byNumber.isEmpty()
+                ? BookingRules.NONE
+                : lookUpCached(scope, moment).rules();
     }
 
     /** Returns the effective rules of a day. The result is cached. */
     public BookingRules at(Scope scope, LocalDate day) {
         return byNumber.isEmpty()
                 ? BookingRules.NONE
-                : cachedFrom(scope, firstEquivalentDay(day)).rules();
+                : lookUpCachedForDay(scope, firstEquivalentDay(day)).rules();
     }
 
     /** Returns the scope that supplies the rule's effective value, or empty if the rule is not set. */
     public Optional<Scope> sourceScope(BookingRule rule, Scope scope, Instant moment) {
         return byNumber.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(cached(scope, moment).sources().get(rule)).map(BookingRules::scope);
+                : Optional.ofNullable(lookUpCached(scope, moment).sources().get(rule))
+                        .map(BookingRules::scope);
     }
 
-    private EffectiveRules cached(Scope scope, Instant moment) {
-        return cachedFrom(scope, dependsOnDay() ? firstEquivalentDay(day(scope, moment)) : LocalDate.MIN);
+    private EffectiveRules lookUpCached(Scope scope, Instant moment) {
+        return lookUpCachedForDay(
+                scope, dependsOnDay() ? firstEquivalentDay(effectiveDay(scope, moment)) : LocalDate.MIN);
     }
 
-    private EffectiveRules cachedFrom(Scope scope, LocalDate from) {
+    private EffectiveRules lookUpCachedForDay(Scope scope, LocalDate from) {
         if (lastLookup.isEmpty()
                 || !lastLookup.get().from().equals(from)
                 || !lastLookup.get().rules().scope().equals(scope)) {
@@ -149,7 +153,7 @@ public final class RuleBook {
     }
 
     /** Returns the day whose rules apply at {@code moment}: its opening day or, below level 4, its local date. */
-    public LocalDate day(Scope scope, Instant moment) {
+    public LocalDate effectiveDay(Scope scope, Instant moment) {
         Calendar calendar = state.calendars().at(scope.of(""));
         return state.has(Behaviour.PER_DAY_RULE_CHECKS) ? calendar.openingDay(moment) : calendar.day(moment);
     }
@@ -160,12 +164,12 @@ public final class RuleBook {
      */
     private LocalDate firstEquivalentDay(LocalDate day) {
         LocalDate first = Optional.ofNullable(boundaryDays.floor(day)).orElse(LocalDate.MIN);
-        return hasWeekdays ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
+        return hasWeekdayRules ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
     }
 
     /** Returns whether any rules apply only on certain days. */
     public boolean dependsOnDay() {
-        return hasWeekdays || !boundaryDays.isEmpty();
+        return hasWeekdayRules || !boundaryDays.isEmpty();
     }
 
     /** Returns whether the rule is set in any scope. */
@@ -180,14 +184,14 @@ public final class RuleBook {
 
     /** Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes. */
     public BookingRules resolve(Scope scope, Instant moment) {
-        return resolve(scope, day(scope, moment)).rules();
+        return resolve(scope, effectiveDay(scope, moment)).rules();
     }
 
     /** Returns the effective rules of a day with their sources, without caching them. */
     public EffectiveRules resolve(Scope scope, LocalDate day) {
         var merged = new BookingRules(0, scope, new TreeMap<>());
         var sources = new EnumMap<BookingRule, BookingRules>(BookingRule.class);
-        for (Scope place : scope.narrowestFirst().reversed()) {
+        for (Scope place : scope.selfAndEnclosingScopes().reversed()) {
             for (BookingRules each : byScope.getOrDefault(place, List.of()).reversed()) {
                 if (each.terms().appliesOn(day)) {
                     merged = merged.overriddenBy(each);
@@ -199,7 +203,7 @@ public final class RuleBook {
     }
 
     /** Returns the record number of these rules, or an unused one for new rules. Empty if no number is left. */
-    public Optional<Integer> numberFor(Scope scope, RuleTerms terms) {
-        return get(scope, terms).map(BookingRules::number).or(() -> PlaceTable.freeNumber(byNumber.keySet()));
+    public Optional<Integer> recordNumberFor(Scope scope, RuleTerms terms) {
+        return get(scope, terms).map(BookingRules::number).or(() -> PlaceTable.findUnusedNumber(byNumber.keySet()));
     }
 }

@@ -25,30 +25,30 @@ public final class SeatIndex {
     private static final int CACHED_SLOTS_MAX = 256;
 
     private final LibraryState state;
-    private final QuarterHourIndex quarters;
+    private final QuarterHourIndex quarterHourIndex;
     private final NavigableMap<Scope, BitSet> byPlace = new TreeMap<>(); // areas and whole branches
     private final Map<String, BitSet> byFeature = new TreeMap<>();
-    private final BitSet shared = new BitSet(); // seats for more than one person
-    private final BitSet retired = new BitSet();
-    private final BitSet possiblyClosed = new BitSet(); // seats in maintenance, or with a closure or a loan
-    private final BitSet reported = new BitSet();
+    private final BitSet sharedSeats = new BitSet(); // seats for more than one person
+    private final BitSet retiredSeats = new BitSet();
+    private final BitSet possiblyClosedSeats = new BitSet(); // seats in maintenance, or with a closure or a loan
+    private final BitSet reportedSeats = new BitSet();
     private final Map<Slot, BitSet> closedBySlot = new TreeMap<>(Slot.ORDER); // a cache
     private final Map<Scope, Neighbours> neighbours = new TreeMap<>(); // a cache
 
     private Optional<Instant> nextReportEnd = Optional.empty(); // a cache
 
-    SeatIndex(LibraryState state, QuarterHourIndex quarters) {
+    SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
         this.state = state;
-        this.quarters = quarters;
+        this.quarterHourIndex = quarterHourIndex;
     }
 
     /** @param before the seat before the change, or empty if it is new */
     void put(Optional<Seat> before, Seat seat) {
-        before.ifPresent(old -> set(old, false));
-        set(seat, true);
+        before.ifPresent(old -> updateIndexes(old, false));
+        updateIndexes(seat, true);
     }
 
-    private void set(Seat seat, boolean isPresent) {
+    private void updateIndexes(Seat seat, boolean isPresent) {
         for (Scope place : List.of(Scope.of(seat), new Scope(seat.branch(), ""))) {
             byPlace.computeIfAbsent(place, any -> new BitSet()).set(seat.number(), isPresent);
             byPlace.remove(place, new BitSet());
@@ -56,10 +56,10 @@ public final class SeatIndex {
         seat.features()
                 .forEach(name ->
                         byFeature.computeIfAbsent(name, any -> new BitSet()).set(seat.number(), isPresent));
-        shared.set(seat.number(), seat.details().people() > 1);
-        retired.set(seat.number(), seat.details().retired());
-        reported.set(seat.number(), seat.details().report().isPresent());
-        possiblyClosed.set(
+        sharedSeats.set(seat.number(), seat.details().people() > 1);
+        retiredSeats.set(seat.number(), seat.details().retired());
+        reportedSeats.set(seat.number(), seat.details().report().isPresent());
+        possiblyClosedSeats.set(
                 seat.number(),
                 seat.maintenance()
                         || seat.details().unavailablePeriods().findAny().isPresent());
@@ -89,60 +89,62 @@ public final class SeatIndex {
     }
 
     /** Returns the seats of a branch or an area, including retired ones. */
-    public BitSet in(Scope place) {
+    public BitSet seatsIn(Scope place) {
         return copy(byPlace.get(place));
     }
 
     /** Returns the seats of a branch or an area that meet the requirements and are not retired. */
-    public BitSet in(Scope place, SeatRequirements required) {
-        BitSet found = in(place);
-        found.andNot(retired);
-        required.features().forEach(name -> found.and(withFeature(name)));
-        if (!required.acceptsRooms()) {
-            found.andNot(withFeature(SeatFeature.GROUP_ROOM.field()));
+    public BitSet seatsIn(Scope place, SeatRequirements requirements) {
+        BitSet matches = seatsIn(place);
+        matches.andNot(retiredSeats);
+        requirements.features().forEach(name -> matches.and(seatsWithFeature(name)));
+        if (!requirements.acceptsRooms()) {
+            matches.andNot(seatsWithFeature(SeatFeature.GROUP_ROOM.fieldName()));
         }
-        if (required.people() > 1) {
-            found.and(shared);
-            seats(copy(found)).filter(room -> !required.areMetBy(room)).forEach(room -> found.clear(room.number()));
+        if (requirements.people() > 1) {
+            matches.and(sharedSeats);
+            seats(copy(matches))
+                    .filter(room -> !requirements.areMetBy(room))
+                    .forEach(room -> matches.clear(room.number()));
         }
-        return found;
+        return matches;
     }
 
     /** Returns the seats that have an open report, ordered by id. */
-    public List<Seat> reported() {
-        return reported.isEmpty() ? List.of() : seats(reported).toList();
+    public List<Seat> reportedSeats() {
+        return reportedSeats.isEmpty() ? List.of() : seats(reportedSeats).toList();
     }
 
     /** Returns when the next seat report expires. */
     Optional<Instant> nextReportEnd() {
-        if (nextReportEnd.isEmpty() && !reported.isEmpty()) {
-            nextReportEnd = seats(reported)
+        if (nextReportEnd.isEmpty() && !reportedSeats.isEmpty()) {
+            nextReportEnd = seats(reportedSeats)
                     .map(seat -> seat.details().report().orElseThrow().period().end())
                     .min(Instant::compareTo);
         }
         return nextReportEnd;
     }
 
-    public BitSet withFeature(String feature) {
+    public BitSet seatsWithFeature(String feature) {
         return copy(byFeature.get(feature));
     }
 
     /** Returns the seats in the same area as this seat. The seats without an area count as one area. */
-    public BitSet areaOf(Seat seat) {
-        BitSet found = in(Scope.of(seat));
+    public BitSet seatsInAreaOf(Seat seat) {
+        BitSet matches = seatsIn(Scope.of(seat));
         if (seat.area().isEmpty()) {
             byPlace.tailMap(Scope.of(seat), false).entrySet().stream()
                     .takeWhile(area -> area.getKey().branch().equals(seat.branch()))
-                    .forEach(area -> found.andNot(area.getValue()));
+                    .forEach(area -> matches.andNot(area.getValue()));
         }
-        return found;
+        return matches;
     }
 
     /** Lazily returns the set's first seat in each area, ordered by id. An area's seats share their hours and rules. */
     public Stream<Seat> firstOfEachArea(BitSet numbers) {
         BitSet remaining = copy(numbers);
         return IntStream.iterate(remaining.nextSetBit(0), number -> number >= 0, number -> {
-                    remaining.andNot(areaOf(seat(number)));
+                    remaining.andNot(seatsInAreaOf(seat(number)));
                     return remaining.nextSetBit(number);
                 })
                 .mapToObj(this::seat);
@@ -152,24 +154,24 @@ public final class SeatIndex {
      * Returns the set without most of the seats that are reserved or closed during the slot. The caller must still
      * check each remaining seat.
      */
-    public BitSet possiblyFree(BitSet numbers, Slot slot) {
+    public BitSet filterPossiblyFree(BitSet numbers, Slot slot) {
         BitSet remaining = copy(numbers);
         if (remaining.cardinality() > 1) {
-            quarters.removeReserved(remaining, slot, state.lastIds().seat());
-            if (remaining.intersects(possiblyClosed)) {
-                remaining.andNot(closedDuring(slot));
+            quarterHourIndex.removeReserved(remaining, slot, state.lastIds().seat());
+            if (remaining.intersects(possiblyClosedSeats)) {
+                remaining.andNot(seatsClosedDuring(slot));
             }
         }
         return remaining;
     }
 
-    private BitSet closedDuring(Slot slot) {
+    private BitSet seatsClosedDuring(Slot slot) {
         if (closedBySlot.size() == CACHED_SLOTS_MAX) {
             closedBySlot.clear();
         }
         return closedBySlot.computeIfAbsent(
                 slot,
-                any -> seats(possiblyClosed)
+                any -> seats(possiblyClosedSeats)
                         .filter(seat -> seat.isClosed(slot))
                         .mapToInt(Seat::number)
                         .collect(BitSet::new, BitSet::set, BitSet::or));
@@ -181,7 +183,7 @@ public final class SeatIndex {
                 .computeIfAbsent(
                         Scope.of(seat),
                         area -> new Neighbours(
-                                seats(areaOf(seat))
+                                seats(seatsInAreaOf(seat))
                                         .filter(each -> !each.details().retired())
                                         .toList(),
                                 state.places().detailsOf(area)))

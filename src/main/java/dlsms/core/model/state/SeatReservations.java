@@ -85,19 +85,21 @@ final class SeatReservations {
             long[] starts = {live.start};
             return new SeatReservations(new Run[] {new Run(starts, new LiveReservation[] {live})}, starts);
         }
-        int at = runOf(live.start);
-        int before = runs[at].floor(live.start);
-        Optional<LiveReservation> next = firstAfter(at, before, live.start);
+        int runIndex = runIndexOf(live.start);
+        int before = runs[runIndex].floor(live.start);
+        Optional<LiveReservation> next = firstEndingAfter(runIndex, before, live.start);
         if (next.isPresent() && next.get().start < live.end) {
             throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " overlaps another");
         }
-        Run run = runs[at].with(before + 1, live);
+        Run run = runs[runIndex].with(before + 1, live);
         if (run.size() <= RUN_SIZE_MAX) {
-            return withRunReplaced(at, run);
+            return withRunReplaced(runIndex, run);
         }
         // Most new reservations start after all others. In that case keep the full run and begin a new one.
-        int half = at == runs.length - 1 && live.start == run.starts()[RUN_SIZE_MAX] ? RUN_SIZE_MAX : RUN_SIZE_MAX / 2;
-        return withRunReplaced(at, run.slice(0, half), run.slice(half, run.size()));
+        int splitIndex = runIndex == runs.length - 1 && live.start == run.starts()[RUN_SIZE_MAX]
+                ? RUN_SIZE_MAX
+                : RUN_SIZE_MAX / 2;
+        return withRunReplaced(runIndex, run.slice(0, splitIndex), run.slice(splitIndex, run.size()));
     }
 
     /**
@@ -106,35 +108,37 @@ final class SeatReservations {
      * @throws IllegalStateException if the seat doesn't have the reservation
      */
     SeatReservations without(LiveReservation live) {
-        int at = isEmpty() ? 0 : runOf(live.start);
-        int index = isEmpty() ? -1 : runs[at].floor(live.start);
-        if (index < 0 || runs[at].reservations()[index] != live) {
+        int runIndex = isEmpty() ? 0 : runIndexOf(live.start);
+        int index = isEmpty() ? -1 : runs[runIndex].floor(live.start);
+        if (index < 0 || runs[runIndex].reservations()[index] != live) {
             throw new IllegalStateException("reservation " + live.id + " is none of seat " + live.seat);
         }
-        return runs[at].size() == 1 ? withRunReplaced(at) : withRunReplaced(at, runs[at].without(index));
+        return runs[runIndex].size() == 1
+                ? withRunReplaced(runIndex)
+                : withRunReplaced(runIndex, runs[runIndex].without(index));
     }
 
-    private SeatReservations withRunReplaced(int at, Run... replacement) {
-        Run[] all = Arrays.copyOf(runs, runs.length - 1 + replacement.length);
-        if (replacement.length == 1 && replacement[0].starts()[0] == firstStarts[at]) {
-            all[at] = replacement[0];
-            return new SeatReservations(all, firstStarts);
+    private SeatReservations withRunReplaced(int runIndex, Run... replacement) {
+        Run[] newRuns = Arrays.copyOf(runs, runs.length - 1 + replacement.length);
+        if (replacement.length == 1 && replacement[0].starts()[0] == firstStarts[runIndex]) {
+            newRuns[runIndex] = replacement[0];
+            return new SeatReservations(newRuns, firstStarts);
         }
-        long[] newFirstStarts = Arrays.copyOf(firstStarts, all.length);
+        long[] newFirstStarts = Arrays.copyOf(firstStarts, newRuns.length);
         for (int i = 0; i < replacement.length; i++) {
-            all[at + i] = replacement[i];
-            newFirstStarts[at + i] = replacement[i].starts()[0];
+            newRuns[runIndex + i] = replacement[i];
+            newFirstStarts[runIndex + i] = replacement[i].starts()[0];
         }
-        for (int i = at + 1; i < runs.length; i++) {
-            all[i - 1 + replacement.length] = runs[i];
+        for (int i = runIndex + 1; i < runs.length; i++) {
+            newRuns[i - 1 + replacement.length] = runs[i];
             newFirstStarts[i - 1 + replacement.length] = firstStarts[i];
         }
-        return new SeatReservations(all, newFirstStarts);
+        return new SeatReservations(newRuns, newFirstStarts);
     }
 
     /** Returns the earliest reservation that overlaps the interval. */
-    Optional<LiveReservation> overlapping(long start, long end) {
-        return firstAfter(start).filter(first -> first.start < end);
+    Optional<LiveReservation> findOverlapping(long start, long end) {
+        return firstEndingAfter(start).filter(first -> first.start < end);
     }
 
     /** Returns the seat's holder at that moment, and the interval in which the holder doesn't change. */
@@ -153,7 +157,7 @@ final class SeatReservations {
     /** Returns at most {@code max} reservations that end after that moment, ordered by start. */
     List<Reservation> endingAfter(long micros, int max) {
         var found = new ArrayList<Reservation>();
-        Optional<LiveReservation> next = firstAfter(micros);
+        Optional<LiveReservation> next = firstEndingAfter(micros);
         while (next.isPresent() && found.size() < max) {
             found.add(next.get().toReservation());
             next = higher(next.get().start);
@@ -162,9 +166,9 @@ final class SeatReservations {
     }
 
     /** Returns the earliest time, from {@code micros} on, at which the seat is free for {@code length} microseconds. */
-    long nextFree(long micros, long length) {
+    long nextFreeTime(long micros, long length) {
         long from = micros;
-        Optional<LiveReservation> next = firstAfter(micros);
+        Optional<LiveReservation> next = firstEndingAfter(micros);
         while (next.isPresent() && next.get().start < from + length) {
             from = next.get().end;
             next = higher(next.get().start);
@@ -172,21 +176,21 @@ final class SeatReservations {
         return from;
     }
 
-    private Optional<LiveReservation> firstAfter(long micros) {
+    private Optional<LiveReservation> firstEndingAfter(long micros) {
         if (isEmpty()) {
             return Optional.empty();
         }
-        int at = runOf(micros);
-        return firstAfter(at, runs[at].floor(micros), micros);
+        int runIndex = runIndexOf(micros);
+        return firstEndingAfter(runIndex, runs[runIndex].floor(micros), micros);
     }
 
     /**
      * Returns the first reservation that ends after that moment.
      *
-     * @param index the result of {@link Run#floor} for that moment in the run {@code at}
+     * @param index the result of {@link Run#floor} for that moment in the run {@code runIndex}
      */
-    private Optional<LiveReservation> firstAfter(int at, int index, long micros) {
-        return from(at, index >= 0 && runs[at].reservations()[index].end > micros ? index : index + 1);
+    private Optional<LiveReservation> firstEndingAfter(int runIndex, int index, long micros) {
+        return getOrNext(runIndex, index >= 0 && runs[runIndex].reservations()[index].end > micros ? index : index + 1);
     }
 
     /** Returns the last reservation that starts at or before the moment. */
@@ -194,7 +198,7 @@ final class SeatReservations {
         if (isEmpty()) {
             return Optional.empty();
         }
-        Run run = runs[runOf(micros)];
+        Run run = runs[runIndexOf(micros)];
         int index = run.floor(micros);
         return index < 0 ? Optional.empty() : Optional.of(run.reservations()[index]);
     }
@@ -204,25 +208,25 @@ final class SeatReservations {
         if (isEmpty()) {
             return Optional.empty();
         }
-        int at = runOf(micros);
-        return from(at, runs[at].floor(micros) + 1);
+        int runIndex = runIndexOf(micros);
+        return getOrNext(runIndex, runs[runIndex].floor(micros) + 1);
     }
 
     /**
      * Returns the reservation at this index in a run or, if the index is past the end, the next run's first
      * reservation.
      */
-    private Optional<LiveReservation> from(int at, int index) {
-        if (index < runs[at].size()) {
-            return Optional.of(runs[at].reservations()[index]);
+    private Optional<LiveReservation> getOrNext(int runIndex, int index) {
+        if (index < runs[runIndex].size()) {
+            return Optional.of(runs[runIndex].reservations()[index]);
         }
-        return at + 1 == runs.length
+        return runIndex + 1 == runs.length
                 ? Optional.empty()
-                : Optional.of(runs[at + 1].reservations()[0]);
+                : Optional.of(runs[runIndex + 1].reservations()[0]);
     }
 
     /** Returns the index of the last run that starts at or before the moment, or 0 if there is none. */
-    private int runOf(long micros) {
+    private int runIndexOf(long micros) {
         int found = Arrays.binarySearch(firstStarts, micros);
         return found >= 0 ? found : Math.max(0, -found - 2);
     }

@@ -36,7 +36,7 @@ public final class SeatSchedule {
     public boolean isTaken(Slot slot) {
         return unavailablePeriods.stream().anyMatch(slot::overlaps)
                 || reservations
-                        .overlapping(Micros.of(slot.start()), Micros.of(slot.end()))
+                        .findOverlapping(Micros.of(slot.start()), Micros.of(slot.end()))
                         .isPresent();
     }
 
@@ -51,19 +51,19 @@ public final class SeatSchedule {
     }
 
     /** Returns at most {@code max} reservations that end after {@code moment}, ordered by start. */
-    public List<Reservation> endingAfter(Instant moment, int max) {
+    public List<Reservation> reservationsEndingAfter(Instant moment, int max) {
         return reservations.endingAfter(Micros.of(moment), max);
     }
 
     /** Returns the earliest time, from the slot's start on, at which the seat is free for the slot's length. */
-    public Instant nextFree(Slot wanted) {
-        long length = Micros.of(wanted.end()) - Micros.of(wanted.start());
-        Instant free = Micros.toInstant(reservations.nextFree(Micros.of(wanted.start()), length));
-        var found = new Slot(free, free.plus(wanted.length()));
+    public Instant nextFree(Slot requestedSlot) {
+        long length = Micros.of(requestedSlot.end()) - Micros.of(requestedSlot.start());
+        Instant free = Micros.toInstant(reservations.nextFreeTime(Micros.of(requestedSlot.start()), length));
+        var candidate = new Slot(free, free.plus(requestedSlot.length()));
         return unavailablePeriods.stream()
-                .filter(found::overlaps)
+                .filter(candidate::overlaps)
                 .findFirst()
-                .map(slot -> nextFree(new Slot(slot.end(), slot.end().plus(wanted.length()))))
+                .map(slot -> nextFree(new Slot(slot.end(), slot.end().plus(requestedSlot.length()))))
                 .orElse(free);
     }
 
@@ -72,14 +72,14 @@ public final class SeatSchedule {
      */
     public SeatOccupancy occupancyAt(Instant moment) {
         SeatOccupancy occupancy = reservations.occupancyAt(Micros.of(moment));
-        Slot unchanged = occupancy.period();
+        Slot stablePeriod = occupancy.period();
         for (Slot slot : unavailablePeriods) {
-            unchanged = slot.contains(moment)
-                    ? slot.intersection(unchanged)
+            stablePeriod = slot.contains(moment)
+                    ? slot.intersection(stablePeriod)
                     : slot.start().isAfter(moment)
-                            ? new Slot(unchanged.start(), slot.start()).intersection(unchanged)
-                            : new Slot(slot.end(), unchanged.end()).intersection(unchanged);
+                            ? new Slot(stablePeriod.start(), slot.start()).intersection(stablePeriod)
+                            : new Slot(slot.end(), stablePeriod.end()).intersection(stablePeriod);
         }
-        return new SeatOccupancy(occupancy.reservation(), unchanged);
+        return new SeatOccupancy(occupancy.reservation(), stablePeriod);
     }
 }

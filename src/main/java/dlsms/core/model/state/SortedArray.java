@@ -18,7 +18,7 @@ final class SortedArray<V> {
     }
 
     /** Returns the index of the greatest key that is less than or equal to the given key, or -1 if there is none. */
-    int floor(long number, int id) {
+    int floorIndex(long number, int id) {
         int low = -1;
         int high = size() - 1;
         // New keys are often the largest, so the search probes the last element first.
@@ -36,7 +36,7 @@ final class SortedArray<V> {
         return ids[index];
     }
 
-    boolean has(int index, long number, int id) {
+    boolean hasKeyAt(int index, long number, int id) {
         return index >= 0 && numbers[index] == number && ids[index] == id;
     }
 

@@ -111,8 +111,8 @@ final class StateHash {
         hash.add(Micros.of(announcement.time()))
                 .add(announcement.reason())
                 .add(announcement.people().size());
-        announcement.people().numbers().forEach(hash::add);
-        announcement.told().numbers().forEach(hash::add);
+        announcement.people().userIds().forEach(hash::add);
+        announcement.told().userIds().forEach(hash::add);
     }
 
     private void add(QueuedMessage message) {
@@ -232,41 +232,43 @@ final class StateHash {
         rules.since().values().forEach(moment -> hash.add(Micros.of(moment)));
     }
 
-    private void add(OpeningHours set) {
-        add(set.number(), set.scope());
-        set.zone().ifPresent(zone -> {
+    private void add(OpeningHours settings) {
+        add(settings.number(), settings.scope());
+        settings.zone().ifPresent(zone -> {
             hash.add(zone.zone()).add(zone.data()).add(Micros.of(zone.until()));
             zone.changes().forEach(change -> hash.add(Micros.of(change.at())).add(change.seconds()));
         });
-        set.hours().week().forEach((day, open) -> {
+        settings.hours().week().forEach((day, open) -> {
             hash.add(day.getValue());
             addSize(open).forEach(this::add);
         });
-        set.hours().special().forEach((day, special) -> {
+        settings.hours().special().forEach((day, special) -> {
             hash.add(day.toEpochDay()).add(special.reason());
             addSize(special.open()).forEach(this::add);
         });
     }
 
-    private void add(PlaceDetails set) {
-        add(set.number(), set.scope());
-        hash.add(set.name()).add(set.floor()).add(set.contact());
-        set.plan().forEach(this::add);
-        set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
-        PlaceNameField.namesWithField(set.translatedNames())
-                .forEach((language, name) -> hash.add(language.field()).add(name));
-        PlaceNameField.namesWithoutField(set.translatedNames())
+    private void add(PlaceDetails settings) {
+        add(settings.number(), settings.scope());
+        hash.add(settings.name()).add(settings.floor()).add(settings.contact());
+        settings.plan().forEach(this::add);
+        settings.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
+        PlaceNameField.namesWithField(settings.translatedNames())
+                .forEach((language, name) -> hash.add(language.fieldName()).add(name));
+        PlaceNameField.namesWithoutField(settings.translatedNames())
                 .forEach((tag, name) -> hash.add(tag).add(name));
-        set.picture().hashInto(hash);
-        set.screenOutage().ifPresent(off -> {
-            hash.add(Micros.of(off.since()));
-            add(off.until());
+        settings.picture().hashInto(hash);
+        settings.screenOutage().ifPresent(outage -> {
+            hash.add(Micros.of(outage.since()));
+            add(outage.until());
         });
     }
 
-    private void add(CustomTexts own) {
-        hash.add(own.number()).add(own.language()).add(own.texts().size());
-        own.texts().forEach((key, text) -> hash.add(key).add(text));
+    private void add(CustomTexts customTexts) {
+        hash.add(customTexts.number())
+                .add(customTexts.language())
+                .add(customTexts.texts().size());
+        customTexts.texts().forEach((key, text) -> hash.add(key).add(text));
     }
 
     private void add(PlanShape shape) {

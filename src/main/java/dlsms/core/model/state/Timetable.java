@@ -18,10 +18,11 @@ public final class Timetable {
     static final Timetable EMPTY = new Timetable(new TreeMap<>(), 0);
 
     /** The number of seats per page. Changing one seat copies its whole page. */
-    private static final int PAGE_SEATS = 64;
+    private static final int SEATS_PER_PAGE = 64;
 
     /**
-     * The pages, keyed by seat number divided by {@link #PAGE_SEATS}. An element is null if that seat doesn't exist.
+     * The pages, keyed by seat number divided by {@link #SEATS_PER_PAGE}. An element is null if that seat doesn't
+     * exist.
      */
     private final SortedMap<Integer, SeatSchedule[]> pages;
 
@@ -38,7 +39,8 @@ public final class Timetable {
     }
 
     public Optional<SeatSchedule> seat(SeatId id) {
-        return Optional.ofNullable(pages.get(id.value() / PAGE_SEATS)).map(page -> page[id.value() % PAGE_SEATS]);
+        return Optional.ofNullable(pages.get(id.value() / SEATS_PER_PAGE))
+                .map(page -> page[id.value() % SEATS_PER_PAGE]);
     }
 
     /** Returns all seats, ordered by id. */
@@ -59,41 +61,43 @@ public final class Timetable {
      * earlier snapshot of the same state.
      */
     public List<SeatSchedule> changedSince(Timetable before) {
-        var changed = new ArrayList<SeatSchedule>();
+        var changedSeats = new ArrayList<SeatSchedule>();
         pages.forEach((number, page) -> {
             SeatSchedule[] old = before.pages.get(number);
             if (page == old) {
                 return;
             }
-            for (int at = 0; at < PAGE_SEATS; at++) {
+            for (int at = 0; at < SEATS_PER_PAGE; at++) {
                 if (page[at] != null && (old == null || page[at] != old[at])) {
-                    changed.add(page[at]);
+                    changedSeats.add(page[at]);
                 }
             }
         });
-        return changed;
+        return changedSeats;
     }
 
     /**
      * Returns the next snapshot.
      *
-     * @param changed the added and changed seats, ordered by id
+     * @param changedSeats the added and changed seats, ordered by id
      */
-    Timetable with(List<SeatSchedule> changed) {
-        var next = new TreeMap<>(pages);
-        int added = 0;
-        int copied = -1;
-        for (SeatSchedule seat : changed) {
+    Timetable with(List<SeatSchedule> changedSeats) {
+        var newPages = new TreeMap<>(pages);
+        int addedCount = 0;
+        int lastCopiedPage = -1;
+        for (SeatSchedule seat : changedSeats) {
             int number = seat.seat().id().value();
-            int page = number / PAGE_SEATS;
-            if (page != copied) {
-                next.put(page, next.containsKey(page) ? next.get(page).clone() : new SeatSchedule[PAGE_SEATS]);
-                copied = page;
+            int page = number / SEATS_PER_PAGE;
+            if (page != lastCopiedPage) {
+                newPages.put(
+                        page,
+                        newPages.containsKey(page) ? newPages.get(page).clone() : new SeatSchedule[SEATS_PER_PAGE]);
+                lastCopiedPage = page;
             }
-            SeatSchedule[] seats = next.get(page);
-            added += Objects.isNull(seats[number % PAGE_SEATS]) ? 1 : 0;
-            seats[number % PAGE_SEATS] = seat;
+            SeatSchedule[] seats = newPages.get(page);
+            addedCount += Objects.isNull(seats[number % SEATS_PER_PAGE]) ? 1 : 0;
+            seats[number % SEATS_PER_PAGE] = seat;
         }
-        return new Timetable(next, size + added);
+        return new Timetable(newPages, size + addedCount);
     }
 }

@@ -41,7 +41,7 @@ public final class UserTable {
         get(user.id()).ifPresent(this::unindex);
         users.put(user.number(), user);
         byStudentId.merge(
-                TypedText.key(user.studentId()),
+                TypedText.comparisonKey(user.studentId()),
                 List.of(user),
                 (matches, added) ->
                         Stream.concat(matches.stream(), added.stream()).toList());
@@ -72,8 +72,8 @@ public final class UserTable {
     }
 
     /** Returns at most {@code max} accounts whose ids are greater than {@code id}, in order. */
-    public List<User> after(UserId id, int max) {
-        return users.after(id.value(), max);
+    public List<User> usersAfter(UserId id, int max) {
+        return users.valuesAfter(id.value(), max);
     }
 
     /** Returns the user, or an erased placeholder if the account has been removed. */
@@ -88,16 +88,17 @@ public final class UserTable {
                         && !MachineAccountIds.isProgram(other.studentId()));
     }
 
-    boolean isStudentIdTaken(String studentId, UserId own, Level level) {
+    boolean isStudentIdTaken(String studentId, UserId excludedUser, Level level) {
         return findByNormalizedId(studentId).stream()
-                .filter(user -> !user.id().equals(own))
+                .filter(user -> !user.id().equals(excludedUser))
                 .anyMatch(user -> level.has(Behaviour.NORMALIZED_STUDENT_IDS)
                         || user.studentId().equals(studentId));
     }
 
     private void unindex(User before) {
         adjustCounts(before, -1);
-        byStudentId.computeIfPresent(TypedText.key(before.studentId()), (key, matches) -> without(matches, before));
+        byStudentId.computeIfPresent(
+                TypedText.comparisonKey(before.studentId()), (key, matches) -> without(matches, before));
         before.details().identities().forEach(identity -> byIdentity.remove(identity, before.id()));
         hashOf(before, ProfileField.CARD).ifPresent(hash -> byCard.remove(hash, before.number()));
         hashOf(before, ProfileField.EMAIL).ifPresent(hash -> byEmail.remove(hash, before.number()));
@@ -105,11 +106,13 @@ public final class UserTable {
 
     private static Optional<Integer> hashOf(User user, ProfileField field) {
         String text = user.details().profile().get(field);
-        return text.isEmpty() ? Optional.empty() : Optional.of(key(field, text).hashCode());
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(normalize(field, text).hashCode());
     }
 
-    private static String key(ProfileField field, String text) {
-        return field == ProfileField.CARD ? CardNumber.key(text) : TypedText.key(text);
+    private static String normalize(ProfileField field, String text) {
+        return field == ProfileField.CARD ? CardNumber.key(text) : TypedText.comparisonKey(text);
     }
 
     /**
@@ -117,9 +120,10 @@ public final class UserTable {
      * number are tried only if there is no exact match.
      */
     Optional<User> findUnique(ProfileField field, String text) {
-        List<User> exact = findExact(field, text);
-        List<User> found = exact.isEmpty() ? findNormalized(field, text).toList() : exact;
-        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+        List<User> exactMatches = findExact(field, text);
+        List<User> candidates =
+                exactMatches.isEmpty() ? findNormalized(field, text).toList() : exactMatches;
+        return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
     }
 
     /** Returns the users who have exactly this card number, ordered by id. */
@@ -134,12 +138,13 @@ public final class UserTable {
     }
 
     private Stream<User> findNormalized(ProfileField field, String text) {
-        String key = key(field, text);
+        String key = normalize(field, text);
         return (field == ProfileField.CARD ? byCard : byEmail)
                 .values(key.hashCode(), key.hashCode(), Integer.MAX_VALUE).stream()
                         .flatMap(id -> get(id).stream())
-                        .filter(user ->
-                                key(field, user.details().profile().get(field)).equals(key));
+                        .filter(user -> normalize(
+                                        field, user.details().profile().get(field))
+                                .equals(key));
     }
 
     private static List<User> without(List<User> matches, User removed) {
@@ -157,7 +162,7 @@ public final class UserTable {
 
     /** Returns the users whose student IDs match after normalization. */
     List<User> findByNormalizedId(String studentId) {
-        return byStudentId.getOrDefault(TypedText.key(studentId), List.of());
+        return byStudentId.getOrDefault(TypedText.comparisonKey(studentId), List.of());
     }
 
     /** Returns the user with exactly this student ID, or else the only user whose ID matches after normalization. */

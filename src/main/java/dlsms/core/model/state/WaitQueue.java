@@ -19,18 +19,18 @@ import java.util.stream.Stream;
 final class WaitQueue {
 
     /** An upper bound on the length of a reservation, even on a 25-hour day. */
-    private static final Duration SPAN_MAX = Duration.ofDays(2);
+    private static final Duration PERIOD_LENGTH_MAX = Duration.ofDays(2);
 
-    private final TreeSet<WaitlistId> all = new TreeSet<>();
+    private final TreeSet<WaitlistId> entryIds = new TreeSet<>();
     private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
     private final TreeMap<Instant, TreeSet<WaitlistId>> byTime = new TreeMap<>();
-    private final TreeMap<Slot, Map<Optional<SeatRequirements>, TreeSet<WaitlistId>>> bySpan =
+    private final TreeMap<Slot, Map<Optional<SeatRequirements>, TreeSet<WaitlistId>>> byPeriod =
             new TreeMap<>(Slot.ORDER);
 
     void add(WaitlistEntry entry) {
-        all.add(entry.id());
-        entry.span()
-                .map(span -> bySpan.computeIfAbsent(span, key -> new LinkedHashMap<>())
+        entryIds.add(entry.id());
+        entry.requestedPeriod()
+                .map(span -> byPeriod.computeIfAbsent(span, key -> new LinkedHashMap<>())
                         .computeIfAbsent(entry.requirements(), key -> new TreeSet<>()))
                 .or(() -> entry.desired().map(desired -> byTime.computeIfAbsent(desired, time -> new TreeSet<>())))
                 .orElse(forAnyTime)
@@ -38,13 +38,13 @@ final class WaitQueue {
     }
 
     void remove(WaitlistEntry entry) {
-        all.remove(entry.id());
+        entryIds.remove(entry.id());
         forAnyTime.remove(entry.id());
         entry.desired().ifPresent(desired -> remove(byTime, desired, entry.id()));
-        entry.span()
-                .ifPresent(span -> bySpan.computeIfPresent(span, (same, byNeeds) -> {
-                    remove(byNeeds, entry.requirements(), entry.id());
-                    return byNeeds.isEmpty() ? null : byNeeds;
+        entry.requestedPeriod()
+                .ifPresent(span -> byPeriod.computeIfPresent(span, (same, byRequirements) -> {
+                    remove(byRequirements, entry.requirements(), entry.id());
+                    return byRequirements.isEmpty() ? null : byRequirements;
                 }));
     }
 
@@ -56,11 +56,11 @@ final class WaitQueue {
     }
 
     boolean isEmpty() {
-        return all.isEmpty();
+        return entryIds.isEmpty();
     }
 
     Optional<WaitlistId> oldest() {
-        return all.stream().findFirst();
+        return entryIds.stream().findFirst();
     }
 
     /**
@@ -71,8 +71,8 @@ final class WaitQueue {
      */
     int position(WaitlistEntry entry, int max) {
         List<TreeSet<WaitlistId>> competing = entry.requirements().isPresent()
-                ? overlappingSpans(entry.span().orElseThrow(), any -> true)
-                : List.of(all);
+                ? findOverlapping(entry.requestedPeriod().orElseThrow(), any -> true)
+                : List.of(entryIds);
         return (int) competing.stream()
                         .flatMap(ids -> ids.headSet(entry.id()).stream())
                         .limit(max - 1L)
@@ -81,25 +81,26 @@ final class WaitQueue {
     }
 
     /**
-     * Returns the entries whose requested period overlaps {@code freed}, grouped by period and requirements.
+     * Returns the entries whose requested period overlaps {@code freedSlot}, grouped by period and requirements.
      *
      * @param isFree tests whether the seat is available for a whole period; called once per period
      */
-    List<TreeSet<WaitlistId>> overlappingSpans(Slot freed, Predicate<Slot> isFree) {
-        var earliest = new Slot(freed.start().minus(SPAN_MAX), Instant.MIN);
-        return bySpan.subMap(earliest, new Slot(freed.end(), Instant.MIN)).entrySet().stream()
-                .filter(each -> each.getKey().overlaps(freed) && isFree.test(each.getKey()))
+    List<TreeSet<WaitlistId>> findOverlapping(Slot freedSlot, Predicate<Slot> isFree) {
+        var earliest = new Slot(freedSlot.start().minus(PERIOD_LENGTH_MAX), Instant.MIN);
+        return byPeriod.subMap(earliest, new Slot(freedSlot.end(), Instant.MIN)).entrySet().stream()
+                .filter(each -> each.getKey().overlaps(freedSlot) && isFree.test(each.getKey()))
                 .flatMap(each -> each.getValue().values().stream())
                 .toList();
     }
 
     /**
-     * Returns the oldest entry that is for any time, or for a moment within {@code freed}.
+     * Returns the oldest entry that is for any time, or for a moment within {@code freedSlot}.
      *
      * @param isEligible selects the eligible entries
      */
-    Optional<WaitlistId> oldestMatching(Slot freed, Predicate<WaitlistId> isEligible) {
-        Stream<TreeSet<WaitlistId>> inPeriod = byTime.subMap(freed.start(), true, freed.end(), false).values().stream();
+    Optional<WaitlistId> oldestMatching(Slot freedSlot, Predicate<WaitlistId> isEligible) {
+        Stream<TreeSet<WaitlistId>> inPeriod =
+                byTime.subMap(freedSlot.start(), true, freedSlot.end(), false).values().stream();
         return Stream.concat(Stream.of(forAnyTime), inPeriod)
                 .flatMap(ids -> ids.stream().filter(isEligible).limit(1))
                 .min(WaitlistId::compareTo);

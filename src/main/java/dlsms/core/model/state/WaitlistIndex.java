@@ -35,17 +35,17 @@ public final class WaitlistIndex {
     private final TreeMap<Scope, WaitQueue> queuesByPlace = new TreeMap<>(); // an area or a whole branch
     private final TreeSet<WaitlistEntry> offers = new TreeSet<>(BY_OFFER_EXPIRY);
     private final TreeMap<SeatId, List<WaitlistEntry>> offersBySeat = new TreeMap<>();
-    private final TreeSet<WaitlistEntry> expiring = new TreeSet<>(
+    private final TreeSet<WaitlistEntry> expiringEntries = new TreeSet<>(
             Comparator.comparing((WaitlistEntry entry) -> entry.end().orElseThrow())
                     .thenComparing(WaitlistEntry::id));
-    private int spanEntryCount;
+    private int periodEntryCount;
 
     /** Adds the entry, or replaces the entry with the same id. */
     void put(WaitlistEntry entry) {
         remove(entry.id());
         entries.put(entry.id(), entry);
         if (entry.requirements().isPresent() && entry.offer().isEmpty()) {
-            expiring.add(entry);
+            expiringEntries.add(entry);
         }
         byUser.computeIfAbsent(entry.user(), user -> new TreeMap<>()).put(entry.id(), entry);
         entry.offer().ifPresent(offer -> {
@@ -58,7 +58,7 @@ public final class WaitlistIndex {
                             .toList());
         });
         if (entry.notified().isEmpty()) {
-            spanEntryCount += entry.span().isPresent() ? 1 : 0;
+            periodEntryCount += entry.requestedPeriod().isPresent() ? 1 : 0;
             entry.seat()
                     .map(seat -> queuesBySeat.computeIfAbsent(seat, key -> new WaitQueue()))
                     .orElseGet(() -> queuesByPlace.computeIfAbsent(placeOf(entry), key -> new WaitQueue()))
@@ -69,8 +69,9 @@ public final class WaitlistIndex {
     void remove(WaitlistId id) {
         get(id).ifPresent(entry -> {
             entries.remove(id);
-            entry.requirements().ifPresent(any -> expiring.remove(entry));
-            spanEntryCount -= entry.notified().isEmpty() && entry.span().isPresent() ? 1 : 0;
+            entry.requirements().ifPresent(any -> expiringEntries.remove(entry));
+            periodEntryCount -=
+                    entry.notified().isEmpty() && entry.requestedPeriod().isPresent() ? 1 : 0;
             entry.offer().ifPresent(offer -> {
                 offers.remove(entry);
                 offersBySeat.computeIfPresent(offer.seat(), (seat, before) -> without(before, entry));
@@ -134,14 +135,16 @@ public final class WaitlistIndex {
     }
 
     Optional<Instant> nextExpiry() {
-        return expiring.isEmpty() ? Optional.empty() : expiring.first().end();
+        return expiringEntries.isEmpty()
+                ? Optional.empty()
+                : expiringEntries.first().end();
     }
 
     /**
      * Returns the entries that must be removed because their period has ended; see {@link WaitlistEntry#requirements}.
      */
-    public List<WaitlistEntry> expired(Instant now, int max) {
-        return expiring.stream()
+    public List<WaitlistEntry> expiredEntries(Instant now, int max) {
+        return expiringEntries.stream()
                 .takeWhile(entry -> !entry.end().orElseThrow().isAfter(now))
                 .limit(max)
                 .toList();
@@ -152,25 +155,25 @@ public final class WaitlistIndex {
     }
 
     /** Returns the oldest waiting entry for the seat, or else for its area, or else for its branch. */
-    public Optional<WaitlistEntry> oldest(Seat seat) {
+    public Optional<WaitlistEntry> findOldest(Seat seat) {
         return queuesFor(seat)
                 .flatMap(queue -> queue.oldest().stream())
                 .findFirst()
                 .flatMap(this::get);
     }
 
-    /** Returns the seat's first waiting entry that requests any time, or a moment within {@code freed}. */
-    public Optional<WaitlistEntry> oldestMatching(Seat seat, Slot freed, Predicate<WaitlistEntry> eligibility) {
+    /** Returns the seat's first waiting entry that requests any time, or a moment within {@code freedSlot}. */
+    public Optional<WaitlistEntry> oldestMatching(Seat seat, Slot freedSlot, Predicate<WaitlistEntry> eligibility) {
         Predicate<WaitlistId> ids = id -> eligibility.test(entries.get(id));
         return queuesFor(seat)
-                .flatMap(queue -> queue.oldestMatching(freed, ids).stream())
+                .flatMap(queue -> queue.oldestMatching(freedSlot, ids).stream())
                 .findFirst()
                 .flatMap(this::get);
     }
 
     /** Returns whether any waiting entry requests a period with a start and an end. */
-    public boolean hasSpanEntries() {
-        return spanEntryCount > 0;
+    public boolean hasPeriodEntries() {
+        return periodEntryCount > 0;
     }
 
     /** Returns whether anybody is waiting for exactly this seat. */
@@ -180,54 +183,54 @@ public final class WaitlistIndex {
 
     /**
      * Returns whether anybody is waiting for any seat of the area or its branch, for a period that overlaps {@code
-     * freed}.
+     * freedSlot}.
      *
      * @param spanFilter selects the periods to consider
      */
-    public boolean hasEntriesForArea(Scope area, Slot freed, Predicate<Slot> spanFilter) {
+    public boolean hasEntriesForArea(Scope area, Slot freedSlot, Predicate<Slot> spanFilter) {
         return Stream.of(area, new Scope(area.branch(), ""))
                 .flatMap(place -> Optional.ofNullable(queuesByPlace.get(place)).stream())
-                .anyMatch(queue -> !queue.overlappingSpans(freed, spanFilter).isEmpty());
+                .anyMatch(queue -> !queue.findOverlapping(freedSlot, spanFilter).isEmpty());
     }
 
     /**
-     * Returns the oldest entry whose requested period overlaps {@code freed}. If any candidate comes from a draw or a
-     * request for any seat, entries are ordered by age alone, so that nobody can jump the queue by asking for a
+     * Returns the oldest entry whose requested period overlaps {@code freedSlot}. If any candidate comes from a draw or
+     * a request for any seat, entries are ordered by age alone, so that nobody can jump the queue by asking for a
      * specific seat or area.
      *
      * @param isFree tests whether the seat is available for a whole period
      * @param eligibility filters for eligible entries, tried in order until one matches
      */
-    public Optional<WaitlistEntry> oldestForSpan(
-            Seat seat, Slot freed, Predicate<Slot> isFree, List<Predicate<WaitlistEntry>> eligibility) {
-        List<List<TreeSet<WaitlistId>>> separate = queuesFor(seat)
-                .map(queue -> queue.overlappingSpans(freed, isFree).stream()
+    public Optional<WaitlistEntry> findOldestForPeriod(
+            Seat seat, Slot freedSlot, Predicate<Slot> isFree, List<Predicate<WaitlistEntry>> eligibility) {
+        List<List<TreeSet<WaitlistId>>> separateQueues = queuesFor(seat)
+                .map(queue -> queue.findOverlapping(freedSlot, isFree).stream()
                         .filter(ids -> entries.get(ids.first()).accepts(seat))
                         .toList())
                 .toList();
-        List<TreeSet<WaitlistId>> merged =
-                separate.stream().flatMap(List::stream).toList();
-        List<List<TreeSet<WaitlistId>>> queues = merged.stream()
+        List<TreeSet<WaitlistId>> mergedQueue =
+                separateQueues.stream().flatMap(List::stream).toList();
+        List<List<TreeSet<WaitlistId>>> queues = mergedQueue.stream()
                         .anyMatch(ids -> entries.get(ids.first()).requirements().isPresent())
-                ? List.of(merged)
-                : separate;
+                ? List.of(mergedQueue)
+                : separateQueues;
         return eligibility.stream()
-                .flatMap(each -> queues.stream().flatMap(ids -> oldest(ids, each).stream()))
+                .flatMap(each -> queues.stream().flatMap(ids -> findOldest(ids, each).stream()))
                 .findFirst();
     }
 
     /** Returns the oldest matching entry. Merges the sets lazily and stops at the first match. */
-    private Optional<WaitlistEntry> oldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> eligibility) {
-        var next = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
-        all.forEach(ids -> next.put(ids.first(), ids));
-        while (!next.isEmpty()) {
-            var first = next.pollFirstEntry();
+    private Optional<WaitlistEntry> findOldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> eligibility) {
+        var queueHeads = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
+        all.forEach(ids -> queueHeads.put(ids.first(), ids));
+        while (!queueHeads.isEmpty()) {
+            var first = queueHeads.pollFirstEntry();
             WaitlistEntry entry = entries.get(first.getKey());
             if (eligibility.test(entry)) {
                 return Optional.of(entry);
             }
             Optional.ofNullable(first.getValue().higher(first.getKey()))
-                    .ifPresent(id -> next.put(id, first.getValue()));
+                    .ifPresent(id -> queueHeads.put(id, first.getValue()));
         }
         return Optional.empty();
     }

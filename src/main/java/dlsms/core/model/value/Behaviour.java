@@ -152,7 +152,7 @@ public enum Behaviour {
     RESERVATION_SERIES(Level.THREE),
     /** Extensions that a user makes after the start count towards a limit. */
     COUNTED_EXTENSIONS(Level.THREE),
-    /** A user can undo the end of a reservation for a short time. */
+    /** A user can undo the early end of a reservation. */
     UNDO(Level.THREE),
     /** A user can report a problem with a seat. */
     PROBLEM_REPORTS(Level.THREE),

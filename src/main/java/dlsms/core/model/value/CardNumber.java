@@ -10,7 +10,7 @@ public final class CardNumber {
     private CardNumber() {}
 
     /** Returns the number in lower case, without separators and leading zeros. */
-    public static String key(String typed) {
-        return IGNORED_CHARACTERS.matcher(TypedText.key(typed)).replaceAll("");
+    public static String key(String input) {
+        return IGNORED_CHARACTERS.matcher(TypedText.comparisonKey(input)).replaceAll("");
     }
 }

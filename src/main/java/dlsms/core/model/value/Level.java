@@ -32,8 +32,8 @@ public enum Level {
     }
 
     /** Returns whether a cluster at this level accepts a command or value that needs the given level. */
-    public boolean supports(Level needed) {
-        return compareTo(needed) >= 0;
+    public boolean supports(Level requiredLevel) {
+        return compareTo(requiredLevel) >= 0;
     }
 
     /** Returns the number used in the log, on disk and on the wire. */

@@ -8,7 +8,7 @@ public final class MachineAccountIds {
     /** The prefix of a program's name, which takes the place of a student ID. */
     public static final String PROGRAM_PREFIX = "api:";
 
-    private static final String NORMALIZED_PROGRAM_PREFIX = TypedText.key(PROGRAM_PREFIX);
+    private static final String NORMALIZED_PROGRAM_PREFIX = TypedText.comparisonKey(PROGRAM_PREFIX);
 
     /** The format of the ID that a screen generates for itself. */
     private static final Pattern SCREEN_PATTERN = Pattern.compile("SCREEN-[0-9A-Z]{10,}");
@@ -16,10 +16,10 @@ public final class MachineAccountIds {
     private MachineAccountIds() {}
 
     public static boolean isProgram(String studentId) {
-        return TypedText.key(studentId).startsWith(NORMALIZED_PROGRAM_PREFIX);
+        return TypedText.comparisonKey(studentId).startsWith(NORMALIZED_PROGRAM_PREFIX);
     }
 
     public static boolean isScreen(String studentId) {
-        return SCREEN_PATTERN.matcher(TypedText.key(studentId)).matches();
+        return SCREEN_PATTERN.matcher(TypedText.comparisonKey(studentId)).matches();
     }
 }

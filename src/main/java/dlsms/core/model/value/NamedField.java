@@ -4,5 +4,5 @@ package dlsms.core.model.value;
 public interface NamedField {
 
     /** Returns the name used in protobuf messages, database tables and spreadsheets. */
-    String field();
+    String fieldName();
 }

@@ -30,9 +30,9 @@ public record NoticeId(long index, int number) implements Comparable<NoticeId> {
 
     /** Parses the output of {@link #toString}. */
     public static Optional<NoticeId> parse(String text) {
-        Matcher found = PATTERN.matcher(text);
-        return found.matches()
-                ? Optional.of(new NoticeId(Long.parseLong(found.group(1)), Integer.parseInt(found.group(2))))
+        Matcher matcher = PATTERN.matcher(text);
+        return matcher.matches()
+                ? Optional.of(new NoticeId(Long.parseLong(matcher.group(1)), Integer.parseInt(matcher.group(2))))
                 : Optional.empty();
     }
 

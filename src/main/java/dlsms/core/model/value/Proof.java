@@ -14,7 +14,7 @@ public enum Proof {
     GATE;
 
     /** Returns the name used in the API and in reports. */
-    public String field() {
+    public String apiName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

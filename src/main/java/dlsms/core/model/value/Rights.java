@@ -47,9 +47,9 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
     }
 
     /** Returns whether these rights are a superset of the given rights. */
-    public boolean includes(Rights others) {
-        return permissions.containsAll(others.permissions)
-                && (everywhere || !others.everywhere && branches.containsAll(others.branches));
+    public boolean includes(Rights other) {
+        return permissions.containsAll(other.permissions)
+                && (everywhere || !other.everywhere && branches.containsAll(other.branches));
     }
 
     /** Returns these rights without the permissions for accounts, secrets and the cluster. */

@@ -18,8 +18,8 @@ public final class StableHash {
 
     public StableHash add(String text) {
         add(text.length());
-        for (int at = 0; at < text.length(); at++) {
-            add(text.charAt(at));
+        for (int i = 0; i < text.length(); i++) {
+            add(text.charAt(i));
         }
         return this;
     }
@@ -38,8 +38,8 @@ public final class StableHash {
 
     /** Spreads each bit of {@code value} over all bits of the result. */
     private static long mix(long value) {
-        long spread = (value ^ (value >>> 32)) * 0xD6E8FEB86659FD93L;
-        spread = (spread ^ (spread >>> 29)) * 0xA0761D6478BD642FL;
-        return spread ^ (spread >>> 32);
+        long mixed = (value ^ (value >>> 32)) * 0xD6E8FEB86659FD93L;
+        mixed = (mixed ^ (mixed >>> 29)) * 0xA0761D6478BD642FL;
+        return mixed ^ (mixed >>> 32);
     }
 }

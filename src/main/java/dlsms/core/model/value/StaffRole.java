@@ -25,12 +25,14 @@ public enum StaffRole {
     }
 
     /** Returns the role's name in options and in PostgreSQL. */
-    public String field() {
+    public String externalName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the role whose {@link #field} is the given string. */
-    public static Optional<StaffRole> fromField(String field) {
-        return Stream.of(values()).filter(role -> role.field().equals(field)).findFirst();
+    /** Returns the role whose {@link #externalName} is the given string. */
+    public static Optional<StaffRole> fromExternalName(String externalName) {
+        return Stream.of(values())
+                .filter(role -> role.externalName().equals(externalName))
+                .findFirst();
     }
 }

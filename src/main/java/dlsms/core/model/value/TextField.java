@@ -8,12 +8,12 @@ public interface TextField extends VersionedField {
     TextRule rule();
 
     @Override
-    default String field() {
+    default String fieldName() {
         return rule().field();
     }
 
     /** Returns an error message if the value is invalid. An empty value is valid. */
-    default Optional<String> problem(String text) {
+    default Optional<String> validate(String text) {
         return rule().problem(text);
     }
 }

@@ -53,22 +53,22 @@ public enum TextRule {
 
     public static final int PASSWORD_CHARS_MIN = 8;
 
-    private final String field;
-    private final int max;
+    private final String fieldName;
+    private final int maxLength;
 
-    TextRule(String field, int max) {
-        this.field = field;
-        this.max = max;
+    TextRule(String fieldName, int maxLength) {
+        this.fieldName = fieldName;
+        this.maxLength = maxLength;
     }
 
     /** Returns the field's name in requests. */
     public String field() {
-        return field;
+        return fieldName;
     }
 
     /** Returns the maximum length: in UTF-8 bytes for a password, otherwise in code points. */
-    public int max() {
-        return max;
+    public int maxLength() {
+        return maxLength;
     }
 
     /** Returns an error message if the input is invalid. An empty string is valid. */
@@ -77,25 +77,29 @@ public enum TextRule {
             return Optional.empty();
         }
         // A code point takes at most two chars, so longer strings can be rejected without counting code points.
-        if (text.length() > 2 * max || lengthOf(text) > max) {
-            return Optional.of(field + " is longer than " + max + " " + unit());
+        if (text.length() > 2 * maxLength || lengthOf(text) > maxLength) {
+            return Optional.of(fieldName + " is longer than " + maxLength + " " + lengthUnit());
         }
-        return containsForbidden(text) ? Optional.of(field + " must not contain control characters") : Optional.empty();
+        return containsForbiddenChar(text)
+                ? Optional.of(fieldName + " must not contain control characters")
+                : Optional.empty();
     }
 
     /**
      * Like {@link #problem}, but also rejects blank strings, short passwords, and branch or area names that cannot be
      * used in a URL path.
      */
-    public Optional<String> problemIfRequired(String text) {
+    public Optional<String> validateRequired(String text) {
         if (text.isBlank()) {
-            return Optional.of(field + " must not be empty");
+            return Optional.of(fieldName + " must not be empty");
         }
-        if (this == PASSWORD && lengthOf(text) <= max && text.codePointCount(0, text.length()) < PASSWORD_CHARS_MIN) {
-            return Optional.of(field + " must have at least " + PASSWORD_CHARS_MIN + " characters");
+        if (this == PASSWORD
+                && lengthOf(text) <= maxLength
+                && text.codePointCount(0, text.length()) < PASSWORD_CHARS_MIN) {
+            return Optional.of(fieldName + " must have at least " + PASSWORD_CHARS_MIN + " characters");
         }
         if ((this == BRANCH || this == AREA) && RESERVED_PATH_SEGMENTS.contains(text.strip())) {
-            return Optional.of(field + " must be a name: '" + text + "' has another meaning in addresses");
+            return Optional.of(fieldName + " must be a name: '" + text + "' has another meaning in addresses");
         }
         return problem(text);
     }
@@ -104,13 +108,13 @@ public enum TextRule {
         return this == PASSWORD ? text.getBytes(StandardCharsets.UTF_8).length : text.codePointCount(0, text.length());
     }
 
-    private String unit() {
+    private String lengthUnit() {
         return this == PASSWORD ? "bytes" : "characters";
     }
 
-    private boolean containsForbidden(String text) {
-        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
-            if (isForbidden(text.codePointAt(at))) {
+    private boolean containsForbiddenChar(String text) {
+        for (int index = 0; index < text.length(); index = text.offsetByCodePoints(index, 1)) {
+            if (isForbidden(text.codePointAt(index))) {
                 return true;
             }
         }

@@ -19,7 +19,7 @@ final class TimeScanner {
     private final Function<LocalDateTime, Instant> localToInstant;
     private boolean hasOffset;
     private int position;
-    private boolean malformed;
+    private boolean isMalformed;
 
     /** @param localToInstant converts a time that has no offset */
     TimeScanner(String text, Function<LocalDateTime, Instant> localToInstant) {
@@ -43,77 +43,77 @@ final class TimeScanner {
         int second = 0;
         int micros = 0;
         ZoneOffset offset = ZoneOffset.UTC;
-        if (skip('T') || skip('t') || skip(' ')) {
+        if (tryConsume('T') || tryConsume('t') || tryConsume(' ')) {
             hour = number(2);
             expect(':');
             minute = number(2);
-            if (skip(':')) {
+            if (tryConsume(':')) {
                 second = number(2);
-                micros = skip('.') || skip(',') ? fraction() : 0;
+                micros = tryConsume('.') || tryConsume(',') ? readFractionMicros() : 0;
             }
-            offset = offset();
+            offset = readOffset();
         }
-        if (malformed || position < text.length()) {
+        if (isMalformed || position < text.length()) {
             return Optional.empty();
         }
-        boolean endOfDay = hour == 24 && minute == 0 && second == 0 && micros == 0;
-        LocalDateTime time = LocalDateTime.of(year, month, day, endOfDay ? 0 : hour, minute, second, micros * 1_000)
-                .plusDays(endOfDay ? 1 : 0);
+        boolean isEndOfDay = hour == 24 && minute == 0 && second == 0 && micros == 0;
+        LocalDateTime time = LocalDateTime.of(year, month, day, isEndOfDay ? 0 : hour, minute, second, micros * 1_000)
+                .plusDays(isEndOfDay ? 1 : 0);
         return Optional.of(hasOffset ? time.toInstant(offset) : localToInstant.apply(time));
     }
 
     /** Reads the fraction of a second as microseconds. Further digits are truncated. */
-    private int fraction() {
+    private int readFractionMicros() {
         int micros = 0;
-        int digits = 0;
-        while (digits < FRACTION_DIGITS_MAX && isDigit()) {
+        int digitCount = 0;
+        while (digitCount < FRACTION_DIGITS_MAX && isAtDigit()) {
             int digit = number(1);
-            micros = digits < MICROS_DIGITS ? 10 * micros + digit : micros;
-            digits += 1;
+            micros = digitCount < MICROS_DIGITS ? 10 * micros + digit : micros;
+            digitCount += 1;
         }
-        malformed |= digits == 0;
-        for (int missing = digits; missing < MICROS_DIGITS; missing++) {
+        isMalformed |= digitCount == 0;
+        for (int i = digitCount; i < MICROS_DIGITS; i++) {
             micros *= 10;
         }
         return micros;
     }
 
-    private ZoneOffset offset() {
+    private ZoneOffset readOffset() {
         hasOffset = position < text.length();
-        if (!hasOffset || skip('Z') || skip('z')) {
+        if (!hasOffset || tryConsume('Z') || tryConsume('z')) {
             return ZoneOffset.UTC;
         }
-        int sign = skip('-') ? -1 : 1;
+        int sign = tryConsume('-') ? -1 : 1;
         if (sign > 0) {
             expect('+');
         }
         int hours = number(2);
-        int minutes = skip(':') || isDigit() ? number(2) : 0;
-        return malformed ? ZoneOffset.UTC : ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
+        int minutes = tryConsume(':') || isAtDigit() ? number(2) : 0;
+        return isMalformed ? ZoneOffset.UTC : ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
     }
 
     /** Reads a number with exactly this many digits. */
-    private int number(int digits) {
+    private int number(int digitCount) {
         int number = 0;
-        for (int digit = 0; digit < digits; digit++) {
-            malformed |= !isDigit();
-            number = malformed ? 0 : 10 * number + text.charAt(position) - '0';
+        for (int digit = 0; digit < digitCount; digit++) {
+            isMalformed |= !isAtDigit();
+            number = isMalformed ? 0 : 10 * number + text.charAt(position) - '0';
             position += 1;
         }
         return number;
     }
 
     private void expect(char expected) {
-        malformed |= !skip(expected);
+        isMalformed |= !tryConsume(expected);
     }
 
-    private boolean skip(char expected) {
+    private boolean tryConsume(char expected) {
         boolean matches = position < text.length() && text.charAt(position) == expected;
         position += matches ? 1 : 0;
         return matches;
     }
 
-    private boolean isDigit() {
+    private boolean isAtDigit() {
         return position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9';
     }
 }

@@ -19,7 +19,7 @@ public final class Times {
     private static final int LENGTH_WITHOUT_FRACTION = 19;
 
     /** Interprets a time without an offset as UTC. */
-    public static final Function<LocalDateTime, Instant> IN_UTC = time -> time.toInstant(ZoneOffset.UTC);
+    public static final Function<LocalDateTime, Instant> ASSUME_UTC = time -> time.toInstant(ZoneOffset.UTC);
 
     private Times() {}
 
@@ -31,20 +31,20 @@ public final class Times {
      * @return the time, or empty if the text is invalid
      */
     public static Optional<Instant> parse(String text) {
-        return parse(text, IN_UTC);
+        return parse(text, ASSUME_UTC);
     }
 
     /**
      * Like {@link #parse(String)}, but with a custom interpretation of times that have no offset.
      *
-     * @param local converts a time without an offset
+     * @param localToInstant converts a time without an offset
      */
-    public static Optional<Instant> parse(String text, Function<LocalDateTime, Instant> local) {
+    public static Optional<Instant> parse(String text, Function<LocalDateTime, Instant> localToInstant) {
         if (text.length() > CHARS_MAX) {
             return Optional.empty();
         }
         try {
-            return new TimeScanner(text, local).read().filter(Times::isInRange);
+            return new TimeScanner(text, localToInstant).read().filter(Times::isInRange);
         } catch (DateTimeException e) {
             return Optional.empty();
         }
@@ -79,10 +79,10 @@ public final class Times {
 
     /** Writes the number's digits right-aligned into the buffer, ending just before the index {@code end}. */
     private static void putDigits(byte[] buffer, int end, int number) {
-        int at = end;
+        int index = end;
         for (int rest = number; rest > 0; rest /= 10) {
-            at -= 1;
-            buffer[at] = (byte) ('0' + rest % 10);
+            index -= 1;
+            buffer[index] = (byte) ('0' + rest % 10);
         }
     }
 }

@@ -16,29 +16,30 @@ public final class TypedText {
     /** Longer strings cannot be valid names, so they are not normalized. */
     private static final int CHARS_MAX = 1_000;
 
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
+    private static final Pattern INVISIBLE_CHARACTERS =
+            Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
 
     private TypedText() {}
 
     /** Returns the normalized text, preserving letter case. */
-    public static String clean(String typed) {
-        if (typed.length() > CHARS_MAX || isVisibleAscii(typed)) {
-            return typed;
+    public static String clean(String input) {
+        if (input.length() > CHARS_MAX || isVisibleAscii(input)) {
+            return input;
         }
-        String visible = INVISIBLE.matcher(normalize(typed)).replaceAll("");
-        return WHITESPACE.matcher(visible).replaceAll(" ").strip();
+        String visibleText = INVISIBLE_CHARACTERS.matcher(normalize(input)).replaceAll("");
+        return WHITESPACE.matcher(visibleText).replaceAll(" ").strip();
     }
 
     /** Returns a key for case-insensitive comparison. Names that look alike have equal keys. */
-    public static String key(String name) {
-        String clean = clean(name);
-        if (clean.length() > CHARS_MAX) {
-            return clean;
+    public static String comparisonKey(String name) {
+        String cleanedName = clean(name);
+        if (cleanedName.length() > CHARS_MAX) {
+            return cleanedName;
         }
         // Most IDs are already in key form, so the key reuses the same string instance and needs no extra memory.
-        String upper = clean.toUpperCase(Locale.ROOT);
-        return isVisibleAscii(upper) ? upper : normalize(upper);
+        String upperCaseName = cleanedName.toUpperCase(Locale.ROOT);
+        return isVisibleAscii(upperCaseName) ? upperCaseName : normalize(upperCaseName);
     }
 
     /**
@@ -59,6 +60,6 @@ public final class TypedText {
 
     /** Returns whether two names are equal after normalization, ignoring case. */
     public static boolean areEquivalent(String one, String other) {
-        return one.equals(other) || key(one).equals(key(other));
+        return one.equals(other) || comparisonKey(one).equals(comparisonKey(other));
     }
 }

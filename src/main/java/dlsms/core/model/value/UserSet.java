@@ -25,16 +25,16 @@ public final class UserSet {
     }
 
     public UserSet with(List<UserId> users) {
-        var next = (BitSet) bits.clone();
-        users.forEach(user -> next.set(user.value()));
-        return new UserSet(next);
+        var newBits = (BitSet) bits.clone();
+        users.forEach(user -> newBits.set(user.value()));
+        return new UserSet(newBits);
     }
 
     public boolean contains(UserId user) {
         return bits.get(user.value());
     }
 
-    public IntStream numbers() {
+    public IntStream userIds() {
         return bits.stream();
     }
 

@@ -30,8 +30,8 @@ public interface VersionedField extends NamedField {
 
     /** Returns only the values that a cluster at this level can store. */
     static <F extends VersionedField, V> SortedMap<F, V> supportedAt(Level level, SortedMap<F, V> values) {
-        var known = new TreeMap<>(values);
-        known.keySet().removeIf(field -> !level.has(field.behaviour()));
-        return known;
+        var supportedValues = new TreeMap<>(values);
+        supportedValues.keySet().removeIf(field -> !level.has(field.behaviour()));
+        return supportedValues;
     }
 }

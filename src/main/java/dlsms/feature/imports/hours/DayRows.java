@@ -31,27 +31,30 @@ final class DayRows {
     }
 
     /** Returns an error message if one row closes the day and an equally specific row opens it, or empty otherwise. */
-    Optional<String> contradiction() {
-        Row last = rows.getLast();
+    Optional<String> findContradiction() {
+        Row mostSpecificRow = rows.getLast();
         return rows.stream()
-                .filter(row -> row.dayCount() == last.dayCount() && row.isExplicit() && last.isExplicit())
-                .filter(row -> row.open().isEmpty() != last.open().isEmpty())
+                .filter(row -> row.dayCount() == mostSpecificRow.dayCount()
+                        && row.isExplicit()
+                        && mostSpecificRow.isExplicit())
+                .filter(row -> row.open().isEmpty() != mostSpecificRow.open().isEmpty())
                 .findFirst()
-                .map(row -> "row " + Math.min(row.number(), last.number()) + " says otherwise for the same day");
+                .map(row ->
+                        "row " + Math.min(row.number(), mostSpecificRow.number()) + " says otherwise for the same day");
     }
 
     /** Returns the day's opening periods in chronological order, or an empty list if the day is closed. */
     List<OpenSpan> openSpans() {
         List<OpenSpan> open = new ArrayList<>();
-        int days = Integer.MAX_VALUE;
+        int previousDayCount = Integer.MAX_VALUE;
         for (Row row : rows) {
-            boolean isException = row.dayCount() < days
+            boolean isOverride = row.dayCount() < previousDayCount
                     && (row.open().isEmpty() || row.open().stream().anyMatch(span -> overlaps(span, open)));
-            if (isException) {
+            if (isOverride) {
                 open.clear();
             }
             open.addAll(row.open());
-            days = row.dayCount();
+            previousDayCount = row.dayCount();
         }
         return OpenSpan.sorted(open);
     }

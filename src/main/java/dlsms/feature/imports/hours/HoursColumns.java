@@ -29,7 +29,7 @@ final class HoursColumns {
                     "Öffnet, Öffnet um, Öffnung, Öffnungszeit, Öffnungszeiten, Oeffnungszeit, Oeffnungszeiten",
                     "Geöffnet, Geöffnet von, Geöffnet ab, Von, Ab, Beginn, Uhrzeit, Zeiten, Zeit",
                     "开馆, 开馆时间, 开放时间, 开门时间, 开始, 开始时间, 时间")
-            .asShown();
+            .asDisplayedText();
 
     static final Column CLOSES = column(
                     "closes",
@@ -37,7 +37,7 @@ final class HoursColumns {
                     "Schließt, Schliesst, Schließt um, Schließung, Schließzeit, Schliesszeit, Schließungszeit",
                     "Geöffnet bis, Bis, Ende",
                     "闭馆, 闭馆时间, 关门时间, 关闭时间, 结束, 结束时间")
-            .asShown();
+            .asDisplayedText();
 
     static final Column REASON = column(
             "reason",

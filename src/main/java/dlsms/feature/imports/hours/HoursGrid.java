@@ -67,19 +67,19 @@ final class HoursGrid {
         if (table.lines().size() > ROWS_MAX) {
             return Optional.of("a grid of opening hours has at most " + ROWS_MAX + " rows");
         }
-        List<DayOfWeek> covered = days.stream()
+        List<DayOfWeek> coveredDays = days.stream()
                 .flatMap(column -> WeekdayColumns.days(column.name()).stream())
                 .toList();
-        if (Set.copyOf(covered).size() < covered.size()) {
+        if (Set.copyOf(coveredDays).size() < coveredDays.size()) {
             return Optional.of("two columns cover the same weekday: ignore one of them");
         }
-        List<String> allowed = Stream.concat(Stream.of(BRANCH, AREA, HoursZones.ZONE), days.stream())
+        List<String> allowedColumns = Stream.concat(Stream.of(BRANCH, AREA, HoursZones.ZONE), days.stream())
                 .map(Column::name)
                 .toList();
-        boolean isComplete =
-                covered.size() == DayOfWeek.values().length && table.columns().contains(BRANCH.name());
+        boolean isComplete = coveredDays.size() == DayOfWeek.values().length
+                && table.columns().contains(BRANCH.name());
         return table.columns().stream()
-                .filter(name -> !allowed.contains(name))
+                .filter(name -> !allowedColumns.contains(name))
                 .findFirst()
                 .map(name ->
                         "a grid of weekdays can't have a column '" + name + "': map it to something else, or ignore it")
@@ -90,19 +90,20 @@ final class HoursGrid {
     private static Optional<String> checkUnknownColumns(SheetFile.Table table, boolean isComplete) {
         return table.lines().stream()
                 .flatMap(line -> line.unknownCells().entrySet().stream())
-                .filter(other -> !isComplete
-                        || OpeningHoursCells.parse(other.getValue(), "") instanceof OpeningHoursCells.Parsed)
+                .filter(unknownCell -> !isComplete
+                        || OpeningHoursCells.parse(unknownCell.getValue(), "") instanceof OpeningHoursCells.Parsed)
                 .findFirst()
-                .map(other -> "'" + other.getKey() + "' may hold places or opening hours: map it, delete it, or use a"
-                        + " column for each weekday");
+                .map(unknownCell ->
+                        "'" + unknownCell.getKey() + "' may hold places or opening hours: map it, delete it, or use a"
+                                + " column for each weekday");
     }
 
     private static Optional<PlaceHours> readPlace(SheetFile.Line line, List<Column> days, CellReader cells) {
         ImportJob.checkCancelled();
         int problemsBefore = cells.problemCount();
-        String area = cells.text(line, AREA, TextRule.AREA).orElse("");
-        boolean isForAll = area.isEmpty() && !line.cells().containsKey(BRANCH.name());
-        String branch = isForAll ? "" : cells.required(line, BRANCH, TextRule.BRANCH);
+        String area = cells.readText(line, AREA, TextRule.AREA).orElse("");
+        boolean isLibraryWide = area.isEmpty() && !line.cells().containsKey(BRANCH.name());
+        String branch = isLibraryWide ? "" : cells.readRequiredText(line, BRANCH, TextRule.BRANCH);
         cells.requireUnique(line, area.isEmpty() ? BRANCH : AREA, branch + "/" + area);
         var week = new TreeMap<DayOfWeek, DayRows>();
         for (Column column : days) {
@@ -116,16 +117,16 @@ final class HoursGrid {
     }
 
     private static List<OpenSpan> readSpans(SheetFile.Line line, Column column, CellReader cells) {
-        OpeningHoursCells.ParseResult read = OpeningHoursCells.parse(line.cell(column), "");
-        if (read instanceof OpeningHoursCells.Parsed open && open.isExplicit()) {
+        OpeningHoursCells.ParseResult parseResult = OpeningHoursCells.parse(line.cell(column), "");
+        if (parseResult instanceof OpeningHoursCells.Parsed open && open.isExplicit()) {
             return open.spans();
         }
         // An empty cell doesn't close the day, because it may be part of a merged cell.
         cells.reportProblem(
                 line,
                 column,
-                read instanceof OpeningHoursCells.Invalid unclear
-                        ? unclear.message()
+                parseResult instanceof OpeningHoursCells.Invalid invalid
+                        ? invalid.message()
                         : "the cell is empty: write the opening times, or closed");
         return List.of();
     }

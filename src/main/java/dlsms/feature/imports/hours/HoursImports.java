@@ -54,9 +54,8 @@ public final class HoursImports {
 
     /** Imports the file. An error prevents the whole import, unless its rows can be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
-        var source =
-                new TableSource("OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine,
-                        HoursImports::withMissingPmRemark);
+        var source = new TableSource(
+                "OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine, HoursImports::withMissingPmRemark);
         return queue.submit(
                 call,
                 source.kind(),
@@ -89,23 +88,23 @@ public final class HoursImports {
         var cells = job.newCellReader(Calendars.NONE);
         boolean isGrid = HoursGrid.isGrid(file);
         SheetFile.Table table = isGrid ? HoursGrid.prepare(file) : file;
-        List<PlaceHours> hours = isGrid ? HoursGrid.readPlaces(table, cells) : HoursTable.places(table, job, cells);
-        if (job.skipped().canSkipMore()) { // don't check a place's hours while some of its rows are invalid
-            return new ChangeList().report(table, cells);
+        List<PlaceHours> hours = isGrid ? HoursGrid.readPlaces(table, cells) : HoursTable.readPlaces(table, job, cells);
+        if (job.skippedRows().canSkipMore()) { // don't check a place's hours while some of its rows are invalid
+            return new ChangeList().toReport(table, cells);
         }
         List<PlaceHours> places =
                 cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
-        HoursTable.reportUntitledPlace(table, job, cells);
+        HoursTable.reportPlaceInUnknownColumn(table, job, cells);
         int problemsBefore = cells.problemCount();
-        var displaced = new DisplacedCounter();
+        var displacedCounter = new DisplacedCounter();
         List<PlaceChange> changes = places.stream()
-                .flatMap(place -> preview(job, place, options, cells, displaced).stream())
+                .flatMap(place -> preview(job, place, options, cells, displacedCounter).stream())
                 .toList();
         groupRefusedPlaces(job, table, cells);
-        int added = (int) changes.stream()
+        int addedCount = (int) changes.stream()
                 .filter(each -> each.kind() == ImportReport.Kind.ADDED)
                 .count();
-        int unchanged = places.size() - changes.size() - (cells.problemCount() - problemsBefore);
+        int unchangedCount = places.size() - changes.size() - (cells.problemCount() - problemsBefore);
         ImportReport report = ImportReport.ofPreview(
                         table.format(),
                         table.ignoredTitles(),
@@ -113,9 +112,10 @@ public final class HoursImports {
                                 .limit(ImportReport.LISTED_MAX)
                                 .map(PlaceChange::toReportChange)
                                 .toList(),
-                        new ImportReport.Counts(added, changes.size() - added, unchanged, 0, cells.problemCount()),
+                        new ImportReport.Counts(
+                                addedCount, changes.size() - addedCount, unchangedCount, 0, cells.problemCount()),
                         cells.problems())
-                .with(displaced.counts());
+                .with(displacedCounter.counts());
         if (options.validateOnly() || !report.isValid()) {
             return report;
         }
@@ -124,18 +124,18 @@ public final class HoursImports {
             LibraryCommand command = changes.get(index).command();
             job.write(command, command.toString());
         }
-        return report.done(List.of());
+        return report.asImported(List.of());
     }
 
     /** Groups the rows of each place whose hours or time zone were refused, so that they are skipped together. */
     private static void groupRefusedPlaces(ImportJob job, SheetFile.Table table, CellReader cells) {
-        Set<Scope> refused = table.lines().stream()
-                .filter(line -> job.skipped().hasProblem(line.row()))
+        Set<Scope> refusedPlaces = table.lines().stream()
+                .filter(line -> job.skippedRows().hasProblem(line.row()))
                 .map(PlaceRowGroups::placeOf)
                 .collect(Collectors.toSet());
         for (SheetFile.Line line : table.lines()) {
             Scope place = PlaceRowGroups.placeOf(line);
-            if (refused.contains(place) && !cells.isSkipped(line)) {
+            if (refusedPlaces.contains(place) && !cells.isSkipped(line)) {
                 cells.addToGroup(line, place.toString());
             }
         }
@@ -144,19 +144,19 @@ public final class HoursImports {
     private record PlaceChange(PlaceHours place, ImportReport.Kind kind, LibraryCommand command) {
 
         ImportReport.Change toReportChange() {
-            return new ImportReport.Change(place.row(), kind, title(place), place.text());
+            return new ImportReport.Change(place.row(), kind, title(place), place.describe());
         }
     }
 
     /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
     private static Optional<PlaceChange> preview(
-            ImportJob job, PlaceHours place, Options options, CellReader cells, DisplacedCounter displaced) {
-        Optional<OpeningHours> stored =
+            ImportJob job, PlaceHours place, Options options, CellReader cells, DisplacedCounter displacedCounter) {
+        Optional<OpeningHours> storedHours =
                 job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
-        LibraryCommand command = place.command(stored, options.cancelReservations());
-        Decision decision = job.decide(command);
+        LibraryCommand command = place.command(storedHours, options.cancelReservations());
+        Decision decision = job.dryRun(command);
         Outcome outcome = decision.outcome();
-        if (place.closesByEmptyCells(stored)) {
+        if (place.closesByEmptyCells(storedHours)) {
             cells.reportProblem(
                     place.row(), "opens", "it would be closed on all days of the week: write closed, if that is meant");
         } else if (outcome instanceof Outcome.Rejected rejected) {
@@ -166,10 +166,10 @@ public final class HoursImports {
                     place.row(),
                     "",
                     rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : ""));
-        } else if (outcome instanceof Outcome.Changed changed && !stored.equals(Optional.of(changed.record()))) {
-            displaced.add(job, decision);
+        } else if (outcome instanceof Outcome.Changed changed && !storedHours.equals(Optional.of(changed.record()))) {
+            displacedCounter.add(job, decision);
             return Optional.of(new PlaceChange(
-                    place, stored.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
+                    place, storedHours.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
         }
         return Optional.empty();
     }
@@ -184,11 +184,11 @@ public final class HoursImports {
     /**
      * Exports all opening hours as a spreadsheet.
      *
-     * @param excel true for an Excel workbook, false for CSV
+     * @param asExcel true for an Excel workbook, false for CSV
      */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()))
-                .thenCompose(result -> result.then(all -> gateway.runAsync(
-                        () -> new Result.Ok<>(SheetWriter.write(HoursTable.rows(all), excel), result.basis()))));
+                .thenCompose(result -> result.then(all -> gateway.runAsync(() ->
+                        new Result.Ok<>(SheetWriter.write(HoursTable.toExportRows(all), asExcel), result.basis()))));
     }
 }

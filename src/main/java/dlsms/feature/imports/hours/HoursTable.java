@@ -66,7 +66,7 @@ final class HoursTable {
             DATE,
             WEEKDAY);
 
-    private static final Pattern MAYBE_TIME =
+    private static final Pattern POSSIBLE_TIME_PATTERN =
             Pattern.compile("[0-9]|\\b(?:open|offen|geöffnet)\\b|开放|开馆", Pattern.CASE_INSENSITIVE);
 
     /** The maximum number of days that one row may cover. */
@@ -80,7 +80,7 @@ final class HoursTable {
     private final SheetFile.Table table;
     private final CellReader cells;
     private final PlaceRowGroups groups;
-    private final DateCells.Order order;
+    private final DateCells.Order dateOrder;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
     private final Map<Integer, PlaceHours> precedingPlaces =
             new HashMap<>(); // preceding place, keyed by first row number
@@ -91,21 +91,21 @@ final class HoursTable {
         this.groups = new PlaceRowGroups(job);
         this.table = table;
         this.cells = cells;
-        this.order = DateCells.inferOrder(table.lines().stream()
+        this.dateOrder = DateCells.inferOrder(table.lines().stream()
                 .flatMap(line -> Stream.of(DATE, DAY, WEEKDAY, LAST_DAY).map(line::cell))
                 .toList());
     }
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
-    static List<PlaceHours> places(SheetFile.Table table, ImportJob job, CellReader cells) {
+    static List<PlaceHours> readPlaces(SheetFile.Table table, ImportJob job, CellReader cells) {
         if (table.lines().size() > ROWS_MAX) {
             cells.reportProblem("a table of opening hours has at most " + ROWS_MAX + " rows");
             return List.of();
         }
         var parser = new HoursTable(table.withoutRows(HoursZones::hasOnlyZone), job, cells);
-        Optional<String> noTimes = parser.checkTimeColumns();
-        if (noTimes.isPresent()) {
-            cells.reportProblem(noTimes.get());
+        Optional<String> columnProblem = parser.checkTimeColumns();
+        if (columnProblem.isPresent()) {
+            cells.reportProblem(columnProblem.get());
             return List.of();
         }
         for (SheetFile.Line line : parser.table.lines()) {
@@ -139,7 +139,7 @@ final class HoursTable {
                                 all.week().keySet()));
     }
 
-    private boolean hasTimes() {
+    private boolean hasTimeColumns() {
         return table.columns().contains(OPENS.name()) || table.columns().contains(CLOSES.name());
     }
 
@@ -148,20 +148,22 @@ final class HoursTable {
      * columns.
      */
     private Optional<String> checkTimeColumns() {
-        if (hasTimes()) {
+        if (hasTimeColumns()) {
             return Optional.empty();
         }
-        Optional<String> unknown = table.lines().stream()
+        Optional<String> unknownTitle = table.lines().stream()
                 .flatMap(line -> line.unknownCells().entrySet().stream())
-                .filter(other -> MAYBE_TIME.matcher(other.getValue()).find())
+                .filter(other -> POSSIBLE_TIME_PATTERN.matcher(other.getValue()).find())
                 .map(Map.Entry::getKey)
                 .findFirst();
         boolean hasWeekdays =
                 table.lines().stream().anyMatch(line -> dateCells(line).isEmpty());
-        return unknown.isEmpty() && !hasWeekdays
+        return unknownTitle.isEmpty() && !hasWeekdays
                 ? Optional.empty()
                 : Optional.of("no column has a title for times of opening, such as opens and closes"
-                        + unknown.map(title -> ". What is '" + title + "'?").orElse(""));
+                        + unknownTitle
+                                .map(title -> ". What is '" + title + "'?")
+                                .orElse(""));
     }
 
     /** Returns the row's cells that hold dates rather than weekdays. */
@@ -173,24 +175,25 @@ final class HoursTable {
     }
 
     /** Reports a branch or area in an unrecognized column, because the row would then apply to too many seats. */
-    static void reportUntitledPlace(SheetFile.Table table, ImportJob job, CellReader cells) {
+    static void reportPlaceInUnknownColumn(SheetFile.Table table, ImportJob job, CellReader cells) {
         Set<String> areas = table.columns().contains(SeatTable.AREA.name())
                 ? Set.of()
                 : job.read(state -> List.copyOf(state.seats())).stream()
-                        .map(seat -> TypedText.key(seat.area()))
+                        .map(seat -> TypedText.comparisonKey(seat.area()))
                         .collect(Collectors.toSet());
         table.lines().stream()
                 .limit(ROWS_MAX)
                 .filter(line -> !line.unknownCells().isEmpty())
                 .flatMap(line -> (line.cell(SeatTable.BRANCH).isEmpty()
-                                ? job.read(state -> untitledPlace(line, state.places()::hasBranch))
-                                : untitledPlace(line, text -> areas.contains(TypedText.key(text))))
+                                ? job.read(state -> findPlaceInUnknownColumn(line, state.places()::hasBranch))
+                                : findPlaceInUnknownColumn(line, text -> areas.contains(TypedText.comparisonKey(text))))
                         .stream())
                 .findFirst()
                 .ifPresent(found -> cells.reportProblem(found.row(), found.column(), found.text()));
     }
 
-    private static Optional<ImportReport.Problem> untitledPlace(SheetFile.Line line, Predicate<String> isPlace) {
+    private static Optional<ImportReport.Problem> findPlaceInUnknownColumn(
+            SheetFile.Line line, Predicate<String> isPlace) {
         return line.unknownCells().entrySet().stream()
                 .filter(other -> isPlace.test(other.getValue()))
                 .map(other -> new ImportReport.Problem(
@@ -203,34 +206,35 @@ final class HoursTable {
 
     private void readRow(SheetFile.Line line) {
         var scope = new Scope(
-                cells.text(line, SeatTable.BRANCH, TextRule.BRANCH).orElse(""),
-                cells.text(line, SeatTable.AREA, TextRule.AREA).orElse(""));
+                cells.readText(line, SeatTable.BRANCH, TextRule.BRANCH).orElse(""),
+                cells.readText(line, SeatTable.AREA, TextRule.AREA).orElse(""));
         if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
             cells.reportProblem(line, SeatTable.BRANCH, "an area needs its branch");
         }
-        Optional<OpeningHoursCells.Parsed> open = readOpeningTimes(line);
-        Set<DayOfWeek> weekdays = weekdays(line);
-        Optional<DateCells.Period> period = period(line);
-        String reason = cells.text(line, REASON, TextRule.REASON).orElse("");
+        Optional<OpeningHoursCells.Parsed> hours = readOpeningTimes(line);
+        Set<DayOfWeek> weekdays = readWeekdays(line);
+        Optional<DateCells.Period> period = readPeriod(line);
+        String reason = cells.readText(line, REASON, TextRule.REASON).orElse("");
         PlaceHours place = places.computeIfAbsent(
-                PlaceRowGroups.key(scope), any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+                PlaceRowGroups.normalize(scope),
+                any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
         if (place.row() == line.row()) {
             previousPlace.ifPresent(other -> precedingPlaces.put(line.row(), other));
         }
         previousPlace = Optional.of(place);
-        boolean isClosed = open.isPresent() && open.get().spans().isEmpty();
+        boolean isClosed = hours.isPresent() && hours.get().spans().isEmpty();
         groups.add(
                 line,
-                () -> period.map(range -> dateGroupKeys(range, weekdays, isClosed)).orElseGet(() ->
-                        weekGroupKeys(line)));
-        if (open.isEmpty()) {
+                () -> period.map(range -> dateGroupKeys(range, weekdays, isClosed))
+                        .orElseGet(() -> weekGroupKeys(line)));
+        if (hours.isEmpty()) {
             return;
         }
         if (period.isPresent()) {
-            List<LocalDate> dates = dates(line, period.get(), weekdays, isClosed);
-            dates.forEach(date -> add(line, place.special(), date, row(line, dates.size(), open.get(), reason)));
+            List<LocalDate> dates = expandDates(line, period.get(), weekdays, isClosed);
+            dates.forEach(date -> add(line, place.special(), date, toDayRow(line, dates.size(), hours.get(), reason)));
         } else {
-            weekdays.forEach(day -> add(line, place.week(), day, row(line, weekdays.size(), open.get(), "")));
+            weekdays.forEach(day -> add(line, place.week(), day, toDayRow(line, weekdays.size(), hours.get(), "")));
         }
     }
 
@@ -252,38 +256,39 @@ final class HoursTable {
         return isDate ? Stream.empty() : Stream.of("week");
     }
 
-    private static DayRows.Row row(SheetFile.Line line, int days, OpeningHoursCells.Parsed open, String reason) {
-        return new DayRows.Row(line.row(), days, open.spans(), open.isExplicit(), reason);
+    private static DayRows.Row toDayRow(SheetFile.Line line, int days, OpeningHoursCells.Parsed hours, String reason) {
+        return new DayRows.Row(line.row(), days, hours.spans(), hours.isExplicit(), reason);
     }
 
     private <D> void add(SheetFile.Line line, SortedMap<D, DayRows> days, D day, DayRows.Row row) {
         DayRows rows = days.computeIfAbsent(day, any -> new DayRows());
         rows.add(row);
         dayCount += 1;
-        rows.contradiction().ifPresent(text -> cells.reportProblem(line, OPENS, text));
+        rows.findContradiction().ifPresent(text -> cells.reportProblem(line, OPENS, text));
     }
 
-    private static Set<DayOfWeek> weekdays(SheetFile.Line line) {
+    private static Set<DayOfWeek> readWeekdays(SheetFile.Line line) {
         return Stream.of(DAY, WEEKDAY, DATE)
                 .flatMap(column -> TimeCells.parseWeekdays(line.cell(column)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the row's date range, or empty if the row is for weekdays or is invalid. */
-    private Optional<DateCells.Period> period(SheetFile.Line line) {
+    private Optional<DateCells.Period> readPeriod(SheetFile.Line line) {
         List<String> texts = dateCells(line);
         if (texts.isEmpty()) {
-            if (weekdays(line).isEmpty() || !line.cell(LAST_DAY).isEmpty()) {
+            if (readWeekdays(line).isEmpty() || !line.cell(LAST_DAY).isEmpty()) {
                 cells.reportProblem(line, DAY, "there is no weekday and no date, such as 2026-12-24");
             }
             return Optional.empty();
         }
         String last = line.cell(LAST_DAY);
         String text = last.isEmpty() ? texts.getFirst() : texts.getFirst() + " - " + last;
-        Optional<DateCells.Period> period = texts.size() > 1 ? Optional.empty() : DateCells.parsePeriod(text, order);
+        Optional<DateCells.Period> period =
+                texts.size() > 1 ? Optional.empty() : DateCells.parsePeriod(text, dateOrder);
         if (period.isEmpty()) {
             String invalid = texts.stream()
-                    .filter(cell -> DateCells.parsePeriod(cell, order).isEmpty())
+                    .filter(cell -> DateCells.parsePeriod(cell, dateOrder).isEmpty())
                     .findFirst()
                     .orElse(text);
             cells.reportProblem(line, DAY, DateCells.errorMessage(invalid));
@@ -291,7 +296,7 @@ final class HoursTable {
         return period;
     }
 
-    private List<LocalDate> dates(
+    private List<LocalDate> expandDates(
             SheetFile.Line line, DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
         LocalDate first = period.first();
         if (first.plusDays(PERIOD_DAYS_MAX).isBefore(period.last())) {
@@ -332,16 +337,16 @@ final class HoursTable {
                 cells.reportProblem(line, isEnd ? CLOSES : OPENS, why);
                 yield Optional.empty();
             }
-            case OpeningHoursCells.Parsed open -> {
-                Optional<String> problem = open.isExplicit() ? Optional.empty() : ImpliedOpeningCheck.check(line);
+            case OpeningHoursCells.Parsed hours -> {
+                Optional<String> problem = hours.isExplicit() ? Optional.empty() : ImpliedOpeningCheck.check(line);
                 problem.ifPresent(text -> cells.reportProblem(line, OPENS, text));
-                yield problem.isPresent() ? Optional.empty() : Optional.of(open);
+                yield problem.isPresent() ? Optional.empty() : Optional.of(hours);
             }
         };
     }
 
     /** Returns all opening hours as rows that can be imported again. */
-    static List<List<String>> rows(List<OpeningHours> all) {
+    static List<List<String>> toExportRows(List<OpeningHours> all) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 SeatTable.BRANCH.name(),
@@ -369,18 +374,18 @@ final class HoursTable {
         return rows;
     }
 
-    private static void add(List<List<String>> rows, Scope scope, String day, SpecialDay open) {
-        if (open.open().isEmpty()) {
-            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", open.reason(), ""));
+    private static void add(List<List<String>> rows, Scope scope, String day, SpecialDay hours) {
+        if (hours.open().isEmpty()) {
+            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", hours.reason(), ""));
         }
-        open.open()
+        hours.open()
                 .forEach(span -> rows.add(List.of(
                         scope.branch(),
                         scope.area(),
                         day,
                         ClockTime.format(span.from()),
                         ClockTime.format(span.until()),
-                        open.reason(),
+                        hours.reason(),
                         "")));
     }
 }

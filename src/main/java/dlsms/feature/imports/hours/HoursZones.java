@@ -39,7 +39,7 @@ final class HoursZones {
     /** Adds the table's zones to the places, and adds the places that have only a zone. */
     static List<PlaceHours> addTo(List<PlaceHours> hours, SheetFile.Table table, Instant now, CellReader cells) {
         SortedMap<Scope, PlaceHours> places = new TreeMap<>();
-        hours.forEach(place -> places.put(PlaceRowGroups.key(place.scope()), place));
+        hours.forEach(place -> places.put(PlaceRowGroups.normalize(place.scope()), place));
         Map<String, Optional<ZoneOffsets>> zones = new HashMap<>();
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
@@ -49,7 +49,8 @@ final class HoursZones {
             }
             var scope = new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA));
             PlaceHours place = places.getOrDefault(
-                    PlaceRowGroups.key(scope), new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+                    PlaceRowGroups.normalize(scope),
+                    new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
             Optional<ZoneOffsets> zone =
                     zones.computeIfAbsent(name.toLowerCase(Locale.ROOT), typed -> TimeZones.offsetTable(typed, now));
             if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
@@ -60,7 +61,7 @@ final class HoursZones {
                 cells.reportProblem(line, ZONE, "an earlier row gives this place another time zone");
             } else {
                 places.put(
-                        PlaceRowGroups.key(scope),
+                        PlaceRowGroups.normalize(scope),
                         new PlaceHours(place.row(), place.scope(), place.week(), place.special(), zone));
             }
         }

@@ -17,7 +17,7 @@ final class ImpliedOpeningCheck {
     /** Matches a time of day within a sentence, but not a date such as "24.12.". */
     private static final Pattern TIME_IN_TEXT = pattern("[0-9]:[0-9]{2}|[0-9]\\s*(?:uhr|[ap]\\.?m)\\b|[0-9]点");
 
-    private static final Pattern OPEN = pattern("(?<!not |nicht )\\b(?:open|offen|geöffnet)\\b|(?<!不|未)(?:开放|开馆)");
+    private static final Pattern OPEN_WORD = pattern("(?<!not |nicht )\\b(?:open|offen|geöffnet)\\b|(?<!不|未)(?:开放|开馆)");
 
     private static final Pattern OPEN_TITLE = pattern("open|offen|geöffnet|开放|开馆");
     private static final Pattern CLOSED_TITLE = pattern("clos|geschlossen|schließ|schliess|闭馆|休馆|关闭");
@@ -31,11 +31,11 @@ final class ImpliedOpeningCheck {
     /** Checks a row whose time cells are empty. Returns an error message, or empty if the row really means "closed". */
     static Optional<String> check(SheetFile.Line line) {
         String reason = line.cell(HoursColumns.REASON);
-        Optional<String> why = Optional.of(reason)
-                .filter(text ->
-                        OPEN.matcher(text).find() || TIME_IN_TEXT.matcher(text).find());
+        Optional<String> suspectReason = Optional.of(reason)
+                .filter(text -> OPEN_WORD.matcher(text).find()
+                        || TIME_IN_TEXT.matcher(text).find());
         return Stream.concat(
-                        why.stream(),
+                        suspectReason.stream(),
                         line.unknownCells().entrySet().stream()
                                 .filter(other -> isTime(other.getValue()) || indicatesOpen(other))
                                 .map(other -> other.getKey() + ": " + other.getValue()))
@@ -51,7 +51,7 @@ final class ImpliedOpeningCheck {
 
     private static boolean indicatesOpen(Map.Entry<String, String> other) {
         Optional<Boolean> answer = CellReader.parseBoolean(other.getValue());
-        return OPEN.matcher(other.getValue()).find()
+        return OPEN_WORD.matcher(other.getValue()).find()
                 || answer.filter(yes -> (yes ? OPEN_TITLE : CLOSED_TITLE)
                                 .matcher(other.getKey())
                                 .find())

@@ -40,25 +40,28 @@ record PlaceHours(
         this(row, scope, week, special, Optional.empty());
     }
 
-    LibraryCommand.SetOpeningHours command(Optional<OpeningHours> before, boolean cancelReservations) {
+    LibraryCommand.SetOpeningHours command(Optional<OpeningHours> storedHours, boolean cancelReservations) {
         var days = new TreeMap<LocalDate, SpecialDay>();
         special.forEach((date, rows) -> days.put(date, new SpecialDay(rows.openSpans(), rows.reason())));
         return new LibraryCommand.SetOpeningHours(
                 scope,
-                week.isEmpty() && zone.isEmpty() ? Optional.empty() : Optional.of(regularHours(before)),
+                week.isEmpty() && zone.isEmpty() ? Optional.empty() : Optional.of(regularHours(storedHours)),
                 days,
                 new TreeSet<>(),
                 cancelReservations);
     }
 
     /** Returns the time zone and weekly hours to set. An unchanged time zone keeps its stored offsets. */
-    private LibraryCommand.UsualHours regularHours(Optional<OpeningHours> before) {
+    private LibraryCommand.UsualHours regularHours(Optional<OpeningHours> storedHours) {
         return new LibraryCommand.UsualHours(
-                before.flatMap(OpeningHours::zone)
+                storedHours
+                        .flatMap(OpeningHours::zone)
                         .filter(old ->
-                                zone.stream().allMatch(named -> named.zone().equals(old.zone())))
+                                zone.stream().allMatch(newZone -> newZone.zone().equals(old.zone())))
                         .or(() -> zone),
-                before.isPresent() && week.isEmpty() ? before.get().hours().week() : openDays());
+                storedHours.isPresent() && week.isEmpty()
+                        ? storedHours.get().hours().week()
+                        : openDays());
     }
 
     /**
@@ -74,30 +77,31 @@ record PlaceHours(
     }
 
     /** Returns whether the place would become closed all week merely because its time cells are empty. */
-    boolean closesByEmptyCells(Optional<OpeningHours> before) {
-        boolean isClosed = before.map(stored -> stored.hours().week())
+    boolean closesByEmptyCells(Optional<OpeningHours> storedHours) {
+        boolean isClosed = storedHours
+                .map(stored -> stored.hours().week())
                 .filter(days -> !days.isEmpty() && days.values().stream().allMatch(List::isEmpty))
                 .isPresent();
         return !isClosed && !week.isEmpty() && week.values().stream().noneMatch(DayRows::isExplicit);
     }
 
     /** Returns the hours as they were parsed, for staff to check. */
-    String text() {
+    String describe() {
         List<String> days = new ArrayList<>();
-        zone.ifPresent(named -> days.add("time zone " + named.zone()));
+        zone.ifPresent(newZone -> days.add("time zone " + newZone.zone()));
         if (!week.isEmpty()) {
             for (DayOfWeek day : DayOfWeek.values()) { // weekdays without a row are closed
                 List<OpenSpan> open = week.containsKey(day) ? week.get(day).openSpans() : List.of();
-                days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + text(open));
+                days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + formatSpans(open));
             }
         }
-        special.forEach((date, rows) -> days.add(date + " " + text(rows.openSpans())));
-        int more = days.size() - DAYS_SHOWN_MAX;
+        special.forEach((date, rows) -> days.add(date + " " + formatSpans(rows.openSpans())));
+        int omittedCount = days.size() - DAYS_SHOWN_MAX;
         return days.stream().limit(DAYS_SHOWN_MAX).collect(Collectors.joining(", "))
-                + (more > 0 ? ", and " + more + " more" : "");
+                + (omittedCount > 0 ? ", and " + omittedCount + " more" : "");
     }
 
-    private static String text(List<OpenSpan> open) {
+    private static String formatSpans(List<OpenSpan> open) {
         return open.isEmpty()
                 ? "closed"
                 : open.stream()

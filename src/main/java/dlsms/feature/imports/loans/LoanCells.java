@@ -29,32 +29,32 @@ import java.util.Set;
 final class LoanCells {
 
     private final StoredLoans.Snapshot snapshot;
-    private final StoredLoans stored;
+    private final StoredLoans storedLoans;
     private final CellReader cells;
-    private final RowUserResolver people;
+    private final RowUserResolver userResolver;
     private final DayRangeCells dates;
-    private final Set<Loan> matched = new HashSet<>();
+    private final Set<Loan> matchedLoans = new HashSet<>();
 
     record ParsedLoan(Optional<Loan> before, ImportLoans.Row after) {}
 
-    LoanCells(SheetFile.Table table, StoredLoans.Snapshot snapshot, StoredLoans stored, CellReader cells) {
+    LoanCells(SheetFile.Table table, StoredLoans.Snapshot snapshot, StoredLoans storedLoans, CellReader cells) {
         this.snapshot = snapshot;
-        this.stored = stored;
+        this.storedLoans = storedLoans;
         this.cells = cells;
-        this.people =
+        this.userResolver =
                 new RowUserResolver(snapshot.users(), new UserSeatResolver(snapshot.users(), List.of(), cells), cells);
         this.dates = new DayRangeCells(table, cells);
     }
 
     /** Returns whether a row has referred to the loan. */
     boolean isMatched(Loan loan) {
-        return matched.contains(loan);
+        return matchedLoans.contains(loan);
     }
 
     /** Returns the row's loan, or empty if it has none or a problem was reported. Empty cells keep stored values. */
     Optional<ParsedLoan> read(SheetFile.Line line, LoanPlace place) {
         String person = RowUserResolver.describePerson(line);
-        boolean isKeyOut = LoanColumns.keyStatus(line.cell(LoanColumns.KEY_STATUS))
+        boolean isKeyOut = LoanColumns.toKeyStatus(line.cell(LoanColumns.KEY_STATUS))
                 .equals(Optional.of(LoanColumns.KeyStatus.ISSUED));
         if (person.isEmpty()
                 && !isKeyOut
@@ -62,45 +62,45 @@ final class LoanCells {
                 && line.cell(DayRangeCells.LAST_DAY).isEmpty()) {
             return Optional.empty();
         }
-        int problems = cells.problemCount();
-        Optional<User> user = people.find(line);
-        if (user.isEmpty() && cells.problemCount() == problems) {
+        int problemCountBefore = cells.problemCount();
+        Optional<User> user = userResolver.find(line);
+        if (user.isEmpty() && cells.problemCount() == problemCountBefore) {
             cells.reportProblem(
                     line,
                     PeopleColumns.STUDENT_ID,
                     (person.isEmpty() ? "the borrower is missing" : "'" + person + "' matches no account")
                             + ": a loan needs a known student ID, email address or card");
         }
-        Optional<LocalDate> first = line.cell(DayRangeCells.FIRST_DAY).isEmpty()
+        Optional<LocalDate> firstDay = line.cell(DayRangeCells.FIRST_DAY).isEmpty()
                 ? Optional.empty()
-                : dates.day(line, DayRangeCells.FIRST_DAY);
-        Optional<LocalDate> last = dates.day(line, DayRangeCells.LAST_DAY);
-        return cells.problemCount() == problems
-                ? Optional.of(loan(line, place, user.orElseThrow().id(), first, last.orElseThrow()))
+                : dates.readDate(line, DayRangeCells.FIRST_DAY);
+        Optional<LocalDate> lastDay = dates.readDate(line, DayRangeCells.LAST_DAY);
+        return cells.problemCount() == problemCountBefore
+                ? Optional.of(parseLoan(line, place, user.orElseThrow().id(), firstDay, lastDay.orElseThrow()))
                 : Optional.empty();
     }
 
-    private ParsedLoan loan(
-            SheetFile.Line line, LoanPlace place, UserId user, Optional<LocalDate> first, LocalDate last) {
-        LocalDate today = snapshot.day(place, snapshot.now());
-        var rowDays = new RuleTerms.Days(first.orElse(Collections.min(List.of(today, last))), last);
-        Optional<Loan> before = match(place, user, rowDays, first.isPresent());
-        before.ifPresent(matched::add);
-        Optional<ImportLoans.Row> old = before.map(loan -> stored.row(place, loan));
+    private ParsedLoan parseLoan(
+            SheetFile.Line line, LoanPlace place, UserId user, Optional<LocalDate> firstDay, LocalDate lastDay) {
+        LocalDate today = snapshot.localDate(place, snapshot.now());
+        var rowDays = new RuleTerms.Days(firstDay.orElse(Collections.min(List.of(today, lastDay))), lastDay);
+        Optional<Loan> before = findStoredLoan(place, user, rowDays, firstDay.isPresent());
+        before.ifPresent(matchedLoans::add);
+        Optional<ImportLoans.Row> old = before.map(loan -> storedLoans.toRow(place, loan));
         var days = new RuleTerms.Days(
-                first.or(() -> old.map(row -> row.days().first())).orElse(rowDays.first()), last);
-        int extension = line.cell(LoanColumns.EXTENSION).isEmpty()
+                firstDay.or(() -> old.map(row -> row.days().first())).orElse(rowDays.first()), lastDay);
+        int extensionDays = line.cell(LoanColumns.EXTENSION).isEmpty()
                 ? old.map(ImportLoans.Row::extensionDays).orElse(0)
                 : cells.number(line, LoanColumns.EXTENSION, 0, LoanLimits.EXTENSION_DAYS_MAX)
                         .orElse(0);
         if (old.filter(row -> row.days().equals(days)).isEmpty()) { // an extended loan may exceed the limit
-            LoanPeriods.check(days, extension)
+            LoanPeriods.check(days, extensionDays)
                     .ifPresent(failure -> cells.reportProblem(
                             line.row(), "", Problem.of(failure).text()));
         }
-        Optional<ImportLoans.Key> key = key(line, old.flatMap(ImportLoans.Row::key), days.contains(today));
+        Optional<ImportLoans.Key> key = readKey(line, old.flatMap(ImportLoans.Row::key), days.contains(today));
         return new ParsedLoan(
-                before, new ImportLoans.Row(before.map(Loan::number).orElse(0), user, days, extension, key));
+                before, new ImportLoans.Row(before.map(Loan::number).orElse(0), user, days, extensionDays, key));
     }
 
     /**
@@ -108,11 +108,11 @@ final class LoanCells {
      * row, or if it is open and overlaps the row's days. A row without a first day also matches a loan that was ended
      * early.
      */
-    private Optional<Loan> match(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
-        return stored.loansAt(place).stream()
+    private Optional<Loan> findStoredLoan(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
+        return storedLoans.loansAt(place).stream()
                 .filter(loan -> loan.user().equals(user) && !isMatched(loan))
                 .filter(loan -> {
-                    RuleTerms.Days storedDays = stored.row(place, loan).days();
+                    RuleTerms.Days storedDays = storedLoans.toRow(place, loan).days();
                     return storedDays.first().equals(days.first())
                             || loan.term().days().last().equals(days.last())
                             || loan.term().ended().isPresent()
@@ -125,8 +125,9 @@ final class LoanCells {
     }
 
     /** Reads the row's key. A key number without a status counts as issued only while the loan is running. */
-    private Optional<ImportLoans.Key> key(SheetFile.Line line, Optional<ImportLoans.Key> old, boolean isRunning) {
-        Optional<String> name = cells.text(line, LoanColumns.KEY, TextRule.KEY).map(MangledNumbers::repairLabel);
+    private Optional<ImportLoans.Key> readKey(SheetFile.Line line, Optional<ImportLoans.Key> old, boolean isRunning) {
+        Optional<String> name =
+                cells.readText(line, LoanColumns.KEY, TextRule.KEY).map(MangledNumbers::repairLabel);
         if (name.filter(text -> !text.matches("[0-9A-Z]"))
                 .flatMap(CellReader::parseBoolean)
                 .isPresent()) {
@@ -134,14 +135,14 @@ final class LoanCells {
                     line, LoanColumns.KEY, "'" + name.get() + "' is not a key number: map it to key_status");
         }
         String cell = line.cell(LoanColumns.KEY_STATUS);
-        Optional<LoanColumns.KeyStatus> given = LoanColumns.keyStatus(cell);
-        if (given.isEmpty() && !cell.isEmpty()) {
+        Optional<LoanColumns.KeyStatus> statusInFile = LoanColumns.toKeyStatus(cell);
+        if (statusInFile.isEmpty() && !cell.isEmpty()) {
             cells.reportProblem(line, LoanColumns.KEY_STATUS, "'" + cell + "' must be issued, code or none");
         }
-        return switch (given.orElse(
+        return switch (statusInFile.orElse(
                 name.isPresent() && isRunning && old.isEmpty()
                         ? LoanColumns.KeyStatus.ISSUED
-                        : LoanColumns.keyStatus(old))) {
+                        : LoanColumns.toKeyStatus(old))) {
             case NONE -> Optional.empty();
             case CODE -> Optional.of(new ImportLoans.Key("", true)); // the code itself is never stored
             case ISSUED ->

@@ -32,16 +32,16 @@ final class LoanColumns {
                     "储物柜",
                     "柜号")
             .withFallbackTitles("Number", "Place", "Seat", "Nummer", "Platz")
-            .asShown();
+            .asDisplayedText();
     static final Column KIND = Column.of("kind", "Type", "Art", "Typ", "类型");
     static final Column OUT_OF_ORDER = Column.of("out_of_order", "Broken", "Defekt", "Außer Betrieb", "故障");
     static final Column EXTENSION = Column.of("extension_days", "Verlängerungstage", "可续借天数");
     static final Column KEY = Column.of("key", "Key number", "Key no", "Schlüssel", "Schlüsselnummer", "钥匙编号")
-            .asShown();
+            .asDisplayedText();
     static final Column KEY_STATUS =
             Column.of("key_status", "Key issued", "Schlüsselstatus", "Schlüssel ausgegeben", "钥匙状态");
 
-    static final List<Column> EXPORTED = List.of(
+    static final List<Column> EXPORT_COLUMNS = List.of(
             SeatTable.BRANCH,
             SeatTable.AREA,
             LABEL,
@@ -58,7 +58,7 @@ final class LoanColumns {
             "LOANS",
             new SheetReader(
                     Stream.concat(
-                                    EXPORTED.stream(),
+                                    EXPORT_COLUMNS.stream(),
                                     Stream.of(PeopleColumns.EMAIL, PeopleColumns.CARD, PeopleColumns.NAME))
                             .toList(),
                     LABEL),
@@ -73,7 +73,7 @@ final class LoanColumns {
 
     private LoanColumns() {}
 
-    static Optional<LoanPlace.Kind> kind(String cell) {
+    static Optional<LoanPlace.Kind> parseKind(String cell) {
         return switch (Column.key(cell)) {
             case "locker", "schließfach", "schliessfach", "储物柜" -> Optional.of(LoanPlace.Kind.LOCKER);
             case "carrel", "研修间" -> Optional.of(LoanPlace.Kind.CARREL);
@@ -82,7 +82,7 @@ final class LoanColumns {
         };
     }
 
-    static Optional<KeyStatus> keyStatus(String cell) {
+    static Optional<KeyStatus> toKeyStatus(String cell) {
         return switch (Column.key(cell)) {
             case "issued", "ausgegeben", "已发放" -> Optional.of(KeyStatus.ISSUED);
             case "code", "密码" -> Optional.of(KeyStatus.CODE);
@@ -90,7 +90,7 @@ final class LoanColumns {
         };
     }
 
-    static KeyStatus keyStatus(Optional<ImportLoans.Key> key) {
+    static KeyStatus toKeyStatus(Optional<ImportLoans.Key> key) {
         return key.map(given -> given.isCode() ? KeyStatus.CODE : KeyStatus.ISSUED)
                 .orElse(KeyStatus.NONE);
     }

@@ -50,7 +50,7 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
 
     private ImportReport importFile(ImportJob job, SheetFile.Table file, boolean validateOnly, boolean removeMissing) {
         if (file.lines().size() > ROWS_MAX) {
-            return ImportReport.unreadable("a table of loans has at most " + ROWS_MAX + " rows");
+            return ImportReport.ofUnreadableFile("a table of loans has at most " + ROWS_MAX + " rows");
         }
         StoredLoans.Snapshot snapshot = job.read(this::snapshot);
         var cells = job.newCellReader(snapshot.calendars());
@@ -67,77 +67,79 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         if (validateOnly || !report.isValid()) {
             return report;
         }
-        int done = 0;
-        while (done < changes.size()) {
-            job.reportProgress(ImportProgress.Step.WRITING, done, changes.size());
-            ImportLoans command = batch(changes, done, removeMissing);
+        int doneCount = 0;
+        while (doneCount < changes.size()) {
+            job.reportProgress(ImportProgress.Step.WRITING, doneCount, changes.size());
+            ImportLoans command = buildBatch(changes, doneCount, removeMissing);
             job.write(command, command.toString());
-            done += command.items().size();
+            doneCount += command.items().size();
         }
-        return report.done(List.of());
+        return report.asImported(List.of());
     }
 
     private static void checkLimits(StoredLoans.Snapshot snapshot, List<PlaceChange> changes, CellReader cells) {
-        long places =
+        long newPlaceCount =
                 changes.stream().filter(each -> each.after().number() == 0).count();
-        if (snapshot.places().size() + places > LoanLimits.LOAN_PLACES_MAX) {
+        if (snapshot.places().size() + newPlaceCount > LoanLimits.LOAN_PLACES_MAX) {
             cells.reportProblem(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX)
                     .text());
         }
-        long loans = changes.stream()
+        long newLoanCount = changes.stream()
                 .flatMap(each -> each.loans().stream())
                 .filter(row -> row.loan() == 0)
                 .count();
-        if (snapshot.loans().size() + loans > LoanLimits.LOANS_MAX) {
+        if (snapshot.loans().size() + newLoanCount > LoanLimits.LOANS_MAX) {
             cells.reportProblem(
                     Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX).text());
         }
     }
 
     private static void checkRules(ImportJob job, List<PlaceChange> changes, boolean removeMissing, CellReader cells) {
-        int done = 0;
-        while (done < changes.size() && cells.problemCount() < REFUSALS_MAX) {
-            job.reportProgress(ImportProgress.Step.CHECKING, done, changes.size());
-            ImportLoans command = batch(changes, done, removeMissing);
-            if (job.decide(command).outcome() instanceof Outcome.Rejected why) {
-                done += why.item().orElseThrow(() -> new ImportJob.Stopped(new Failure.Rejected(why)));
-                PlaceChange refused = changes.get(done - 1);
+        int doneCount = 0;
+        while (doneCount < changes.size() && cells.problemCount() < REFUSALS_MAX) {
+            job.reportProgress(ImportProgress.Step.CHECKING, doneCount, changes.size());
+            ImportLoans command = buildBatch(changes, doneCount, removeMissing);
+            if (job.dryRun(command).outcome() instanceof Outcome.Rejected rejection) {
+                doneCount += rejection.item().orElseThrow(() -> new ImportJob.Stopped(new Failure.Rejected(rejection)));
+                PlaceChange refusedChange = changes.get(doneCount - 1);
                 cells.reportProblem(
-                        refused.row(),
+                        refusedChange.row(),
                         "",
-                        refusalText(why, !removeMissing && !refused.missing().isEmpty()));
+                        refusalText(
+                                rejection,
+                                !removeMissing && !refusedChange.missing().isEmpty()));
             } else {
-                done += command.items().size();
+                doneCount += command.items().size();
             }
         }
     }
 
-    private static String refusalText(Outcome.Rejected why, boolean keepsMissingLoan) {
-        if (why.refusal() == Refusal.PLACE_IN_USE) {
+    private static String refusalText(Outcome.Rejected rejection, boolean keepsMissingLoan) {
+        if (rejection.refusal() == Refusal.PLACE_IN_USE) {
             return "this place belongs to an allocation or was just added, so an import can't change it";
         }
-        return why.text()
+        return rejection.text()
                 + (keepsMissingLoan ? ". It has a loan that the file lacks: end it, or remove missing loans" : "");
     }
 
     /** Returns the command for the next places. The changes of one place are never split. */
-    private static ImportLoans batch(List<PlaceChange> changes, int from, boolean removeMissing) {
+    private static ImportLoans buildBatch(List<PlaceChange> changes, int from, boolean removeMissing) {
         List<ImportLoans.Item> items = new ArrayList<>();
-        int records = 0;
-        for (int index = from; index < changes.size() && records < ImportJob.BATCH_ROWS; index++) {
+        int recordCount = 0;
+        for (int index = from; index < changes.size() && recordCount < ImportJob.BATCH_ROWS; index++) {
             PlaceChange change = changes.get(index);
             items.add(
                     new ImportLoans.Item(change.after(), change.loans(), removeMissing ? change.missing() : List.of()));
-            records += 1 + change.loans().size() + change.missing().size();
+            recordCount += 1 + change.loans().size() + change.missing().size();
         }
         return new ImportLoans(items);
     }
 
-    /** @param excel true for an Excel workbook, false for CSV */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
+    /** @param asExcel true for an Excel workbook, false for CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
         return gateway.read(call, this::snapshot)
                 .thenCompose(result -> gateway.runAsync(
-                        () -> result.map(all -> SheetWriter.write(new StoredLoans(all).rows(), excel))))
+                        () -> result.map(all -> SheetWriter.write(new StoredLoans(all).toExportRows(), asExcel))))
                 .thenCompose(file -> Exports.audit(gateway, call, "loans", file));
     }
 

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 final class LoanPlaceCells {
 
     private final ImportJob job;
-    private final StoredLoans stored;
+    private final StoredLoans storedLoans;
     private final CellReader cells;
-    private final Map<String, List<LoanPlace>> places;
-    private final Map<String, List<Seat>> seats;
+    private final Map<String, List<LoanPlace>> placesByLabel;
+    private final Map<String, List<Seat>> seatsByLabel;
     private final Map<String, MangledNumbers> labelsByArea = new HashMap<>();
     private final Map<String, String> areaNames = new HashMap<>();
     private final Map<String, Optional<String>> branchNames = new HashMap<>();
@@ -35,14 +35,14 @@ final class LoanPlaceCells {
     /** @param before the place as it is stored, or as its first row describes it if it is new */
     record ParsedPlace(LoanPlace before, LoanPlace after) {}
 
-    LoanPlaceCells(ImportJob job, StoredLoans.Snapshot snapshot, StoredLoans stored, CellReader cells) {
+    LoanPlaceCells(ImportJob job, StoredLoans.Snapshot snapshot, StoredLoans storedLoans, CellReader cells) {
         this.job = job;
-        this.stored = stored;
+        this.storedLoans = storedLoans;
         this.cells = cells;
-        this.places =
-                snapshot.places().stream().collect(Collectors.groupingBy(place -> TypedText.key(stored.label(place))));
-        this.seats =
-                snapshot.seats().stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.displayName())));
+        this.placesByLabel = snapshot.places().stream()
+                .collect(Collectors.groupingBy(place -> TypedText.comparisonKey(storedLoans.label(place))));
+        this.seatsByLabel = snapshot.seats().stream()
+                .collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.displayName())));
         snapshot.places().stream()
                 .collect(Collectors.groupingBy(place -> areaKey(place.branch(), place.area())))
                 .forEach((area, inArea) -> {
@@ -50,40 +50,42 @@ final class LoanPlaceCells {
                     labelsByArea.put(
                             area,
                             new MangledNumbers(
-                                    inArea.stream().map(stored::label).map(TypedText::key)));
+                                    inArea.stream().map(storedLoans::label).map(TypedText::comparisonKey)));
                 });
     }
 
     private static String areaKey(String branch, String area) {
-        return branch + "\n" + TypedText.key(area);
+        return branch + "\n" + TypedText.comparisonKey(area);
     }
 
     /** Returns the row's place, or reports a problem. */
     Optional<ParsedPlace> read(SheetFile.Line line) {
-        int problems = cells.problemCount();
-        String input = cells.required(line, LoanColumns.LABEL, TextRule.LABEL);
-        String label = places.containsKey(TypedText.key(input)) ? input : MangledNumbers.repairLabel(input);
+        int problemCountBefore = cells.problemCount();
+        String input = cells.readRequiredText(line, LoanColumns.LABEL, TextRule.LABEL);
+        String label =
+                placesByLabel.containsKey(TypedText.comparisonKey(input)) ? input : MangledNumbers.repairLabel(input);
         Optional<Boolean> outOfOrder = cells.parseBoolean(line, LoanColumns.OUT_OF_ORDER);
-        Optional<LoanPlace.Kind> kind = LoanColumns.kind(line.cell(LoanColumns.KIND));
+        Optional<LoanPlace.Kind> kind = LoanColumns.parseKind(line.cell(LoanColumns.KIND));
         if (kind.isEmpty() && !line.cell(LoanColumns.KIND).isEmpty()) {
             cells.reportProblem(
                     line, LoanColumns.KIND, "'" + line.cell(LoanColumns.KIND) + "' must be locker, carrel or seat");
         }
-        List<LoanPlace> candidates = places.computeIfAbsent(TypedText.key(label), any -> new ArrayList<>());
-        List<LoanPlace> matching = candidates.stream()
-                .filter(place -> isIn(line, place.branch(), stored.area(place)))
+        List<LoanPlace> candidates =
+                placesByLabel.computeIfAbsent(TypedText.comparisonKey(label), any -> new ArrayList<>());
+        List<LoanPlace> matches = candidates.stream()
+                .filter(place -> matchesLocation(line, place.branch(), storedLoans.area(place)))
                 .filter(place -> kind.isEmpty() || place.seat().isPresent() == (kind.get() == LoanPlace.Kind.SEAT))
                 .filter(place -> kind.orElse(place.kind()) == place.kind()
                         || !line.cell(SeatTable.AREA).isEmpty())
                 .toList();
-        if (matching.size() > 1) {
+        if (matches.size() > 1) {
             cells.reportProblem(
                     line, LoanColumns.LABEL, "'" + label + "' can be several places: add the branch, area and kind");
         }
-        if (cells.problemCount() > problems) {
+        if (cells.problemCount() > problemCountBefore) {
             return Optional.empty();
         }
-        Optional<LoanPlace> before = matching.stream().findFirst();
+        Optional<LoanPlace> before = matches.stream().findFirst();
         if (before.isEmpty()) {
             before = newPlace(line, label, kind).map(place -> place.withOutOfOrder(outOfOrder.orElse(false)));
             before.ifPresent(candidates::add);
@@ -93,7 +95,7 @@ final class LoanPlaceCells {
                 place.withKind(kind.orElse(place.kind())).withOutOfOrder(outOfOrder.orElse(place.outOfOrder()))));
     }
 
-    private static boolean isIn(SheetFile.Line line, String branch, String area) {
+    private static boolean matchesLocation(SheetFile.Line line, String branch, String area) {
         return UserSeatResolver.matches(line.cell(SeatTable.BRANCH), branch)
                 && UserSeatResolver.matches(line.cell(SeatTable.AREA), area);
     }
@@ -102,8 +104,8 @@ final class LoanPlaceCells {
         if (line.cell(SeatTable.BRANCH).isEmpty() || line.cell(SeatTable.AREA).isEmpty()) {
             return refuse(line, LoanColumns.LABEL, "is a new place, which needs a branch and an area");
         }
-        Optional<Seat> seat = seats.getOrDefault(TypedText.key(label), List.of()).stream()
-                .filter(each -> isIn(line, each.branch(), each.area()))
+        Optional<Seat> seat = seatsByLabel.getOrDefault(TypedText.comparisonKey(label), List.of()).stream()
+                .filter(each -> matchesLocation(line, each.branch(), each.area()))
                 .min(Comparator.comparing(each -> each.details().retired()));
         if (kind.equals(Optional.of(LoanPlace.Kind.SEAT))) {
             return seat.map(found -> new LoanPlace(
@@ -128,12 +130,12 @@ final class LoanPlaceCells {
         if (branch.isEmpty()) {
             return refuse(line, SeatTable.BRANCH, "is not a branch: import the seats first");
         }
-        String input = TypedText.clean(cells.required(line, SeatTable.AREA, TextRule.AREA));
+        String input = TypedText.clean(cells.readRequiredText(line, SeatTable.AREA, TextRule.AREA));
         String key = areaKey(branch.get(), input);
         String area = areaNames.computeIfAbsent(key, any -> input);
         MangledNumbers inArea = labelsByArea.getOrDefault(key, new MangledNumbers(Stream.empty()));
         Optional<String> corruption =
-                inArea.isKnown(label.replace(".", "")) ? inArea.problem(label, false) : inArea.problem(label);
+                inArea.isKnown(label.replace(".", "")) ? inArea.findProblem(label, false) : inArea.findProblem(label);
         return corruption.isPresent()
                 ? refuse(line, LoanColumns.LABEL, corruption.get())
                 : Optional.of(new LoanPlace(0, branch.get(), area, label, kind, Optional.empty(), false));

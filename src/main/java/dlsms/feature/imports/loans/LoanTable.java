@@ -27,14 +27,14 @@ final class LoanTable {
 
     private final SheetFile.Table table;
     private final StoredLoans.Snapshot snapshot;
-    private final StoredLoans stored;
+    private final StoredLoans storedLoans;
     private final CellReader cells;
-    private final SkippedRows skipped;
+    private final SkippedRows skippedRows;
     private final Map<Integer, Integer> firstRowOfPlace = new HashMap<>(); // by row
     private final LoanPlaceCells placeCells;
     private final LoanCells loanCells;
     private final ChangeList changes = new ChangeList();
-    private final Map<LoanPlace, PlaceChange> places = new LinkedHashMap<>();
+    private final Map<LoanPlace, PlaceChange> changesByPlace = new LinkedHashMap<>();
     private final List<ImportReport.Conflict> conflicts = new ArrayList<>();
 
     /**
@@ -60,11 +60,11 @@ final class LoanTable {
     LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.Snapshot snapshot, CellReader cells) {
         this.table = table;
         this.snapshot = snapshot;
-        this.stored = new StoredLoans(snapshot);
+        this.storedLoans = new StoredLoans(snapshot);
         this.cells = cells;
-        this.skipped = job.skipped();
-        this.placeCells = new LoanPlaceCells(job, snapshot, stored, cells);
-        this.loanCells = new LoanCells(table, snapshot, stored, cells);
+        this.skippedRows = job.skippedRows();
+        this.placeCells = new LoanPlaceCells(job, snapshot, storedLoans, cells);
+        this.loanCells = new LoanCells(table, snapshot, storedLoans, cells);
     }
 
     /** Reads all rows. Must be called once, before {@link #report}. */
@@ -75,87 +75,93 @@ final class LoanTable {
                 placeCells.read(line).ifPresent(place -> compare(line, place));
             }
         }
-        if (table.columns().contains(DayRangeCells.LAST_DAY.name()) && skipped.canFindMissing()) {
+        if (table.columns().contains(DayRangeCells.LAST_DAY.name()) && skippedRows.canFindMissing()) {
             findMissing();
         }
-        return List.copyOf(places.values());
+        return List.copyOf(changesByPlace.values());
     }
 
     /** Groups each place's rows so that they are skipped together, because a refusal doesn't identify the loan. */
     void groupRowsByPlace() {
-        firstRowOfPlace.forEach((row, first) -> skipped.addToGroup(row, first.toString()));
+        firstRowOfPlace.forEach((row, first) -> skippedRows.addToGroup(row, first.toString()));
     }
 
-    private void compare(SheetFile.Line line, LoanPlaceCells.ParsedPlace found) {
-        LoanPlace place = found.before();
-        PlaceChange change = places.computeIfAbsent(place, any -> new PlaceChange(line.row(), place, found.after()));
+    private void compare(SheetFile.Line line, LoanPlaceCells.ParsedPlace parsedPlace) {
+        LoanPlace place = parsedPlace.before();
+        PlaceChange change =
+                changesByPlace.computeIfAbsent(place, any -> new PlaceChange(line.row(), place, parsedPlace.after()));
         firstRowOfPlace.put(line.row(), change.row());
-        int problems = cells.problemCount();
+        int problemCountBefore = cells.problemCount();
         Optional<LoanCells.ParsedLoan> parsed = loanCells.read(line, place);
-        if (cells.problemCount() > problems) {
+        if (cells.problemCount() > problemCountBefore) {
             return;
         }
         cells.requireUnique(
                 line,
                 LoanColumns.LABEL,
                 place + " " + parsed.map(each -> each.after().days()));
-        if (!change.after().equals(found.after())) {
+        if (!change.after().equals(parsedPlace.after())) {
             cells.reportProblem(
                     line.row(), "", "kind or out_of_order differs from row " + change.row() + " of this place");
         }
         if (change.loans().size() >= PLACE_LOANS_MAX) {
             cells.reportProblem(line.row(), "", "a file has at most " + PLACE_LOANS_MAX + " loans of one place");
         }
-        Optional<String> leftOut = parsed.flatMap(each -> leftOutReason(place, each));
-        leftOut.ifPresent(why -> conflicts.add(new ImportReport.Conflict(line.row(), stored.title(place), why, true)));
+        Optional<String> leftOut = parsed.flatMap(each -> findOmissionReason(place, each));
+        leftOut.ifPresent(
+                why -> conflicts.add(new ImportReport.Conflict(line.row(), storedLoans.title(place), why, true)));
         recordChange(line, change, leftOut.isEmpty() ? parsed : Optional.empty());
     }
 
     private void recordChange(SheetFile.Line line, PlaceChange change, Optional<LoanCells.ParsedLoan> loan) {
         LoanPlace place = change.before();
         Optional<ImportLoans.Row> before =
-                loan.flatMap(LoanCells.ParsedLoan::before).map(old -> stored.row(place, old));
+                loan.flatMap(LoanCells.ParsedLoan::before).map(old -> storedLoans.toRow(place, old));
         Optional<ImportLoans.Row> after = loan.map(LoanCells.ParsedLoan::after);
         if (before.flatMap(ImportLoans.Row::key).isPresent()
                 && after.flatMap(ImportLoans.Row::key).isEmpty()) {
             conflicts.add(new ImportReport.Conflict(
-                    line.row(), stored.title(place), "the key will no longer count as issued", false));
+                    line.row(), storedLoans.title(place), "the key will no longer count as issued", false));
         }
         boolean isNewPlace = place.number() == 0 && change.row() == line.row();
         boolean isNew = isNewPlace || before.isEmpty() && after.isPresent() && place.equals(change.after());
         changes.compare(
                 line.row(),
-                stored.title(place) + (isNewPlace ? " (new place)" : ""),
-                isNew ? Map.of() : stored.fields(place, before),
-                stored.fields(change.after(), after));
+                storedLoans.title(place) + (isNewPlace ? " (new place)" : ""),
+                isNew ? Map.of() : storedLoans.fields(place, before),
+                storedLoans.fields(change.after(), after));
         if (!after.equals(before)) {
             after.ifPresent(change.loans()::add);
         }
     }
 
-    private Optional<String> leftOutReason(LoanPlace place, LoanCells.ParsedLoan loan) {
+    private Optional<String> findOmissionReason(LoanPlace place, LoanCells.ParsedLoan loan) {
         ImportLoans.Row row = loan.after();
         if (loan.before().isEmpty()
                 && row.key().isEmpty()
-                && row.days().last().isBefore(snapshot.day(place, snapshot.now()))) {
+                && row.days().last().isBefore(snapshot.localDate(place, snapshot.now()))) {
             return Optional.of("the loan is over. If its key is still out, set key_status to issued");
         }
         return loan.before()
-                .filter(old -> !old.canBeReimported() && !stored.row(place, old).equals(row))
+                .filter(old ->
+                        !old.canBeReimported() && !storedLoans.toRow(place, old).equals(row))
                 .map(old -> "the loan was allocated, extended or ended here, or its key was returned or lost");
     }
 
     /** Finds the open loans that are missing from the table, but only in the areas that the table mentions. */
     private void findMissing() {
-        Set<Scope> areas = places.keySet().stream().map(this::area).collect(Collectors.toSet());
+        Set<Scope> areas = changesByPlace.keySet().stream().map(this::area).collect(Collectors.toSet());
         for (LoanPlace place : snapshot.places()) {
-            for (Loan loan : stored.loansAt(place)) {
+            for (Loan loan : storedLoans.loansAt(place)) {
                 if (areas.contains(area(place))
                         && loan.isOpen(snapshot.now())
                         && loan.canBeReimported()
                         && !loanCells.isMatched(loan)) {
-                    changes.addMissing(stored.title(place), stored.fields(place, Optional.of(stored.row(place, loan))));
-                    places.computeIfAbsent(place, any -> new PlaceChange(0, place, place))
+                    changes.addMissing(
+                            storedLoans.title(place),
+                            storedLoans.fields(place, Optional.of(storedLoans.toRow(place, loan))));
+                    changesByPlace
+                            .computeIfAbsent(place, any -> new PlaceChange(0, place, place))
                             .missing()
                             .add(loan.number());
                 }
@@ -164,14 +170,15 @@ final class LoanTable {
     }
 
     private Scope area(LoanPlace place) {
-        return new Scope(place.branch(), stored.area(place));
+        return new Scope(place.branch(), storedLoans.area(place));
     }
 
     ImportReport report() {
-        List<ImportReport.Conflict> shown =
+        List<ImportReport.Conflict> listedConflicts =
                 conflicts.stream().limit(ImportReport.LISTED_MAX).toList();
         int leftOut = (int)
                 conflicts.stream().filter(ImportReport.Conflict::isLeftOut).count();
-        return changes.report(table, cells).with(new ImportReport.Review(shown, conflicts.size(), leftOut, 0));
+        return changes.toReport(table, cells)
+                .with(new ImportReport.Review(listedConflicts, conflicts.size(), leftOut, 0));
     }
 }

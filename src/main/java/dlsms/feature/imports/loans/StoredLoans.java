@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 final class StoredLoans {
 
     private final Snapshot snapshot;
-    private final Map<Integer, List<Loan>> byPlace;
+    private final Map<Integer, List<Loan>> loansByPlace;
     private final Map<UserId, String> studentIds;
     private final Map<SeatId, Seat> seats;
 
@@ -52,7 +52,7 @@ final class StoredLoans {
                     now);
         }
 
-        LocalDate day(LoanPlace place, Instant moment) {
+        LocalDate localDate(LoanPlace place, Instant moment) {
             return calendars.at(new Scope(place.branch(), "")).day(moment);
         }
     }
@@ -62,7 +62,7 @@ final class StoredLoans {
         this.studentIds = snapshot.users().stream()
                 .filter(user -> !user.isErased())
                 .collect(Collectors.toMap(User::id, User::studentId));
-        this.byPlace = snapshot.loans().stream()
+        this.loansByPlace = snapshot.loans().stream()
                 .filter(loan -> studentIds.containsKey(loan.user()))
                 .collect(Collectors.groupingBy(Loan::place));
         this.seats = snapshot.seats().stream().collect(Collectors.toMap(Seat::id, seat -> seat));
@@ -70,7 +70,7 @@ final class StoredLoans {
 
     /** Returns the place's loans whose holders have an account. */
     List<Loan> loansAt(LoanPlace place) {
-        return byPlace.getOrDefault(place.number(), List.of());
+        return loansByPlace.getOrDefault(place.number(), List.of());
     }
 
     /** Returns the place's label. A seat's label may have changed since it became a loan place. */
@@ -88,14 +88,14 @@ final class StoredLoans {
     }
 
     /** Returns a loan's values. For a loan that ended early, the last day is its last full day. */
-    ImportLoans.Row row(LoanPlace place, Loan loan) {
+    ImportLoans.Row toRow(LoanPlace place, Loan loan) {
         Loan.Term term = loan.term();
         LocalDate last = term.ended()
-                .map(end -> snapshot.day(place, end).minusDays(1))
+                .map(end -> snapshot.localDate(place, end).minusDays(1))
                 .orElse(term.days().last());
         var days = new RuleTerms.Days(Collections.min(List.of(term.days().first(), last)), last);
-        int extension = term.canBeExtended() && term.ended().isEmpty() ? term.extensionDays() : 0;
-        return new ImportLoans.Row(loan.number(), loan.user(), days, extension, ImportLoans.Key.of(loan.key()));
+        int extensionDays = term.canBeExtended() && term.ended().isEmpty() ? term.extensionDays() : 0;
+        return new ImportLoans.Row(loan.number(), loan.user(), days, extensionDays, ImportLoans.Key.of(loan.key()));
     }
 
     /** Returns the non-empty cells of a row by column name, except those in its {@link #title}. */
@@ -110,22 +110,22 @@ final class StoredLoans {
             fields.put(LoanColumns.EXTENSION.name(), Integer.toString(row.extensionDays()));
             fields.put(
                     LoanColumns.KEY.name(), row.key().map(ImportLoans.Key::name).orElse(""));
-            fields.put(LoanColumns.KEY_STATUS.name(), LoanColumns.cellText(LoanColumns.keyStatus(row.key())));
+            fields.put(LoanColumns.KEY_STATUS.name(), LoanColumns.cellText(LoanColumns.toKeyStatus(row.key())));
         });
         fields.values().removeIf(String::isEmpty);
         return fields;
     }
 
     /** Returns the titles and rows of an export: one row for each open loan, and one for each place without any. */
-    List<List<String>> rows() {
+    List<List<String>> toExportRows() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(LoanColumns.EXPORTED.stream().map(Column::name).toList());
+        rows.add(LoanColumns.EXPORT_COLUMNS.stream().map(Column::name).toList());
         for (LoanPlace place : snapshot.places()) {
-            List<Loan> open = loansAt(place).stream()
+            List<Loan> openLoans = loansAt(place).stream()
                     .filter(loan -> loan.isOpen(snapshot.now()))
                     .toList();
-            open.forEach(loan -> rows.add(cells(place, Optional.of(row(place, loan)))));
-            if (open.isEmpty()) {
+            openLoans.forEach(loan -> rows.add(cells(place, Optional.of(toRow(place, loan)))));
+            if (openLoans.isEmpty()) {
                 rows.add(cells(place, Optional.empty()));
             }
         }
@@ -137,7 +137,7 @@ final class StoredLoans {
         fields.put(SeatTable.BRANCH.name(), place.branch());
         fields.put(SeatTable.AREA.name(), area(place));
         fields.put(LoanColumns.LABEL.name(), label(place));
-        return LoanColumns.EXPORTED.stream()
+        return LoanColumns.EXPORT_COLUMNS.stream()
                 .map(column -> fields.getOrDefault(column.name(), ""))
                 .toList();
     }

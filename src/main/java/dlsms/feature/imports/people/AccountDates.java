@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record AccountDates(LocalDate today, DateCells.Order order) {
 
     /** How database exports write a missing date. */
-    private static final Set<String> NO_DATE = Set.of("", "NULL", "\\N", "0000-00-00");
+    private static final Set<String> MISSING_DATE_VALUES = Set.of("", "NULL", "\\N", "0000-00-00");
 
     /** The serial number of 9999-12-31, which means "for ever". */
     private static final String MAX_DATE_SERIAL = "2958465";
@@ -39,16 +39,18 @@ record AccountDates(LocalDate today, DateCells.Order order) {
      * instead of a date.
      */
     boolean isBlocked(SheetFile.Line line, CellReader reader) {
-        boolean isExpired = date(line, VALID_UNTIL, reader).filter(today::isAfter).isPresent();
+        boolean isExpired =
+                readDate(line, VALID_UNTIL, reader).filter(today::isAfter).isPresent();
         boolean isRestricted = CellReader.parseBoolean(line.cell(BLOCKED_UNTIL))
-                .orElseGet(() ->
-                        date(line, BLOCKED_UNTIL, reader).filter(today::isBefore).isPresent());
+                .orElseGet(() -> readDate(line, BLOCKED_UNTIL, reader)
+                        .filter(today::isBefore)
+                        .isPresent());
         return isExpired || isRestricted;
     }
 
-    private Optional<LocalDate> date(SheetFile.Line line, Column column, CellReader reader) {
+    private Optional<LocalDate> readDate(SheetFile.Line line, Column column, CellReader reader) {
         String cell = line.cell(column);
-        if (NO_DATE.contains(cell)) {
+        if (MISSING_DATE_VALUES.contains(cell)) {
             return Optional.empty();
         }
         Optional<LocalDate> date =

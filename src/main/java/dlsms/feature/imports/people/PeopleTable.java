@@ -65,45 +65,45 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     private static final Pattern NUMBERED_GROUP = Pattern.compile("[1-9][0-9]*");
 
-    private final int codeDays;
+    private final int codeLifetimeDays;
     private final Optional<AccountDates> dates;
 
     public PeopleTable() {
         this(CODE_LIFETIME_DAYS);
     }
 
-    public PeopleTable(int codeDays) {
-        this(codeDays, Optional.empty());
+    public PeopleTable(int codeLifetimeDays) {
+        this(codeLifetimeDays, Optional.empty());
     }
 
-    private PeopleTable(int codeDays, Optional<AccountDates> dates) {
-        this.codeDays = codeDays;
+    private PeopleTable(int codeLifetimeDays, Optional<AccountDates> dates) {
+        this.codeLifetimeDays = codeLifetimeDays;
         this.dates = dates;
     }
 
     @Override
     public PeopleTable forFile(SheetFile.Table file, LocalDate today) {
-        return new PeopleTable(codeDays, AccountDates.of(file, today));
+        return new PeopleTable(codeLifetimeDays, AccountDates.of(file, today));
     }
 
     @Override
     public TableSource source() {
-        return new TableSource("PEOPLE", READER, this::isRemarkLine, PeopleTable::withUnknownStatuses);
+        return new TableSource("PEOPLE", READER, this::isRemarkLine, PeopleTable::addUnknownStatusRemark);
     }
 
     /** Adds a remark that lists the unknown status values, because one of them may mean that a person has left. */
-    private static SheetFile.Table withUnknownStatuses(SheetFile.Table table) {
-        List<String> unknown = withValue(table.lines(), STATUS)
+    private static SheetFile.Table addUnknownStatusRemark(SheetFile.Table table) {
+        List<String> unknownStatuses = linesWithValue(table.lines(), STATUS)
                 .map(line -> line.cell(STATUS))
                 .distinct()
                 .filter(word -> StudentStatus.parse(word).isEmpty())
                 .map(word -> "'" + ImportReport.abbreviate(word) + "'")
                 .toList();
         String effect = table.columns().contains(GROUP.name()) ? "" : "are read as groups and ";
-        return unknown.isEmpty()
+        return unknownStatuses.isEmpty()
                 ? table
-                : table.withRemark(
-                        "unknown statuses, which " + effect + "block no account: " + SheetFile.formatList(unknown));
+                : table.withRemark("unknown statuses, which " + effect + "block no account: "
+                        + SheetFile.formatList(unknownStatuses));
     }
 
     /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
@@ -154,7 +154,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+    public Optional<ImportReport.Conflict> findWarning(SheetFile.Line line) {
         String email = line.cell(PeopleColumns.EMAIL);
         if (Placeholders.isMissingValue(email)
                 || !PeopleColumns.repair(ProfileField.EMAIL, email).isEmpty()) {
@@ -167,14 +167,14 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public LibraryCommand.UserRow parseRow(SheetFile.Line line, CellReader reader) {
-        String id = reader.required(line, STUDENT_ID, TextRule.STUDENT_ID);
+        String id = reader.readRequiredText(line, STUDENT_ID, TextRule.STUDENT_ID);
         reader.requireUnique(line, STUDENT_ID, id);
-        var change = UserChange.ofBasicFields(name(line, reader), Optional.empty(), Optional.empty());
+        var change = UserChange.ofBasicFields(readName(line, reader), Optional.empty(), Optional.empty());
         for (ProfileField field : ProfileField.values()) {
-            change = change.with(field, reader.text(line, PeopleColumns.of(field), field::problem));
+            change = change.with(field, reader.readText(line, PeopleColumns.of(field), field::validate));
         }
         reader.requireUnique(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
-        Optional<String> status = reader.text(line, STATUS, TextRule.GROUP);
+        Optional<String> status = reader.readText(line, STATUS, TextRule.GROUP);
         if (!change.texts().containsKey(ProfileField.GROUP)) {
             change = change.with(
                     ProfileField.GROUP,
@@ -188,13 +188,13 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                         .filter(StudentStatus.LEFT::equals)
                         .map(left -> true))
                 .or(() -> dates.filter(each -> each.isBlocked(line, reader)).map(any -> true));
-        return new LibraryCommand.UserRow(id, change.blocked(blocked), "");
+        return new LibraryCommand.UserRow(id, change.withBlocked(blocked), "");
     }
 
-    private static Optional<String> name(SheetFile.Line line, CellReader reader) {
-        Optional<String> fullName = reader.text(line, NAME, TextRule.NAME);
-        Optional<String> last = reader.text(line, LAST_NAME, TextRule.NAME).or(() -> fullName);
-        return reader.text(line, FIRST_NAME, TextRule.NAME)
+    private static Optional<String> readName(SheetFile.Line line, CellReader reader) {
+        Optional<String> fullName = reader.readText(line, NAME, TextRule.NAME);
+        Optional<String> last = reader.readText(line, LAST_NAME, TextRule.NAME).or(() -> fullName);
+        return reader.readText(line, FIRST_NAME, TextRule.NAME)
                 .map(first -> fullName(first, last.orElse("")))
                 .or(() -> last);
     }
@@ -226,17 +226,18 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
      */
     private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader reader) {
         for (Column column : List.of(GROUP, STATUS)) {
-            List<Integer> zeros = withValue(lines, column)
+            List<Integer> zeroRows = linesWithValue(lines, column)
                     .filter(line -> line.cell(column).equals("0"))
                     .map(SheetFile.Line::row)
                     .toList();
-            if (!zeros.isEmpty()
+            if (!zeroRows.isEmpty()
                     && existing.stream()
                             .noneMatch(user -> user.details().group().equals("0"))
-                    && withValue(lines, column)
+                    && linesWithValue(lines, column)
                             .map(line -> line.cell(column))
                             .noneMatch(NUMBERED_GROUP.asMatchPredicate())) {
-                zeros.forEach(row -> reader.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_VALUE_MESSAGE));
+                zeroRows.forEach(
+                        row -> reader.reportProblem(row, column.name(), "'0' " + CellReader.ZERO_VALUE_MESSAGE));
             }
         }
     }
@@ -246,12 +247,12 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
      * enrolment status or the others.
      */
     private static Stream<SheetFile.Line> statusLines(List<SheetFile.Line> lines, boolean isEnrolment) {
-        return withValue(lines, STATUS)
+        return linesWithValue(lines, STATUS)
                 .filter(line -> line.cell(GROUP).isEmpty()
                         && StudentStatus.parse(line.cell(STATUS)).isPresent() == isEnrolment);
     }
 
-    private static Stream<SheetFile.Line> withValue(List<SheetFile.Line> lines, Column column) {
+    private static Stream<SheetFile.Line> linesWithValue(List<SheetFile.Line> lines, Column column) {
         return lines.stream()
                 .takeWhile(line -> line.cells().containsKey(column.name()))
                 .filter(line -> !line.cell(column).isEmpty());
@@ -260,36 +261,38 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
     private static void checkAgainstExisting(
             List<SheetFile.Line> lines, Column column, Stream<String> existing, CellReader reader) {
-        var digits = new MangledNumbers(existing.filter(text -> !text.isEmpty()).map(TypedText::key));
+        var mangledNumbers =
+                new MangledNumbers(existing.filter(text -> !text.isEmpty()).map(TypedText::comparisonKey));
         record Suspect(int row, String id) {}
-        List<Suspect> suspects = withValue(lines, column)
+        List<Suspect> suspects = linesWithValue(lines, column)
                 .map(line -> new Suspect(line.row(), line.cell(column)))
-                .filter(each -> !digits.isKnown(TypedText.key(each.id()))
-                        && digits.problem(each.id(), true).isPresent())
+                .filter(each -> !mangledNumbers.isKnown(TypedText.comparisonKey(each.id()))
+                        && mangledNumbers.findProblem(each.id(), true).isPresent())
                 .toList();
         boolean areTruncated = MangledNumbers.areTruncated(suspects.stream().map(Suspect::id));
-        suspects.forEach(each -> digits.problem(each.id(), areTruncated)
+        suspects.forEach(each -> mangledNumbers
+                .findProblem(each.id(), areTruncated)
                 .ifPresent(text -> reader.reportProblem(each.row(), column.name(), "'" + each.id() + "' " + text)));
     }
 
     @Override
-    public Function<User, String> remarks(List<User> all) {
+    public Function<User, String> newRecordRemarks(List<User> all) {
         return added -> added.name().equals(added.studentId()) ? "without a name; " : "";
     }
 
     @Override
     public LibraryCommand command(List<LibraryCommand.UserRow> rows) {
-        return new LibraryCommand.ImportUsers(rows, codeDays);
+        return new LibraryCommand.ImportUsers(rows, codeLifetimeDays);
     }
 
     @Override
     public List<String> rowKeys(LibraryCommand.UserRow row) {
-        return List.of(TypedText.key(row.studentId()));
+        return List.of(TypedText.comparisonKey(row.studentId()));
     }
 
     @Override
     public List<String> recordKeys(User user) {
-        return List.of(TypedText.key(user.studentId()));
+        return List.of(TypedText.comparisonKey(user.studentId()));
     }
 
     @Override
@@ -303,7 +306,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public List<ImportReport.AccountCode> codes(Stream<User> users, ImportCodes codes) {
+    public List<ImportReport.AccountCode> issuedCodes(Stream<User> users, ImportCodes codes) {
         return codes.codesFor(users);
     }
 
@@ -319,12 +322,12 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public int max(Policy policy) {
+    public int recordsMax(Policy policy) {
         return policy.usersMax();
     }
 
     @Override
-    public Class<User> type() {
+    public Class<User> recordType() {
         return User.class;
     }
 
@@ -334,21 +337,21 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
-    public List<Cell> cells(User user, Calendars calendars) {
-        AccountDetails standing = user.details();
+    public List<Cell> toCells(User user, Calendars calendars) {
+        AccountDetails details = user.details();
         List<Cell> cells = new ArrayList<>(List.of(
                 new Cell(STUDENT_ID.name(), user.studentId()),
                 new Cell(NAME.name(), user.name()),
-                new Cell(GROUP.name(), standing.group()),
-                new Cell(CARD.name(), standing.card()),
-                cell(standing, AccountFlag.BLOCKED)));
+                new Cell(GROUP.name(), details.group()),
+                new Cell(CARD.name(), details.card()),
+                cell(details, AccountFlag.BLOCKED)));
         ProfileField.ADDED_AFTER_LEVEL_ONE.forEach(field -> cells.add(
-                new Cell(PeopleColumns.of(field).name(), standing.profile().get(field))));
-        AccountFlag.ADDED_AFTER_LEVEL_ONE.forEach(flag -> cells.add(cell(standing, flag)));
+                new Cell(PeopleColumns.of(field).name(), details.profile().get(field))));
+        AccountFlag.ADDED_AFTER_LEVEL_ONE.forEach(flag -> cells.add(cell(details, flag)));
         return List.copyOf(cells);
     }
 
-    private static Cell cell(AccountDetails standing, AccountFlag flag) {
-        return new Cell(PeopleColumns.of(flag).name(), standing.has(flag) ? "yes" : "no");
+    private static Cell cell(AccountDetails details, AccountFlag flag) {
+        return new Cell(PeopleColumns.of(flag).name(), details.has(flag) ? "yes" : "no");
     }
 }

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 /** Finds a row's account by student ID, email address or card. Names are not unique, so they are not used. */
 public final class RowUserResolver {
 
-    private final UserSeatResolver names;
+    private final UserSeatResolver idResolver;
     private final Map<String, List<User>> byEmail;
     private final Map<String, List<User>> byCard;
     private final CellReader cells;
 
-    public RowUserResolver(List<User> users, UserSeatResolver names, CellReader cells) {
-        this.names = names;
-        this.byEmail = index(users, ProfileField.EMAIL, TypedText::key);
+    public RowUserResolver(List<User> users, UserSeatResolver idResolver, CellReader cells) {
+        this.idResolver = idResolver;
+        this.byEmail = index(users, ProfileField.EMAIL, TypedText::comparisonKey);
         this.byCard = index(users, ProfileField.CARD, CardNumber::key);
         this.cells = cells;
     }
@@ -45,34 +45,35 @@ public final class RowUserResolver {
 
     /** Returns the account, or empty if there is none. Reports ambiguous, contradictory and damaged cells. */
     public Optional<User> find(SheetFile.Line line) {
-        List<User> matching = List.of();
+        List<User> matches = List.of();
         Column matchedColumn = STUDENT_ID;
         for (Column column : List.of(STUDENT_ID, EMAIL, CARD)) {
-            List<User> found = candidates(column, MangledNumbers.repairId(line.cell(column)));
-            if (found.isEmpty()) {
+            List<User> columnMatches = findCandidates(column, MangledNumbers.repairId(line.cell(column)));
+            if (columnMatches.isEmpty()) {
                 continue;
             }
-            matching = matching.isEmpty()
-                    ? found
-                    : matching.stream().filter(found::contains).toList();
-            if (matching.isEmpty()) {
-                report(line, column, "and '" + line.cell(matchedColumn) + "' belong to different accounts");
+            matches = matches.isEmpty()
+                    ? columnMatches
+                    : matches.stream().filter(columnMatches::contains).toList();
+            if (matches.isEmpty()) {
+                reportProblem(line, column, "and '" + line.cell(matchedColumn) + "' belong to different accounts");
                 return Optional.empty();
             }
             matchedColumn = column;
         }
-        if (matching.size() > 1) {
-            report(line, matchedColumn, "can be " + matching.size() + " accounts: add the exact student ID");
-        } else if (matching.isEmpty()) {
+        if (matches.size() > 1) {
+            reportProblem(line, matchedColumn, "can be " + matches.size() + " accounts: add the exact student ID");
+        } else if (matches.isEmpty()) {
             for (Column column : List.of(STUDENT_ID, EMAIL, CARD)) {
-                names.idCorruption(MangledNumbers.repairId(line.cell(column)))
-                        .ifPresent(why -> report(line, column, why));
+                idResolver
+                        .findIdCorruption(MangledNumbers.repairId(line.cell(column)))
+                        .ifPresent(why -> reportProblem(line, column, why));
             }
         }
-        return matching.stream().findFirst();
+        return matches.stream().findFirst();
     }
 
-    private List<User> candidates(Column column, String text) {
+    private List<User> findCandidates(Column column, String text) {
         if (text.isEmpty()) {
             return List.of();
         }
@@ -80,12 +81,12 @@ public final class RowUserResolver {
             return byCard.getOrDefault(CardNumber.key(text), List.of());
         }
         // Some systems use the email address as the login name, so each column falls back to the other.
-        List<User> withId = names.findByStudentId(text);
-        List<User> withEmail = byEmail.getOrDefault(TypedText.key(text), List.of());
+        List<User> withId = idResolver.findByStudentId(text);
+        List<User> withEmail = byEmail.getOrDefault(TypedText.comparisonKey(text), List.of());
         return withEmail.isEmpty() || column == STUDENT_ID && !withId.isEmpty() ? withId : withEmail;
     }
 
-    private void report(SheetFile.Line line, Column column, String text) {
+    private void reportProblem(SheetFile.Line line, Column column, String text) {
         cells.reportProblem(line, column, "'" + line.cell(column) + "' " + text);
     }
 

@@ -29,13 +29,13 @@ enum StudentStatus {
 
     StudentStatus(String words) {
         this.words = List.of(words.split(",\\s*")).stream()
-                .map(ActiveStatusWords::key)
+                .map(ActiveStatusWords::normalize)
                 .toList();
     }
 
     /** Returns the status that the text names, or empty for any other text, such as "Bachelor". */
     static Optional<StudentStatus> parse(String text) {
-        String key = ActiveStatusWords.key(text);
+        String key = ActiveStatusWords.normalize(text);
         return List.of(values()).stream()
                 .filter(each -> each.words.contains(key))
                 .findFirst()

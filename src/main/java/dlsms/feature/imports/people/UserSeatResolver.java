@@ -19,28 +19,29 @@ import java.util.stream.Stream;
 public final class UserSeatResolver {
 
     private final Map<String, List<User>> users;
-    private final MangledNumbers ids;
-    private final Map<String, List<Seat>> byLabel;
-    private final Map<String, List<Seat>> byNumber;
+    private final MangledNumbers mangledIds;
+    private final Map<String, List<Seat>> seatsByLabel;
+    private final Map<String, List<Seat>> seatsByNumber;
     private final CellReader cells;
 
     public UserSeatResolver(List<User> users, List<Seat> seats, CellReader cells) {
         this.users = users.stream()
                 .filter(user -> !user.isErased())
                 .collect(Collectors.toMap(
-                        user -> TypedText.key(user.studentId()),
+                        user -> TypedText.comparisonKey(user.studentId()),
                         List::of,
                         (some, more) ->
                                 Stream.concat(some.stream(), more.stream()).toList()));
-        this.ids = new MangledNumbers(this.users.keySet().stream());
-        this.byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.label())));
-        this.byNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));
+        this.mangledIds = new MangledNumbers(this.users.keySet().stream());
+        this.seatsByLabel =
+                seats.stream().collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
+        this.seatsByNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));
         this.cells = cells;
     }
 
     /** Returns the user with exactly this student ID, or else all users with another spelling of it. */
     List<User> findByStudentId(String id) {
-        List<User> candidates = users.getOrDefault(TypedText.key(id), List.of());
+        List<User> candidates = users.getOrDefault(TypedText.comparisonKey(id), List.of());
         return candidates.stream()
                 .filter(user -> user.studentId().equals(id))
                 .findFirst()
@@ -49,8 +50,8 @@ public final class UserSeatResolver {
     }
 
     /** Returns how a spreadsheet has damaged an unknown ID, or empty if it looks intact. */
-    Optional<String> idCorruption(String id) {
-        return ids.problem(id, false);
+    Optional<String> findIdCorruption(String id) {
+        return mangledIds.findProblem(id, false);
     }
 
     public Optional<User> findUser(SheetFile.Line line) {
@@ -58,7 +59,7 @@ public final class UserSeatResolver {
         Optional<User> found =
                 findByStudentId(id).size() == 1 ? findByStudentId(id).stream().findFirst() : Optional.empty();
         if (found.isEmpty()) {
-            String why = idCorruption(id).orElse("has no account: import the people first");
+            String why = findIdCorruption(id).orElse("has no account: import the people first");
             cells.reportProblem(
                     line, PeopleColumns.STUDENT_ID, id.isEmpty() ? "the student ID is missing" : "'" + id + "' " + why);
         }
@@ -76,18 +77,19 @@ public final class UserSeatResolver {
             cells.reportProblem(line, column, "the seat is missing");
             return Optional.empty();
         }
-        List<Seat> named = number.isEmpty() ? byLabel.get(TypedText.key(label)) : byNumber.get(number);
-        List<Seat> matching = Stream.ofNullable(named)
+        List<Seat> named =
+                number.isEmpty() ? seatsByLabel.get(TypedText.comparisonKey(label)) : seatsByNumber.get(number);
+        List<Seat> matchingSeats = Stream.ofNullable(named)
                 .flatMap(List::stream)
                 .filter(seat -> matches(label, seat.label())
                         && matches(line.cell(SeatTable.BRANCH), seat.branch())
                         && matches(line.cell(SeatTable.AREA), seat.area()))
                 .toList();
-        List<Seat> preferred = matching.stream()
-                .filter(seat -> matching.size() == 1 || !seat.details().retired())
+        List<Seat> preferredSeats = matchingSeats.stream()
+                .filter(seat -> matchingSeats.size() == 1 || !seat.details().retired())
                 .toList();
-        if (preferred.size() == 1) {
-            return Optional.of(preferred.getFirst());
+        if (preferredSeats.size() == 1) {
+            return Optional.of(preferredSeats.getFirst());
         }
         String input = Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label, number)
                 .filter(text -> !text.isEmpty())
@@ -95,9 +97,10 @@ public final class UserSeatResolver {
         cells.reportProblem(
                 line,
                 column,
-                matching.isEmpty()
+                matchingSeats.isEmpty()
                         ? "there is no seat " + input + ": import the seats first"
-                        : input + " can be " + matching.size() + " seats: add the branch and the area, or the number");
+                        : input + " can be " + matchingSeats.size()
+                                + " seats: add the branch and the area, or the number");
         return Optional.empty();
     }
 

@@ -38,24 +38,24 @@ final class ExportedRows {
         return studentIds.getOrDefault(user, "");
     }
 
-    Row of(Reservation reservation) {
+    Row toRow(Reservation reservation) {
         Row row = Row.of(reservation);
         Extras extras = row.extras();
         // An import refuses times after the end, and reports treat them as the end.
-        UnaryOperator<Instant> capped =
+        UnaryOperator<Instant> capAtEnd =
                 time -> time.isAfter(row.slot().end()) ? row.slot().end() : time;
         return new Row(
                 studentIds.containsKey(row.user()) ? row.user() : Reservation.ANONYMOUS_USER,
                 row.seat(),
                 row.slot(),
                 row.status().isOpen() ? Status.CONFIRMED : row.status(),
-                capped.apply(row.created()),
+                capAtEnd.apply(row.created()),
                 row.status() == Status.NO_SHOW
                         ? Optional.empty()
-                        : row.checkedIn().map(capped),
-                row.sourceId().filter(id -> !id.isEmpty()).or(() -> Optional.of(id(reservation))),
+                        : row.checkedIn().map(capAtEnd),
+                row.sourceId().filter(id -> !id.isEmpty()).or(() -> Optional.of(generateId(reservation))),
                 new Extras(
-                        extras.people(), extras.continued(), extras.released().map(capped), extras.proof()));
+                        extras.people(), extras.continued(), extras.released().map(capAtEnd), extras.proof()));
     }
 
     /** Returns whether an export generated the id, which then belongs to a single reservation. */
@@ -64,7 +64,7 @@ final class ExportedRows {
     }
 
     /** Returns the reservation's number with a suffix that distinguishes it from the same number in other clusters. */
-    private static String id(Reservation reservation) {
+    private static String generateId(Reservation reservation) {
         int suffix = Math.floorMod(Micros.of(reservation.created()), SUFFIX_MODULUS);
         return "r" + reservation.number() + "-" + Integer.toString(suffix, Character.MAX_RADIX);
     }

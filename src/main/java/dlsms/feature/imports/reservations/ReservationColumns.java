@@ -48,7 +48,7 @@ final class ReservationColumns {
 
     static final Column SOURCE_ID = column(
                     "source_id", "Booking ID, Booking number, Reservation ID, Reference number, Buchungsnummer, 预约编号")
-            .asShown();
+            .asDisplayedText();
 
     static final Column PARTY_SIZE = Column.of("party_size").ignoredIfAmbiguous();
     static final Column CONTINUED = Column.of("continued_by_move").ignoredIfAmbiguous();
@@ -83,7 +83,7 @@ final class ReservationColumns {
             START);
 
     private static final Pattern NON_LETTERS = Pattern.compile("[^\\p{L}]");
-    private static final Map<String, Status> STATUSES = new HashMap<>();
+    private static final Map<String, Status> STATUSES_BY_WORD = new HashMap<>();
 
     static {
         addStatusWords(Status.CONFIRMED, "confirmed, booked, reserved, bestätigt, gebucht, reserviert, 已确认, 已预约");
@@ -113,19 +113,19 @@ final class ReservationColumns {
     }
 
     private static void addStatusWords(Status status, String words) {
-        Stream.of(words.split(", ")).forEach(word -> STATUSES.put(key(word), status));
+        Stream.of(words.split(", ")).forEach(word -> STATUSES_BY_WORD.put(normalize(word), status));
     }
 
     /** Returns the status that the text names, or empty if it names none. */
     static Optional<Status> parseStatus(String text) {
-        return Optional.ofNullable(STATUSES.get(key(text)));
+        return Optional.ofNullable(STATUSES_BY_WORD.get(normalize(text)));
     }
 
     static String cellText(Status status) {
         return status.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static String key(String word) {
+    private static String normalize(String word) {
         return NON_LETTERS
                 .matcher(Normalizer.normalize(word, Normalizer.Form.NFKC))
                 .replaceAll("")

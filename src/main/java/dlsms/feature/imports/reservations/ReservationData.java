@@ -47,17 +47,17 @@ record ReservationData(
     void scan(LibraryMachine machine, Instant from, Consumer<Reservation> receiver) {
         // Skip duplicates: a reservation that was archived after the state was read is in both the timetable and the
         // history on disk.
-        var seen = new BitSet();
-        Consumer<Reservation> once = each -> {
+        var seenIds = new BitSet();
+        Consumer<Reservation> acceptOnce = each -> {
             ImportJob.checkCancelled();
-            if (!seen.get(each.number())) {
-                seen.set(each.number());
+            if (!seenIds.get(each.number())) {
+                seenIds.set(each.number());
                 receiver.accept(each);
             }
         };
         seats.seats()
-                .forEach(seat ->
-                        seat.endingAfter(Instant.EPOCH, Integer.MAX_VALUE).forEach(once));
-        PastReservations.forEachSince(machine, from, lastReservationId, Integer.MAX_VALUE, once);
+                .forEach(seat -> seat.reservationsEndingAfter(Instant.EPOCH, Integer.MAX_VALUE)
+                        .forEach(acceptOnce));
+        PastReservations.forEachSince(machine, from, lastReservationId, Integer.MAX_VALUE, acceptOnce);
     }
 }

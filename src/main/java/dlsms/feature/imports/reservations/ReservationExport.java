@@ -43,7 +43,7 @@ public final class ReservationExport {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationExport.class);
 
-    private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("x", Locale.ROOT);
+    private static final DateTimeFormatter OFFSET_FORMAT = DateTimeFormatter.ofPattern("x", Locale.ROOT);
 
     private static final List<String> HEADER = Stream.of(
                     ReservationColumns.SOURCE_ID,
@@ -66,14 +66,14 @@ public final class ReservationExport {
             .toList();
 
     /** The row order. It doesn't depend on the reservations' numbers, which change in an import. */
-    private static final Comparator<ReservationRow> ORDER = Comparator.comparingLong(ReservationRow::start)
+    private static final Comparator<ReservationRow> ROW_ORDER = Comparator.comparingLong(ReservationRow::start)
             .thenComparing(ReservationRow::id)
             .thenComparingInt(row -> row.seat().number());
 
     private final ReservationData data;
     private final Days days;
-    private final ExportedRows exported;
-    private final Map<SeatId, Place> places = new HashMap<>();
+    private final ExportedRows rowConverter;
+    private final Map<SeatId, Place> seatInfos = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final ImportableSize size = new ImportableSize();
 
@@ -84,15 +84,15 @@ public final class ReservationExport {
 
         /** Parses two ISO dates. An empty one sets no limit. */
         public static Result<Days> of(String first, String last) {
-            return day("first_day", first, LocalDate.EPOCH)
-                    .flatMap(from -> day("last_day", last, LocalDate.MAX)
+            return parseDay("first_day", first, LocalDate.EPOCH)
+                    .flatMap(from -> parseDay("last_day", last, LocalDate.MAX)
                             .flatMap(until -> Inputs.check(Inputs.require(
                                             !from.isAfter(until), "first_day", "first_day is after last_day"))
                                     .map(valid -> new Days(from, until))));
         }
 
-        private static Result<LocalDate> day(String field, String text, LocalDate fallback) {
-            return text.isEmpty() ? Result.ok(fallback) : Inputs.date(field, text);
+        private static Result<LocalDate> parseDay(String field, String format, LocalDate fallback) {
+            return format.isEmpty() ? Result.ok(fallback) : Inputs.date(field, format);
         }
     }
 
@@ -102,60 +102,60 @@ public final class ReservationExport {
     ReservationExport(ReservationData data, Days days) {
         this.data = data;
         this.days = days;
-        this.exported = new ExportedRows(data.users());
+        this.rowConverter = new ExportedRows(data.users());
         data.seats().seats().stream()
                 .map(SeatSchedule::seat)
                 .collect(Collectors.groupingBy(seat -> Stream.of(seat.branch(), seat.area(), seat.label())
-                        .map(TypedText::key)
+                        .map(TypedText::comparisonKey)
                         .toList()))
                 .values()
-                .forEach(this::addPlaces);
+                .forEach(this::addSeats);
     }
 
-    private void addPlaces(List<Seat> withSameLabel) {
-        for (Seat seat : withSameLabel) {
-            boolean needsNumber = seat.label().isEmpty() || withSameLabel.size() > 1;
+    private void addSeats(List<Seat> sameLabelSeats) {
+        for (Seat seat : sameLabelSeats) {
+            boolean needsNumber = seat.label().isEmpty() || sameLabelSeats.size() > 1;
             ZoneId zone = ZoneId.of(data.calendars().at(seat).zone().zone());
-            places.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
+            seatInfos.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
         }
     }
 
-    /** @param excel true for an Excel workbook, false for CSV */
-    byte[] file(LibraryMachine machine, boolean excel) {
+    /** @param asExcel true for an Excel workbook, false for CSV */
+    byte[] writeFile(LibraryMachine machine, boolean asExcel) {
         LocalDate first = Collections.max(List.of(days.first(), LocalDate.EPOCH));
         data.scan(machine, first.atStartOfDay(ZoneOffset.MAX).toInstant(), this::add);
-        lines.sort(Comparator.comparing(Line::row, ORDER));
+        lines.sort(Comparator.comparing(Line::row, ROW_ORDER));
         byte[] file = SheetWriter.write(
-                Stream.concat(Stream.of(HEADER), lines.stream().map(this::cells))::iterator, excel);
+                Stream.concat(Stream.of(HEADER), lines.stream().map(this::cells))::iterator, asExcel);
         if (file.length > Upload.FILE_BYTES_MAX) {
-            throw tooLarge("it has more than " + (Upload.FILE_BYTES_MAX >> 20) + " MiB");
+            throw tooLargeError("it has more than " + (Upload.FILE_BYTES_MAX >> 20) + " MiB");
         }
         LOG.info("event=reservations-exported rows={} bytes={}", lines.size(), file.length);
         return file;
     }
 
     private void add(Reservation reservation) {
-        Place place = places.get(reservation.seat());
-        LocalDate day = LocalDate.ofInstant(reservation.slot().start(), place.zone());
+        Place seatInfo = seatInfos.get(reservation.seat());
+        LocalDate day = LocalDate.ofInstant(reservation.slot().start(), seatInfo.zone());
         if (!day.isBefore(days.first()) && !day.isAfter(days.last())) {
             var row = ReservationRow.of(
                     0,
-                    exported.of(reservation),
-                    exported.studentId(reservation.user()),
-                    place.seat(),
-                    place.zone(),
+                    rowConverter.toRow(reservation),
+                    rowConverter.studentId(reservation.user()),
+                    seatInfo.seat(),
+                    seatInfo.zone(),
                     true,
                     true);
             var line =
-                    new Line(row, row.isNameless() ? "" : reservation.details().roomAnswer());
+                    new Line(row, row.isAnonymous() ? "" : reservation.details().roomAnswer());
             size.add(cells(line)).ifPresent(why -> {
-                throw tooLarge(why);
+                throw tooLargeError(why);
             });
             lines.add(line);
         }
     }
 
-    private static ImportJob.Stopped tooLarge(String why) {
+    private static ImportJob.Stopped tooLargeError(String why) {
         return new ImportJob.Stopped(Failure.Invalid.of(
                 Failure.InvalidReason.BAD_VALUE,
                 "period",
@@ -167,21 +167,21 @@ public final class ReservationExport {
         Row row = entry.toCommandRow();
         Seat seat = entry.seat();
         Extras extras = row.extras();
-        Function<Instant, String> text = time -> text(time.atZone(entry.zone()));
+        Function<Instant, String> format = time -> formatTime(time.atZone(entry.zone()));
         return List.of(
                 entry.id(),
                 entry.person(),
                 seat.branch(),
                 seat.area(),
                 seat.label(),
-                places.get(seat.id()).number(),
-                text.apply(row.slot().start()),
-                text.apply(row.slot().end()),
+                seatInfos.get(seat.id()).number(),
+                format.apply(row.slot().start()),
+                format.apply(row.slot().end()),
                 ReservationColumns.cellText(row.status()),
-                text.apply(row.created()),
-                row.checkedIn().map(text).orElse(""),
-                extras.proof().map(Proof::field).orElse(""),
-                extras.released().map(text).orElse(""),
+                format.apply(row.created()),
+                row.checkedIn().map(format).orElse(""),
+                extras.proof().map(Proof::apiName).orElse(""),
+                extras.released().map(format).orElse(""),
                 extras.continued() ? "yes" : "",
                 extras.people() > 1 ? Integer.toString(extras.people()) : "",
                 line.roomAnswer());
@@ -191,7 +191,7 @@ public final class ReservationExport {
      * Formats a time with its UTC offset, which identifies the hour that repeats in autumn, and keeps spreadsheets from
      * rounding the time.
      */
-    private static String text(ZonedDateTime time) {
-        return time.toLocalDate() + " " + time.toLocalTime() + OFFSET.format(time);
+    private static String formatTime(ZonedDateTime time) {
+        return time.toLocalDate() + " " + time.toLocalTime() + OFFSET_FORMAT.format(time);
     }
 }

@@ -93,16 +93,16 @@ public final class ReservationImports {
                 job -> source.runImport(
                         job,
                         table -> ReservationTable.checkRequiredColumns(table)
-                                .map(ImportReport::unreadable)
+                                .map(ImportReport::ofUnreadableFile)
                                 .orElseGet(() -> importFile(job, table, validateOnly, options))));
     }
 
-    /** @param excel true for an Excel workbook, false for CSV */
-    public CompletableFuture<Result<byte[]>> export(Call call, ReservationExport.Days days, boolean excel) {
+    /** @param asExcel true for an Excel workbook, false for CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, ReservationExport.Days days, boolean asExcel) {
         return queue.export(
                         call,
                         job -> new ReservationExport(job.read(ReservationData::of), days)
-                                .file(gateway.machine(), excel))
+                                .writeFile(gateway.machine(), asExcel))
                 .thenCompose(file -> Exports.audit(gateway, call.withTimeout(CallTimeouts.MAX), "reservations", file));
     }
 
@@ -120,7 +120,7 @@ public final class ReservationImports {
                 review.nameless(),
                 review.conflictCount(),
                 review.leftOut());
-        return preview.report().done(List.of());
+        return preview.report().asImported(List.of());
     }
 
     private record Preview(ReservationMatcher rows, List<StoredReservation> withdrawn, ImportReport report) {}
@@ -136,45 +136,47 @@ public final class ReservationImports {
     private Preview preview(ImportJob job, SheetFile.Table table, ReservationData data, Instant now, Options options) {
         var cells = job.newCellReader(data.calendars());
         List<SeatSchedule> seats = data.seats().seats();
-        var names = new UserSeatResolver(
+        var seatResolver = new UserSeatResolver(
                 data.users(), seats.stream().map(SeatSchedule::seat).toList(), cells);
         boolean isFullImport = gateway.has(Behaviour.FULL_RESERVATION_IMPORTS);
-        Optional<RowUserResolver> people =
-                isFullImport ? Optional.of(new RowUserResolver(data.users(), names, cells)) : Optional.empty();
-        var reader = new ReservationTable(table, names, people, data.calendars(), now, cells);
+        Optional<RowUserResolver> userResolver =
+                isFullImport ? Optional.of(new RowUserResolver(data.users(), seatResolver, cells)) : Optional.empty();
+        var reader = new ReservationTable(table, seatResolver, userResolver, data.calendars(), now, cells);
         if (reader.isOwnExport() && !isFullImport) {
             cells.reportProblem("an export of reservations can be imported only after the upgrade is complete");
         }
-        List<ReservationRow> parsed = read(job, table, reader);
-        List<ReservationRow> kept =
-                parsed.stream().filter(entry -> !data.isTooOld(entry, now)).toList();
+        List<ReservationRow> parsedRows = parseRows(job, table, reader);
+        List<ReservationRow> retainedRows =
+                parsedRows.stream().filter(entry -> !data.isTooOld(entry, now)).toList();
         var totals = new DaysWithTotals(gateway.machine().history(), data.calendars());
-        List<ReservationRow> uncounted = kept.stream()
+        List<ReservationRow> importableRows = retainedRows.stream()
                 .filter(entry -> !totals.contains(entry.seat(), entry.slot()))
                 .toList();
         var rows = new ReservationMatcher(
-                uncounted,
+                importableRows,
                 isFullImport,
-                reader.hasStatus(),
+                reader.hasStatusColumn(),
                 reader.isOwnExport() ? Optional.of(new ExportedRows(data.users())) : Optional.empty());
-        List<MissingReservation> missing = compare(rows, data, totals, now, options, job.skipped());
+        List<MissingReservation> missing = matchAndFindMissing(rows, data, totals, now, options, job.skippedRows());
         List<StoredReservation> withdrawn = Stream.concat(
-                        rows.outdated(),
+                        rows.outdatedReservations(),
                         missing.stream().filter(MissingReservation::isDeleted).map(MissingReservation::stored))
                 .toList();
         ImportReport.Review review = new ReservationReview(rows, withdrawn, now, options.skipConflicts())
                 .run(job, cells)
                 .withMissingOutside((int)
                         missing.stream().filter(MissingReservation::isOutside).count());
-        String tooOld = omittedRowsRemark(
-                parsed.size() - kept.size(),
+        String tooOldRemark = omittedRowsRemark(
+                parsedRows.size() - retainedRows.size(),
                 "that are older than the " + data.retention().days() + " days for which history is kept");
-        String counted = omittedRowsRemark(kept.size() - uncounted.size(), "of days that are in the totals already");
-        String assumed = reader.hasStatus() ? "" : ", without a status column, so new rows count as confirmed";
+        String totalsRemark = omittedRowsRemark(
+                retainedRows.size() - importableRows.size(), "of days that are in the totals already");
+        String statusRemark =
+                reader.hasStatusColumn() ? "" : ", without a status column, so new rows count as confirmed";
         return new Preview(
                 rows,
                 withdrawn,
-                report(table, tooOld + counted + assumed, rows, missing, data, cells)
+                buildReport(table, tooOldRemark + totalsRemark + statusRemark, rows, missing, data, cells)
                         .with(review));
     }
 
@@ -182,32 +184,33 @@ public final class ReservationImports {
         return rows == 0 ? "" : ", without " + rows + " rows " + description;
     }
 
-    private static List<ReservationRow> read(ImportJob job, SheetFile.Table table, ReservationTable reader) {
-        List<ReservationRow> parsed = new ArrayList<>();
+    private static List<ReservationRow> parseRows(ImportJob job, SheetFile.Table table, ReservationTable reader) {
+        List<ReservationRow> parsedRows = new ArrayList<>();
         for (int index = 0; index < table.lines().size(); index++) {
             job.reportProgress(
                     ImportProgress.Step.CHECKING, index, table.lines().size());
-            reader.read(table.lines().get(index)).ifPresent(parsed::add);
+            reader.read(table.lines().get(index)).ifPresent(parsedRows::add);
         }
-        return parsed;
+        return parsedRows;
     }
 
     /** Compares the rows with the existing reservations, and returns the reservations missing from the file. */
-    private List<MissingReservation> compare(
+    private List<MissingReservation> matchAndFindMissing(
             ReservationMatcher rows,
             ReservationData data,
             DaysWithTotals totals,
             Instant now,
             Options options,
             SkippedRows skipped) {
-        if (rows.all().isEmpty()) {
+        if (rows.allRows().isEmpty()) {
             return List.of();
         }
-        ReservationRow first = rows.all().getFirst();
+        ReservationRow first = rows.allRows().getFirst();
         data.scan(gateway.machine(), Micros.toInstant(Math.min(first.start(), Micros.of(now))), rows::compare);
-        long until = rows.all().stream().mapToLong(ReservationRow::end).max().orElseThrow();
+        long until =
+                rows.allRows().stream().mapToLong(ReservationRow::end).max().orElseThrow();
         Set<String> branches =
-                rows.all().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
+                rows.allRows().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
         List<MissingReservation> missing = new ArrayList<>();
         // A row that was skipped for an overlap must not replace the row that was imported instead.
         for (StoredReservation each :
@@ -234,7 +237,7 @@ public final class ReservationImports {
         return missing;
     }
 
-    private static ImportReport.Change missing(MissingReservation missing, ReservationData data) {
+    private static ImportReport.Change toMissingChange(MissingReservation missing, ReservationData data) {
         StoredReservation stored = missing.stored();
         Seat seat = data.seatOf(stored);
         var start = stored.slot()
@@ -249,43 +252,47 @@ public final class ReservationImports {
                         + (missing.isDeleted() ? ", deleted" : ", kept"));
     }
 
-    private static ImportReport report(
+    private static ImportReport buildReport(
             SheetFile.Table table,
             String remark,
             ReservationMatcher rows,
             List<MissingReservation> missing,
             ReservationData data,
             CellReader cells) {
-        Map<Boolean, List<ReservationRow>> byChanged = rows.pending()
+        Map<Boolean, List<ReservationRow>> byChanged = rows.pendingRows()
                 .sorted(Comparator.comparing(ReservationRow::row))
                 .collect(Collectors.partitioningBy(
                         each -> rows.previousVersion(each).isPresent()));
-        List<ReservationRow> changed = byChanged.get(true);
-        List<ReservationRow> added = byChanged.get(false);
-        Stream<ImportReport.Change> written =
-                Stream.concat(changed.stream(), added.stream()).map(each -> change(each, rows.previousVersion(each)));
+        List<ReservationRow> changedRows = byChanged.get(true);
+        List<ReservationRow> addedRows = byChanged.get(false);
+        Stream<ImportReport.Change> rowChanges = Stream.concat(changedRows.stream(), addedRows.stream())
+                .map(each -> toChange(each, rows.previousVersion(each)));
         Map<Boolean, List<MissingReservation>> byKept =
                 missing.stream().collect(Collectors.partitioningBy(MissingReservation::isKeptOutside));
-        Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> missing(each, data));
-        Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> missing(each, data));
+        Stream<ImportReport.Change> first = byKept.get(false).stream().map(each -> toMissingChange(each, data));
+        Stream<ImportReport.Change> last = byKept.get(true).stream().map(each -> toMissingChange(each, data));
         return ImportReport.ofPreview(
                 table.format() + remark,
                 table.ignoredTitles(),
-                Stream.concat(Stream.concat(first, written), last)
+                Stream.concat(Stream.concat(first, rowChanges), last)
                         .limit(ImportReport.LISTED_MAX)
                         .toList(),
                 new ImportReport.Counts(
-                        added.size(), changed.size(), rows.unchangedCount(), missing.size(), cells.problemCount()),
+                        addedRows.size(),
+                        changedRows.size(),
+                        rows.unchangedCount(),
+                        missing.size(),
+                        cells.problemCount()),
                 cells.problems());
     }
 
-    private static ImportReport.Change change(ReservationRow entry, Optional<StoredReservation> earlier) {
-        String before = earlier.map(
-                        old -> "reservation " + old.number() + ", " + entry.text(old.slot(), old.status()) + " → ")
+    private static ImportReport.Change toChange(ReservationRow entry, Optional<StoredReservation> previousVersion) {
+        String before = previousVersion
+                .map(old -> "reservation " + old.number() + ", " + entry.format(old.slot(), old.status()) + " → ")
                 .orElse("");
         return new ImportReport.Change(
                 entry.row(),
-                earlier.isPresent() ? ImportReport.Kind.CHANGED : ImportReport.Kind.ADDED,
+                previousVersion.isPresent() ? ImportReport.Kind.CHANGED : ImportReport.Kind.ADDED,
                 entry.title(),
                 before + entry.details());
     }
@@ -294,20 +301,20 @@ public final class ReservationImports {
      * Proposes the batches one after the other. Before each batch, the rows are compared with the reservations added in
      * the meantime, so nothing is added twice even if another node imports the same file concurrently.
      *
-     * @param compared the number of the newest reservation with which the rows have been compared
+     * @param lastComparedId the number of the newest reservation with which the rows have been compared
      */
-    private void write(ImportJob job, Preview preview, int compared) {
+    private void write(ImportJob job, Preview preview, int lastComparedId) {
         ReservationMatcher rows = preview.rows();
         var withdrawn = new TreeSet<>(
                 Comparator.comparingLong(StoredReservation::start).thenComparingInt(StoredReservation::number));
         withdrawn.addAll(preview.withdrawn());
-        int total = (int) rows.pending().count();
-        int last = compared;
-        for (int done = 0; done < total || !withdrawn.isEmpty(); done += ImportJob.BATCH_ROWS) {
-            job.reportProgress(ImportProgress.Step.WRITING, Math.min(done, total), total);
+        int total = (int) rows.pendingRows().count();
+        int last = lastComparedId;
+        for (int doneCount = 0; doneCount < total || !withdrawn.isEmpty(); doneCount += ImportJob.BATCH_ROWS) {
+            job.reportProgress(ImportProgress.Step.WRITING, Math.min(doneCount, total), total);
             last = compareWithNewer(job, rows, last);
             List<ReservationRow> batch = rows.takeBatch(ImportJob.BATCH_ROWS);
-            List<ReservationId> ids = takeWithdrawn(withdrawn, batch, rows);
+            List<ReservationId> ids = takeDeletions(withdrawn, batch, rows);
             while (ids.size() > ImportJob.BATCH_ROWS) {
                 List<ReservationId> chunk =
                         ids.subList(ImportJob.BATCH_ROWS, Math.min(ids.size(), 2 * ImportJob.BATCH_ROWS));
@@ -327,7 +334,7 @@ public final class ReservationImports {
      * Removes and returns the reservations that a batch replaces or may overlap. For an empty batch, returns all that
      * remain.
      */
-    private static List<ReservationId> takeWithdrawn(
+    private static List<ReservationId> takeDeletions(
             SortedSet<StoredReservation> withdrawn, List<ReservationRow> batch, ReservationMatcher rows) {
         List<ReservationId> ids = new ArrayList<>();
         batch.forEach(entry -> rows.previousVersion(entry)
@@ -365,7 +372,8 @@ public final class ReservationImports {
      */
     private int compareWithNewer(ImportJob job, ReservationMatcher rows, int number) {
         NewerReservations newer = job.read(state -> NewerReservations.of(state, number));
-        Stream<Reservation> past = newer.past().stream().flatMap(id -> gateway.machine().past(id).stream());
+        Stream<Reservation> past =
+                newer.past().stream().flatMap(id -> gateway.machine().readPastReservation(id).stream());
         if (Stream.concat(newer.live().stream(), past).anyMatch(rows::collidesWithNewer)) {
             throw new ImportJob.Stopped(new Failure.Rejected(Refusal.SEAT_TAKEN.rejected()));
         }

@@ -28,15 +28,15 @@ final class ReservationMatcher {
 
     private final List<ReservationRow> entries;
     private final boolean mayReplace;
-    private final boolean hasStatus;
-    private final Optional<ExportedRows> exported;
-    private final Map<Integer, List<ReservationRow>> bySeat = new HashMap<>(); // each ordered by start
-    private final Map<String, ReservationRow> byId = new HashMap<>();
+    private final boolean hasStatusColumn;
+    private final Optional<ExportedRows> exportConverter;
+    private final Map<Integer, List<ReservationRow>> rowsBySeat = new HashMap<>(); // each ordered by start
+    private final Map<String, ReservationRow> rowsBySourceId = new HashMap<>();
     private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
-    private final List<StoredReservation> unmatched = new ArrayList<>();
+    private final List<StoredReservation> unmatchedReservations = new ArrayList<>();
 
     // The fields below are keyed by row number.
-    private final Map<Integer, StoredReservation> previousVersion = new HashMap<>();
+    private final Map<Integer, StoredReservation> previousVersions = new HashMap<>();
     private final Map<Integer, StoredReservation> collisions = new HashMap<>();
     private final BitSet unchangedRows = new BitSet();
     private final BitSet leftOutRows = new BitSet();
@@ -44,41 +44,46 @@ final class ReservationMatcher {
 
     /**
      * @param mayReplace whether rows may replace reservations from an earlier import; false below level 3
-     * @param hasStatus see {@link ReservationTable#hasStatus}
-     * @param exported present if the file is an export of this system
+     * @param hasStatusColumn see {@link ReservationTable#hasStatusColumn}
+     * @param exportConverter present if the file is an export of this system
      */
     ReservationMatcher(
-            List<ReservationRow> parsed, boolean mayReplace, boolean hasStatus, Optional<ExportedRows> exported) {
+            List<ReservationRow> parsed,
+            boolean mayReplace,
+            boolean hasStatusColumn,
+            Optional<ExportedRows> exportConverter) {
         // Sort by start, because lists and searches assume that newer reservations have higher numbers.
         this.entries = parsed.stream()
                 .sorted(Comparator.comparingLong(ReservationRow::start))
                 .toList();
         this.mayReplace = mayReplace;
-        this.hasStatus = hasStatus;
-        this.exported = exported;
+        this.hasStatusColumn = hasStatusColumn;
+        this.exportConverter = exportConverter;
         entries.forEach(this::add);
     }
 
     private void add(ReservationRow entry) {
         Row row = entry.toCommandRow();
         if (!row.allowsDuplicates()
-                && startingBetween(entry.seat().number(), entry.start(), entry.start())
+                && rowsStartingBetween(entry.seat().number(), entry.start(), entry.start())
                         .anyMatch(other -> row.isSameReservation(other.toCommandRow())
                                 && entry.person().equals(other.person()))) {
             unchangedRows.set(entry.row());
             return;
         }
-        bySeat.computeIfAbsent(entry.seat().number(), seat -> new ArrayList<>()).add(entry);
-        if (!entry.id().isEmpty() && byId.put(entry.id(), entry) != null) {
+        rowsBySeat
+                .computeIfAbsent(entry.seat().number(), seat -> new ArrayList<>())
+                .add(entry);
+        if (!entry.id().isEmpty() && rowsBySourceId.put(entry.id(), entry) != null) {
             sharedIds.add(entry.id());
         }
     }
 
     /** Returns the seat's undecided rows that start in a period, both bounds included. */
-    private Stream<ReservationRow> startingBetween(int seat, long from, long until) {
+    private Stream<ReservationRow> rowsStartingBetween(int seat, long from, long until) {
         ImportJob.checkCancelled();
-        List<ReservationRow> ofSeat = bySeat.getOrDefault(seat, List.of());
-        return ofSeat.subList(lowerBound(ofSeat, from), lowerBound(ofSeat, until + 1)).stream()
+        List<ReservationRow> seatRows = rowsBySeat.getOrDefault(seat, List.of());
+        return seatRows.subList(lowerBound(seatRows, from), lowerBound(seatRows, until + 1)).stream()
                 .filter(this::isUndecided);
     }
 
@@ -86,9 +91,9 @@ final class ReservationMatcher {
         return !unchangedRows.get(entry.row()) && !leftOutRows.get(entry.row());
     }
 
-    private Stream<ReservationRow> atSeatAndStart(StoredReservation stored) {
-        return startingBetween(stored.seat(), stored.start(), stored.start())
-                .filter(entry -> !stored.hasOtherIdThan(entry));
+    private Stream<ReservationRow> rowsAtSeatAndStart(StoredReservation stored) {
+        return rowsStartingBetween(stored.seat(), stored.start(), stored.start())
+                .filter(entry -> !stored.hasDifferentSourceId(entry));
     }
 
     /** Returns the position of the first entry that starts at or after a time, by binary search. */
@@ -106,42 +111,42 @@ final class ReservationMatcher {
         return low;
     }
 
-    private Row row(Reservation existing) {
-        return exported.map(rows -> rows.of(existing)).orElseGet(() -> Row.of(existing));
+    private Row toRow(Reservation existing) {
+        return exportConverter.map(rows -> rows.toRow(existing)).orElseGet(() -> Row.of(existing));
     }
 
     void compare(Reservation existing) {
-        Row row = row(existing);
+        Row row = toRow(existing);
         var stored = StoredReservation.of(existing, row);
         boolean canBePaired =
                 mayReplace && (stored.isReplaceable() || row.sourceId().isPresent());
         if (!markIfUnchanged(row, stored)
                 && canBePaired
                 && (stored.wasOpen()
-                        || byId.containsKey(stored.id())
-                        || atSeatAndStart(stored).findAny().isPresent())) {
-            unmatched.add(stored);
+                        || rowsBySourceId.containsKey(stored.id())
+                        || rowsAtSeatAndStart(stored).findAny().isPresent())) {
+            unmatchedReservations.add(stored);
         } else {
             keep(stored);
         }
     }
 
     /** Compares a reservation that was added after {@link #match}, and returns whether it has taken a row's seat. */
-    boolean collidesWithNewer(Reservation added) {
-        Row row = row(added);
-        var stored = StoredReservation.of(added, row);
+    boolean collidesWithNewer(Reservation newReservation) {
+        Row row = toRow(newReservation);
+        var stored = StoredReservation.of(newReservation, row);
         markIfUnchanged(row, stored);
-        return colliding(stored).anyMatch(entry -> !submittedRows.get(entry.row()));
+        return collidingRows(stored).anyMatch(entry -> !submittedRows.get(entry.row()));
     }
 
     /** Marks the row that equals the reservation as unchanged. Returns false if there is no such row. */
     private boolean markIfUnchanged(Row row, StoredReservation stored) {
-        Optional<ReservationRow> same = atSeatAndStart(stored)
+        Optional<ReservationRow> identicalRow = rowsAtSeatAndStart(stored)
                 .filter(entry -> entry.toCommandRow().isSameReservation(row))
                 .filter(entry -> !mayReplace || !stored.isReplaceable() || !differsFrom(entry, row))
                 .findFirst();
-        same.ifPresent(entry -> unchangedRows.set(entry.row()));
-        return same.isPresent();
+        identicalRow.ifPresent(entry -> unchangedRows.set(entry.row()));
+        return identicalRow.isPresent();
     }
 
     /** Returns whether an optional cell differs from the reservation. Empty cells change nothing. */
@@ -159,14 +164,14 @@ final class ReservationMatcher {
                 || !row.extras().equals(Extras.NONE) && !row.extras().equals(stored.extras());
     }
 
-    private Stream<ReservationRow> colliding(StoredReservation stored) {
-        return startingBetween(stored.seat(), stored.start() - LENGTH_MICROS_MAX, stored.end())
-                .filter(stored::collides);
+    private Stream<ReservationRow> collidingRows(StoredReservation stored) {
+        return rowsStartingBetween(stored.seat(), stored.start() - LENGTH_MICROS_MAX, stored.end())
+                .filter(stored::collidesWith);
     }
 
     /** Records that a reservation is kept, so that the rows that overlap it count as collisions. */
     void keep(StoredReservation stored) {
-        colliding(stored).forEach(entry -> collisions.putIfAbsent(entry.row(), stored));
+        collidingRows(stored).forEach(entry -> collisions.putIfAbsent(entry.row(), stored));
     }
 
     /**
@@ -176,49 +181,49 @@ final class ReservationMatcher {
      * @return the reservations without a row, which the caller must either {@link #keep} or delete
      */
     List<StoredReservation> match(Function<StoredReservation, String> branchOf, boolean mayChangePerson) {
-        Set<String> seen = new HashSet<>();
-        unmatched.stream()
+        Set<String> seenIds = new HashSet<>();
+        unmatchedReservations.stream()
                 .map(StoredReservation::id)
-                .filter(id -> !seen.add(id))
+                .filter(id -> !seenIds.add(id))
                 .forEach(sharedIds::add);
-        pair(stored -> atSeatAndStart(stored)
+        pair(stored -> rowsAtSeatAndStart(stored)
                 .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
         // The systems of two branches may use the same ids, so an id alone is not enough.
         // Our own export may cover a part of an imported series, whose other reservations have the same id.
-        pair(stored -> Stream.ofNullable(byId.get(stored.id()))
-                .filter(entry -> exported.isEmpty() || ExportedRows.isExportedId(entry.id()))
+        pair(stored -> Stream.ofNullable(rowsBySourceId.get(stored.id()))
+                .filter(entry -> exportConverter.isEmpty() || ExportedRows.isExportedId(entry.id()))
                 .filter(entry -> !sharedIds.contains(entry.id()))
-                .filter(entry -> stored.hasNamedUserOf(entry)
+                .filter(entry -> stored.hasSameNamedUser(entry)
                         || branchOf.apply(stored).equals(entry.seat().branch())));
-        pair(stored -> atSeatAndStart(stored).filter(entry -> stored.hasNamedUserOf(entry)));
+        pair(stored -> rowsAtSeatAndStart(stored).filter(entry -> stored.hasSameNamedUser(entry)));
         // Don't pair a cancellation with another person's stay, because these are separate reservations.
-        pair(stored -> atSeatAndStart(stored)
+        pair(stored -> rowsAtSeatAndStart(stored)
                 .filter(entry -> mayChangePerson
                         && stored.isReplaceable()
-                        && (stored.hasOutcomeOf(entry) || !hasStatus && stored.hasUserOf(entry))));
-        return unmatched;
+                        && (stored.hasSameOutcome(entry) || !hasStatusColumn && stored.hasSameUser(entry))));
+        return unmatchedReservations;
     }
 
     private void pair(Function<StoredReservation, Stream<ReservationRow>> candidates) {
-        unmatched.removeIf(stored -> {
-            Optional<ReservationRow> found = candidates
+        unmatchedReservations.removeIf(stored -> {
+            Optional<ReservationRow> match = candidates
                     .apply(stored)
-                    .filter(entry -> isUndecided(entry) && !previousVersion.containsKey(entry.row()))
+                    .filter(entry -> isUndecided(entry) && !previousVersions.containsKey(entry.row()))
                     .findFirst();
-            found.ifPresent(entry -> pair(entry, stored));
-            return found.isPresent();
+            match.ifPresent(entry -> pair(entry, stored));
+            return match.isPresent();
         });
     }
 
     private void pair(ReservationRow entry, StoredReservation stored) {
-        boolean isSamePlace =
+        boolean isSameSeatAndSlot =
                 stored.seat() == entry.seat().number() && stored.slot().equals(entry.slot());
-        boolean lacksAccount = entry.isNameless() && !stored.hasUserOf(entry) && stored.hasOutcomeOf(entry);
+        boolean lacksAccount = entry.isAnonymous() && !stored.hasSameUser(entry) && stored.hasSameOutcome(entry);
         boolean lacksStatus =
-                !hasStatus && stored.isReplaceable() && !stored.status().occupiesSeat();
-        boolean isLessComplete = isSamePlace && (lacksAccount || lacksStatus);
+                !hasStatusColumn && stored.isReplaceable() && !stored.status().occupiesSeat();
+        boolean isLessComplete = isSameSeatAndSlot && (lacksAccount || lacksStatus);
         if (!isLessComplete) {
-            previousVersion.put(entry.row(), stored);
+            previousVersions.put(entry.row(), stored);
         } else if (!(lacksAccount && entry.status().isOpen())) { // such a row is listed for staff
             unchangedRows.set(entry.row());
         }
@@ -229,23 +234,23 @@ final class ReservationMatcher {
 
     /** Returns the reservation that an earlier import made for the row, if they differ. */
     Optional<StoredReservation> previousVersion(ReservationRow entry) {
-        return Optional.ofNullable(previousVersion.get(entry.row()));
+        return Optional.ofNullable(previousVersions.get(entry.row()));
     }
 
     /** Returns the reservations that the file corrects, including those whose new row is left out. */
-    Stream<StoredReservation> outdated() {
-        return previousVersion.values().stream().filter(StoredReservation::isReplaceable);
+    Stream<StoredReservation> outdatedReservations() {
+        return previousVersions.values().stream().filter(StoredReservation::isReplaceable);
     }
 
     /** Describes the reservation or earlier row that occupies this row's seat at the same time, if any. */
-    Optional<String> collision(ReservationRow entry) {
+    Optional<String> describeCollision(ReservationRow entry) {
         return Optional.ofNullable(collisions.get(entry.row()))
-                .map(other -> "reservation " + other.number() + " has this seat from " + entry.text(other.slot()))
-                .or(() -> startingBetween(entry.seat().number(), entry.start() - LENGTH_MICROS_MAX, entry.start())
+                .map(other -> "reservation " + other.number() + " has this seat from " + entry.format(other.slot()))
+                .or(() -> rowsStartingBetween(entry.seat().number(), entry.start() - LENGTH_MICROS_MAX, entry.start())
                         .takeWhile(other -> entry.status().occupiesSeat() && other.row() != entry.row())
                         .filter(other -> other.status().occupiesSeat() && other.end() > entry.start())
                         .findFirst()
-                        .map(other -> "row " + other.row() + " has this seat from " + entry.text(other.slot())));
+                        .map(other -> "row " + other.row() + " has this seat from " + entry.format(other.slot())));
     }
 
     void leaveOut(ReservationRow entry) {
@@ -253,12 +258,12 @@ final class ReservationMatcher {
     }
 
     /** Returns all rows, ordered by start. */
-    List<ReservationRow> all() {
+    List<ReservationRow> allRows() {
         return entries;
     }
 
     /** Returns the rows that have yet to be imported, ordered by start. */
-    Stream<ReservationRow> pending() {
+    Stream<ReservationRow> pendingRows() {
         return entries.stream()
                 .filter(entry -> isUndecided(entry) && !submittedRows.get(entry.row()))
                 .map(this::withKnownPartySize);
@@ -270,16 +275,16 @@ final class ReservationMatcher {
             return entry;
         }
         return previousVersion(entry)
-                .filter(stored -> stored.people() > 1 && stored.hasUserOf(entry))
-                .map(stored -> entry.withPeople(stored.people()))
+                .filter(stored -> stored.people() > 1 && stored.hasSameUser(entry))
+                .map(stored -> entry.withPartySize(stored.people()))
                 .orElse(entry);
     }
 
     /** Returns the next rows to import, which are then no longer pending. */
     List<ReservationRow> takeBatch(int max) {
-        List<ReservationRow> next = pending().limit(max).toList();
-        next.forEach(entry -> submittedRows.set(entry.row()));
-        return next;
+        List<ReservationRow> batch = pendingRows().limit(max).toList();
+        batch.forEach(entry -> submittedRows.set(entry.row()));
+        return batch;
     }
 
     int unchangedCount() {

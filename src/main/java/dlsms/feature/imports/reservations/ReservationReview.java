@@ -31,17 +31,17 @@ final class ReservationReview {
     private static final int CHECKED_ROWS_MAX = 100;
 
     private final ReservationMatcher matcher;
-    private final Set<ReservationId> withdrawn;
+    private final Set<ReservationId> idsToDelete;
     private final Instant now;
     private final boolean skipsConflicts;
-    private final Map<UserId, List<Row>> accepted = new HashMap<>();
+    private final Map<UserId, List<Row>> acceptedRowsByUser = new HashMap<>();
     private final List<ImportReport.Conflict> conflicts = new ArrayList<>();
     private int conflictCount;
     private int leftOutCount;
 
-    ReservationReview(ReservationMatcher matcher, List<StoredReservation> withdrawn, Instant now,
-            boolean skipsConflicts) {
-        this.withdrawn = withdrawn.stream()
+    ReservationReview(
+            ReservationMatcher matcher, List<StoredReservation> idsToDelete, Instant now, boolean skipsConflicts) {
+        this.idsToDelete = idsToDelete.stream()
                 .filter(StoredReservation::wasOpen)
                 .map(each -> new ReservationId(each.number()))
                 .collect(Collectors.toSet());
@@ -52,29 +52,30 @@ final class ReservationReview {
 
     /** @param cells receives the collisions of past rows, which are errors in the file */
     ImportReport.Review run(ImportJob job, CellReader cells) {
-        List<ReservationRow> upcoming = new ArrayList<>();
-        for (ReservationRow entry : matcher.pending().toList()) {
-            Optional<StoredReservation> changed = matcher.previousVersion(entry).filter(each -> !each.isReplaceable());
-            if (changed.isPresent()) {
-                leaveOut(entry, "reservation " + changed.get().number() + " has been changed here");
+        List<ReservationRow> upcomingRows = new ArrayList<>();
+        for (ReservationRow entry : matcher.pendingRows().toList()) {
+            Optional<StoredReservation> editedReservation =
+                    matcher.previousVersion(entry).filter(each -> !each.isReplaceable());
+            if (editedReservation.isPresent()) {
+                leaveOut(entry, "reservation " + editedReservation.get().number() + " has been changed here");
             } else if (!entry.status().isOpen()) {
-                matcher.collision(entry).ifPresent(text -> {
+                matcher.describeCollision(entry).ifPresent(text -> {
                     cells.reportProblem(entry.row(), "", text);
                     matcher.leaveOut(entry);
                 });
-            } else if (entry.isNameless()) {
+            } else if (entry.isAnonymous()) {
                 leaveOut(entry, "no account has this student ID, email address or card");
             } else {
-                upcoming.add(entry);
+                upcomingRows.add(entry);
             }
         }
-        for (int from = 0; from < upcoming.size(); from += CHECKED_ROWS_MAX) {
-            job.reportProgress(ImportProgress.Step.CHECKING, from, upcoming.size());
-            check(job, upcoming.subList(from, Math.min(from + CHECKED_ROWS_MAX, upcoming.size())));
+        for (int from = 0; from < upcomingRows.size(); from += CHECKED_ROWS_MAX) {
+            job.reportProgress(ImportProgress.Step.CHECKING, from, upcomingRows.size());
+            check(job, upcomingRows.subList(from, Math.min(from + CHECKED_ROWS_MAX, upcomingRows.size())));
         }
         conflicts.sort(Comparator.comparing(ImportReport.Conflict::row));
         return new ImportReport.Review(List.copyOf(conflicts), conflictCount, leftOutCount, (int)
-                matcher.pending().filter(ReservationRow::isNameless).count());
+                matcher.pendingRows().filter(ReservationRow::isAnonymous).count());
     }
 
     private record Finding(ReservationRow entry, String text, boolean isLeftOut) {}
@@ -84,27 +85,28 @@ final class ReservationReview {
         job.read(state -> batch.stream()
                         .flatMap(entry -> check(state, entry).stream())
                         .toList())
-                .forEach(found -> addConflict(found.entry(), found.text(), found.isLeftOut()));
+                .forEach(finding -> addConflict(finding.entry(), finding.text(), finding.isLeftOut()));
     }
 
     private Optional<Finding> check(LibraryState state, ReservationRow entry) {
         Row row = entry.toCommandRow();
-        List<Row> before = accepted.computeIfAbsent(row.user(), user -> new ArrayList<>());
-        Optional<ReservationId> replaced = matcher.previousVersion(entry).map(each -> new ReservationId(each.number()));
-        Optional<Finding> found = matcher.collision(entry)
+        List<Row> acceptedRows = acceptedRowsByUser.computeIfAbsent(row.user(), user -> new ArrayList<>());
+        Optional<ReservationId> replacedId =
+                matcher.previousVersion(entry).map(each -> new ReservationId(each.number()));
+        Optional<Finding> finding = matcher.describeCollision(entry)
                 .or(() -> ImportConflicts.checkImportable(state, now, row).map(why -> why.text()))
                 .map(text -> new Finding(entry, text, true))
-                .or(() -> ImportConflicts.checkRules(state, now, row, replaced, withdrawn, before)
-                        .map(why -> new Finding(entry, why.text(), skipsConflicts && replaced.isEmpty())));
-        if (found.filter(Finding::isLeftOut).isEmpty()) {
-            before.add(row);
+                .or(() -> ImportConflicts.checkRules(state, now, row, replacedId, idsToDelete, acceptedRows)
+                        .map(why -> new Finding(entry, why.text(), skipsConflicts && replacedId.isEmpty())));
+        if (finding.filter(Finding::isLeftOut).isEmpty()) {
+            acceptedRows.add(row);
         } else {
             matcher.leaveOut(entry); // at once, so that the next row can have its seat
         }
-        if (before.size() > CHECKED_ROWS_MAX) {
-            before.removeFirst();
+        if (acceptedRows.size() > CHECKED_ROWS_MAX) {
+            acceptedRows.removeFirst();
         }
-        return found;
+        return finding;
     }
 
     private void leaveOut(ReservationRow entry, String why) {
@@ -118,12 +120,12 @@ final class ReservationReview {
             leftOutCount += 1;
         }
         if (conflicts.size() < LISTED_MAX) {
-            String outdated = matcher.previousVersion(entry)
+            String deletionRemark = matcher.previousVersion(entry)
                     .filter(each -> isLeftOut && each.isReplaceable())
                     .map(each -> "; its outdated reservation " + each.number() + " is deleted")
                     .orElse("");
             conflicts.add(new ImportReport.Conflict(
-                    entry.row(), entry.title() + ", " + entry.text(entry.slot()), text + outdated, isLeftOut));
+                    entry.row(), entry.title() + ", " + entry.format(entry.slot()), text + deletionRemark, isLeftOut));
         }
     }
 }

@@ -43,7 +43,7 @@ record ReservationRow(
 
     static ReservationRow of(
             int row, Row commandRow, String person, Seat seat, ZoneId zone, boolean hasCreated, boolean hasPartySize) {
-        Extras shared = commandRow.extras().equals(Extras.NONE) ? Extras.NONE : commandRow.extras();
+        Extras sharedExtras = commandRow.extras().equals(Extras.NONE) ? Extras.NONE : commandRow.extras();
         return new ReservationRow(
                 row,
                 commandRow.user(),
@@ -57,7 +57,7 @@ record ReservationRow(
                 Micros.of(commandRow.created()),
                 hasCreated,
                 commandRow.checkedIn().map(Micros::of).orElse(NOT_CHECKED_IN),
-                shared,
+                sharedExtras,
                 hasPartySize);
     }
 
@@ -65,7 +65,7 @@ record ReservationRow(
         return sourceId.orElse("");
     }
 
-    boolean isNameless() {
+    boolean isAnonymous() {
         return user.equals(Reservation.ANONYMOUS_USER);
     }
 
@@ -79,8 +79,8 @@ record ReservationRow(
         return new Row(user, seat.id(), slot(), status, Micros.toInstant(created), checkInTime, sourceId, extras);
     }
 
-    ReservationRow withPeople(int people) {
-        var changed = new Extras(people, extras.continued(), extras.released(), extras.proof());
+    ReservationRow withPartySize(int partySize) {
+        var newExtras = new Extras(partySize, extras.continued(), extras.released(), extras.proof());
         return new ReservationRow(
                 row,
                 user,
@@ -94,7 +94,7 @@ record ReservationRow(
                 created,
                 hasCreated,
                 checkedIn,
-                changed,
+                newExtras,
                 hasPartySize);
     }
 
@@ -103,17 +103,17 @@ record ReservationRow(
     }
 
     String details() {
-        return text(slot(), status)
-                + (hasCreated ? ", created " + text(Micros.toInstant(created)) : "")
-                + (checkedIn == NOT_CHECKED_IN ? "" : ", checked in " + text(Micros.toInstant(checkedIn)))
-                + extras.proof().map(proof -> ", proof " + proof.field()).orElse("")
-                + extras.released().map(time -> ", released " + text(time)).orElse("")
+        return format(slot(), status)
+                + (hasCreated ? ", created " + format(Micros.toInstant(created)) : "")
+                + (checkedIn == NOT_CHECKED_IN ? "" : ", checked in " + format(Micros.toInstant(checkedIn)))
+                + extras.proof().map(proof -> ", proof " + proof.apiName()).orElse("")
+                + extras.released().map(time -> ", released " + format(time)).orElse("")
                 + (extras.continued() ? ", continued" : "")
                 + (extras.people() > 1 ? ", " + extras.people() + " people" : "")
                 + (id().isEmpty() ? "" : ", source id " + id());
     }
 
-    private String text(Instant time) {
+    private String format(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS)
                 .atZone(zone)
                 .toLocalDateTime()
@@ -121,12 +121,12 @@ record ReservationRow(
                 .replace('T', ' ');
     }
 
-    String text(Slot slot, Status rowStatus) {
-        return text(slot) + ", " + ReservationColumns.cellText(rowStatus);
+    String format(Slot slot, Status rowStatus) {
+        return format(slot) + ", " + ReservationColumns.cellText(rowStatus);
     }
 
     /** Formats a period in the seat's local time. */
-    String text(Slot slot) {
-        return text(slot.start()) + " to " + text(slot.end());
+    String format(Slot slot) {
+        return format(slot.start()) + " to " + format(slot.end());
     }
 }

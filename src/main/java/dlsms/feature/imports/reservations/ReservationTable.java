@@ -51,31 +51,31 @@ final class ReservationTable {
 
     private static final int SAMPLED_ROWS = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
-    private static final Pattern PARTY_SIZES = Pattern.compile("[1-9][0-9]{0,2}|1000");
+    private static final Pattern PARTY_SIZE_PATTERN = Pattern.compile("[1-9][0-9]{0,2}|1000");
     private static final Duration DURATION_MAX = Policy.DEFAULT.reservationMax();
     private static final Duration STAY_DURATION_MIN = Duration.ofMinutes(1);
 
     private final DateTimeCells dateParser;
-    private final UserSeatResolver names;
-    private final Optional<RowUserResolver> people;
-    private final boolean hasStatus;
+    private final UserSeatResolver seatResolver;
+    private final Optional<RowUserResolver> userResolver;
+    private final boolean hasStatusColumn;
     private final boolean isOwnExport;
     private final Calendars calendars;
     private final Instant now;
     private final CellReader cells;
 
-    /** @param people empty below level 3, where each row must be over and have a known student ID */
+    /** @param userResolver empty below level 3, where each row must be over and have a known student ID */
     ReservationTable(
             SheetFile.Table table,
-            UserSeatResolver names,
-            Optional<RowUserResolver> people,
+            UserSeatResolver seatResolver,
+            Optional<RowUserResolver> userResolver,
             Calendars calendars,
             Instant now,
             CellReader cells) {
         this.dateParser = createDateParser(table);
-        this.names = names;
-        this.people = people;
-        this.hasStatus = table.columns().contains(STATUS.name());
+        this.seatResolver = seatResolver;
+        this.userResolver = userResolver;
+        this.hasStatusColumn = table.columns().contains(STATUS.name());
         this.isOwnExport = table.columns().contains(CONTINUED.name());
         this.calendars = calendars;
         this.now = now;
@@ -88,7 +88,7 @@ final class ReservationTable {
      * ambiguous, it is inferred from the weekdays of start dates that have no year.
      */
     private static DateTimeCells createDateParser(SheetFile.Table table) {
-        List<SheetFile.Line> withoutYear = table.lines().stream()
+        List<SheetFile.Line> linesWithoutYear = table.lines().stream()
                 .limit(SAMPLED_ROWS)
                 .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
                 .toList();
@@ -96,14 +96,14 @@ final class ReservationTable {
                 .flatMap(line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
                         .map(line::cell));
         return new DateTimeCells(dates)
-                .withOrderMatching(parser -> withoutYear.stream()
+                .withOrderMatching(parser -> linesWithoutYear.stream()
                         .allMatch(line -> parser.parseWithoutYear(line.cell(START), line.cell(CREATED))
                                 .isPresent()));
     }
 
     /** Returns whether the file has a status column. Without one, it can't undo a cancellation or a no-show. */
-    boolean hasStatus() {
-        return hasStatus;
+    boolean hasStatusColumn() {
+        return hasStatusColumn;
     }
 
     /** Returns whether the table consists of {@link ExportedRows}, whose times are exact. */
@@ -133,12 +133,12 @@ final class ReservationTable {
         if (cells.isSkipped(line)) {
             return Optional.empty();
         }
-        int problems = cells.problemCount();
-        Optional<User> user = people.isPresent() ? people.get().find(line) : names.findUser(line);
-        Optional<Seat> seat = names.findSeat(line);
+        int problemCountBefore = cells.problemCount();
+        Optional<User> user = userResolver.isPresent() ? userResolver.get().find(line) : seatResolver.findUser(line);
+        Optional<Seat> seat = seatResolver.findSeat(line);
         groupByBooking(line, user, seat);
         Optional<Status> status =
-                hasStatus ? ReservationColumns.parseStatus(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
+                hasStatusColumn ? ReservationColumns.parseStatus(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
         if (status.isEmpty()) {
             cells.reportProblem(
                     line, STATUS, "'" + line.cell(STATUS) + "' is none of confirmed, completed, no-show and cancelled");
@@ -148,10 +148,10 @@ final class ReservationTable {
         }
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
-        Optional<ReservationRow> row = slot(line, zone)
+        Optional<ReservationRow> row = readSlot(line, zone)
                 .map(slot -> status.filter(Status::occupiesSeat).isPresent() ? endAtCheckOut(line, slot, zone) : slot)
-                .flatMap(slot -> status.map(given -> toRow(line, user, seat.get(), zone, slot, given)));
-        return cells.problemCount() == problems ? row : Optional.empty();
+                .flatMap(slot -> status.map(statusInFile -> toRow(line, user, seat.get(), zone, slot, statusInFile)));
+        return cells.problemCount() == problemCountBefore ? row : Optional.empty();
     }
 
     /** Groups the rows of one booking. If they were imported separately, the later row would replace the earlier. */
@@ -166,19 +166,19 @@ final class ReservationTable {
     }
 
     private ReservationRow toRow(
-            SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status given) {
-        Optional<Instant> created = optionalTime(line, CREATED, slot, zone).filter(time -> !time.isAfter(now));
-        Optional<Instant> checkInTime = optionalTime(line, CHECKED_IN, slot, zone);
-        if (checkInTime.isPresent() && given == Status.NO_SHOW) {
+            SheetFile.Line line, Optional<User> user, Seat seat, ZoneId zone, Slot slot, Status statusInFile) {
+        Optional<Instant> created = readOptionalTime(line, CREATED, slot, zone).filter(time -> !time.isAfter(now));
+        Optional<Instant> checkInTime = readOptionalTime(line, CHECKED_IN, slot, zone);
+        if (checkInTime.isPresent() && statusInFile == Status.NO_SHOW) {
             cells.reportProblem(line, CHECKED_IN, "a no-show can't have a check-in");
         }
         boolean isFuture = slot.start().isAfter(now);
-        if (isFuture && checkInTime.isEmpty() && (given == Status.COMPLETED || given == Status.NO_SHOW)) {
+        if (isFuture && checkInTime.isEmpty() && (statusInFile == Status.COMPLETED || statusInFile == Status.NO_SHOW)) {
             cells.reportProblem(line, STATUS, "'" + line.cell(STATUS) + "' is impossible before the start");
         }
         Status blockingStatus = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
-        Status status = given.occupiesSeat() ? blockingStatus : given;
-        Optional<Integer> partySize = people.flatMap(any -> partySize(line));
+        Status status = statusInFile.occupiesSeat() ? blockingStatus : statusInFile;
+        Optional<Integer> partySize = userResolver.flatMap(any -> readPartySize(line));
         var commandRow = new Row(
                 user.map(User::id).orElse(Reservation.ANONYMOUS_USER),
                 seat.id(),
@@ -186,8 +186,9 @@ final class ReservationTable {
                 status,
                 created.orElse(isFuture ? now : slot.start()),
                 checkInTime,
-                people.flatMap(any -> sourceId(line)),
-                people.map(any -> extras(line, slot, zone, status, partySize.orElse(1)))
+                userResolver.flatMap(any -> readSourceId(line)),
+                userResolver
+                        .map(any -> readExtras(line, slot, zone, status, partySize.orElse(1)))
                         .orElse(Extras.NONE));
         String person =
                 user.map(User::studentId).orElseGet(() -> status.isOpen() ? RowUserResolver.describePerson(line) : "");
@@ -195,19 +196,19 @@ final class ReservationTable {
                 line.row(), commandRow, person, seat, zone, created.isPresent(), partySize.isPresent());
     }
 
-    private Extras extras(SheetFile.Line line, Slot slot, ZoneId zone, Status status, int partySize) {
+    private Extras readExtras(SheetFile.Line line, Slot slot, ZoneId zone, Status status, int partySize) {
         boolean continued = cells.parseBoolean(line, CONTINUED).orElse(false);
-        Optional<Instant> released = optionalTime(line, RELEASED, slot, zone);
+        Optional<Instant> released = readOptionalTime(line, RELEASED, slot, zone);
         return new Extras(
                 partySize,
                 continued && !status.isOpen(),
                 status.occupiesSeat() ? Optional.empty() : released,
-                proof(line));
+                readProof(line));
     }
 
-    private Optional<Integer> partySize(SheetFile.Line line) {
+    private Optional<Integer> readPartySize(SheetFile.Line line) {
         String cell = MangledNumbers.repairNumber(line.cell(PARTY_SIZE));
-        if (PARTY_SIZES.matcher(cell).matches()) {
+        if (PARTY_SIZE_PATTERN.matcher(cell).matches()) {
             return Optional.of(Integer.parseInt(cell));
         }
         if (!isEmptyCell(cell) && !cell.equals("0")) {
@@ -216,7 +217,7 @@ final class ReservationTable {
         return Optional.empty();
     }
 
-    private Optional<Proof> proof(SheetFile.Line line) {
+    private Optional<Proof> readProof(SheetFile.Line line) {
         String cell = line.cell(PROOF);
         Optional<Proof> proof = Stream.of(Proof.values())
                 .filter(each -> each.name().equalsIgnoreCase(cell))
@@ -233,11 +234,11 @@ final class ReservationTable {
     }
 
     /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
-    private Instant instant(ParsedDateTime moment, LocalDate day, ZoneId zone) {
+    private Instant toInstant(ParsedDateTime moment, LocalDate day, ZoneId zone) {
         return moment.toInstant(day, zone).plus(isOwnExport ? moment.seconds() : Duration.ZERO);
     }
 
-    private Optional<String> sourceId(SheetFile.Line line) {
+    private Optional<String> readSourceId(SheetFile.Line line) {
         String id = line.cell(SOURCE_ID);
         if (ErrorValues.isError(id)) {
             cells.reportProblem(line, SOURCE_ID, ErrorValues.ERROR_MESSAGE);
@@ -247,10 +248,10 @@ final class ReservationTable {
         return isEmptyCell(id) ? NO_ID : Optional.of(MangledNumbers.repairNumber(id));
     }
 
-    private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {
-        Optional<ParsedDateTime> start = moment(line, START);
-        Optional<ParsedDateTime> end = moment(line, END);
-        Optional<LocalDate> day = start.flatMap(from -> from.date().or(() -> day(line)));
+    private Optional<Slot> readSlot(SheetFile.Line line, ZoneId zone) {
+        Optional<ParsedDateTime> start = readDateTime(line, START);
+        Optional<ParsedDateTime> end = readDateTime(line, END);
+        Optional<LocalDate> day = start.flatMap(from -> from.date().or(() -> readDate(line)));
         if (day.isEmpty() || end.isEmpty()) {
             return Optional.empty();
         }
@@ -263,13 +264,13 @@ final class ReservationTable {
             return Optional.empty();
         }
         // 22:00 to 02:00 ends on the next day, but 9:00 to 5:00 does not, because it may mean 5 p.m.
-        int until = end.get().minutes();
-        boolean isNextDay =
-                until < start.get().minutes() && (until == 0 || start.get().minutes() >= TwelveHourClock.NOON_MINUTES);
+        int endMinutes = end.get().minutes();
+        boolean isNextDay = endMinutes < start.get().minutes()
+                && (endMinutes == 0 || start.get().minutes() >= TwelveHourClock.NOON_MINUTES);
         var slot = new Slot(
-                instant(start.get(), day.get(), zone),
-                instant(end.get(), day.get().plusDays(isNextDay ? 1 : 0), zone));
-        Optional<String> problem = problem(slot);
+                toInstant(start.get(), day.get(), zone),
+                toInstant(end.get(), day.get().plusDays(isNextDay ? 1 : 0), zone));
+        Optional<String> problem = validateSlot(slot);
         problem.ifPresent(text -> cells.reportProblem(line, END, "'" + line.cell(END) + "' " + text));
         return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
     }
@@ -281,8 +282,8 @@ final class ReservationTable {
         }
         LocalDate day = slot.start().atZone(zone).toLocalDate();
         Instant earliest = slot.start().plus(STAY_DURATION_MIN);
-        return moment(line, CHECKED_OUT)
-                .map(checkOut -> instant(
+        return readDateTime(line, CHECKED_OUT)
+                .map(checkOut -> toInstant(
                         checkOut, checkOut.toInstant(day, zone).isBefore(slot.start()) ? day.plusDays(1) : day, zone))
                 .map(checkOut -> checkOut.isBefore(earliest) ? earliest : checkOut)
                 .filter(checkOut -> checkOut.isBefore(slot.end()) && !checkOut.isAfter(now))
@@ -290,7 +291,7 @@ final class ReservationTable {
                 .orElse(slot);
     }
 
-    private Optional<String> problem(Slot slot) {
+    private Optional<String> validateSlot(Slot slot) {
         if (!slot.length().isPositive()) {
             return Optional.of("is not after the start");
         }
@@ -300,51 +301,53 @@ final class ReservationTable {
         if (slot.start().isBefore(Instant.EPOCH)) {
             return Optional.of("lies before 1970");
         }
-        return people.isEmpty() && slot.end().isAfter(now)
+        return userResolver.isEmpty() && slot.end().isAfter(now)
                 ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
                 : Optional.empty();
     }
 
-    private Optional<LocalDate> day(SheetFile.Line line) {
+    private Optional<LocalDate> readDate(SheetFile.Line line) {
         String cell = line.cell(DATE);
         Optional<LocalDate> day = dateParser.parseDate(cell);
         if (cell.isEmpty()) {
             cells.reportProblem(line, START, "'" + line.cell(START) + "' has no date: write it like 2026-12-24 08:00");
         } else if (day.isEmpty()) {
-            cells.reportProblem(line, DATE, parseError(cell, "date", "2026-12-24"));
+            cells.reportProblem(line, DATE, formatParseError(cell, "date", "2026-12-24"));
         }
         return day;
     }
 
     /** Reads an optional time that must not be after the slot's end. A time without a date is on the start day. */
-    private Optional<Instant> optionalTime(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
+    private Optional<Instant> readOptionalTime(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
         if (isEmptyCell(line.cell(column))) {
             return Optional.empty();
         }
-        Optional<Instant> found = moment(line, column)
-                .map(moment -> instant(moment, slot.start().atZone(zone).toLocalDate(), zone));
+        Optional<Instant> found = readDateTime(line, column)
+                .map(moment -> toInstant(moment, slot.start().atZone(zone).toLocalDate(), zone));
         if (found.filter(slot.end()::isBefore).isPresent()) {
             cells.reportProblem(line, column, "'" + line.cell(column) + "' is after the end");
         }
         return found;
     }
 
-    private Optional<ParsedDateTime> moment(SheetFile.Line line, Column column) {
-        Optional<ParsedDateTime> moment = dateParser.parse(line.cell(column))
+    private Optional<ParsedDateTime> readDateTime(SheetFile.Line line, Column column) {
+        Optional<ParsedDateTime> moment = dateParser
+                .parse(line.cell(column))
                 .or(() -> dateParser.parseWithoutYear(line.cell(column), line.cell(CREATED)));
         if (moment.isEmpty()) {
-            cells.reportProblem(line, column, parseError(line.cell(column), "time", "2026-12-24 08:00"));
+            cells.reportProblem(line, column, formatParseError(line.cell(column), "time", "2026-12-24 08:00"));
         }
         return moment;
     }
 
-    private String parseError(String cell, String kind, String example) {
+    private String formatParseError(String cell, String kind, String example) {
         if (DateTimeCells.lacksYear(cell)) {
             return "'" + cell
                     + "' has no year, and its weekday and the column 'created' don't determine one: write it like "
                     + example;
         }
-        String why = dateParser.errorMessage(cell)
+        String why = dateParser
+                .errorMessage(cell)
                 .orElse(DateTimeCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
         return "'" + cell + "' " + why + ": write it like " + example;
     }

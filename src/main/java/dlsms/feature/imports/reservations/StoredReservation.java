@@ -44,24 +44,24 @@ record StoredReservation(
         return new Slot(Micros.toInstant(start), Micros.toInstant(end));
     }
 
-    boolean hasUserOf(ReservationRow entry) {
+    boolean hasSameUser(ReservationRow entry) {
         return user == entry.user().value();
     }
 
-    boolean hasNamedUserOf(ReservationRow entry) {
-        return hasUserOf(entry) && !entry.isNameless();
+    boolean hasSameNamedUser(ReservationRow entry) {
+        return hasSameUser(entry) && !entry.isAnonymous();
     }
 
     /** Returns whether both were cancelled, both were missed, or both occupy the seat. */
-    boolean hasOutcomeOf(ReservationRow entry) {
-        return status == entry.status() || collides(entry);
+    boolean hasSameOutcome(ReservationRow entry) {
+        return status == entry.status() || collidesWith(entry);
     }
 
-    boolean hasOtherIdThan(ReservationRow entry) {
+    boolean hasDifferentSourceId(ReservationRow entry) {
         return !id.isEmpty() && !entry.id().isEmpty() && !id.equals(entry.id());
     }
 
-    boolean collides(ReservationRow entry) {
+    boolean collidesWith(ReservationRow entry) {
         return status.occupiesSeat() && entry.status().occupiesSeat() && start < entry.end() && entry.start() < end;
     }
 }

@@ -27,7 +27,7 @@ final class TwelveHourClock {
         if (table.lines().size() == 1) {
             return Optional.empty(); // a single row reports its own problem
         }
-        Optional<SheetFile.Line> found = Optional.empty();
+        Optional<SheetFile.Line> suspectLine = Optional.empty();
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
             Optional<ParsedDateTime> start = dateParser.parse(line.cell(START));
@@ -35,11 +35,14 @@ final class TwelveHourClock {
             if (Stream.concat(start.stream(), end.stream()).anyMatch(time -> !time.mayLackAmPm())) {
                 return Optional.empty();
             }
-            if (found.isEmpty() && start.isPresent() && end.isPresent() && endsInAfternoon(start.get(), end.get())) {
-                found = Optional.of(line);
+            if (suspectLine.isEmpty()
+                    && start.isPresent()
+                    && end.isPresent()
+                    && endsInAfternoon(start.get(), end.get())) {
+                suspectLine = Optional.of(line);
             }
         }
-        return found.map(line -> "the file seems to use a 12-hour clock without am and pm: row "
+        return suspectLine.map(line -> "the file seems to use a 12-hour clock without am and pm: row "
                 + line.row() + " lasts from " + line.cell(START) + " to " + line.cell(END)
                 + ", and no time is after 12:59. Add am and pm, or write times such as 13:00");
     }

@@ -43,37 +43,37 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
     private ImportReport importFile(ImportJob job, SheetFile.Table table, boolean validateOnly) {
         var cells = job.newCellReader(Calendars.NONE);
         var changes = new ChangeList();
-        Map<RuleTable.Target, Map<String, String>> stored = new LinkedHashMap<>();
-        job.read(RuleImports::all)
-                .forEach(ruleSet ->
-                        stored.put(RuleTable.Target.of(ruleSet), RuleTable.fields(ruleSet.values(), ruleSet.terms())));
-        Map<RuleTable.Target, RuleTable.RuleSet> sets = RuleTable.read(table, job, cells);
+        Map<RuleTable.Target, Map<String, String>> storedRules = new LinkedHashMap<>();
+        job.read(RuleImports::allRules)
+                .forEach(ruleSet -> storedRules.put(
+                        RuleTable.Target.of(ruleSet), RuleTable.fields(ruleSet.values(), ruleSet.terms())));
+        Map<RuleTable.Target, RuleTable.RuleSet> ruleSets = RuleTable.read(table, job, cells);
         Set<String> groups = job.read(state -> List.copyOf(state.users())).stream()
                 .map(user -> user.details().group())
                 .collect(Collectors.toSet());
         List<SetBookingRules> commands = new ArrayList<>();
-        sets.forEach((target, ruleSet) -> {
+        ruleSets.forEach((target, ruleSet) -> {
             SetBookingRules command = ruleSet.command();
-            Map<String, String> wanted = RuleTable.fields(command.values(), command.terms());
+            Map<String, String> newFields = RuleTable.fields(command.values(), command.terms());
             String group = target.scope().group();
             String title =
                     target.title() + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
-            Map<String, String> before = stored.getOrDefault(target, Map.of());
-            if (changes.compare(ruleSet.row(), title, before, wanted)) {
+            Map<String, String> oldFields = storedRules.getOrDefault(target, Map.of());
+            if (changes.compare(ruleSet.row(), title, oldFields, newFields)) {
                 commands.add(command);
                 checkCommand(job, command)
                         .ifPresent(why -> cells.reportProblem(ruleSet.row(), "", target.title() + ": " + why));
             }
         });
-        if (stored.size() + changes.count(ImportReport.Kind.ADDED) > PlaceRecord.NUMBERS_MAX) {
-            cells.reportProblem(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)
+        if (storedRules.size() + changes.count(ImportReport.Kind.ADDED) > PlaceRecord.RECORD_NUMBER_MAX) {
+            cells.reportProblem(Refusal.limitReached("bookingRulesMax", PlaceRecord.RECORD_NUMBER_MAX)
                     .text());
         }
-        stored.keySet().removeAll(sets.keySet());
-        if (job.skipped().canFindMissing()) {
-            stored.forEach((target, fields) -> changes.addMissing(target.title(), fields));
+        storedRules.keySet().removeAll(ruleSets.keySet());
+        if (job.skippedRows().canFindMissing()) {
+            storedRules.forEach((target, fields) -> changes.addMissing(target.title(), fields));
         }
-        ImportReport report = changes.report(table, cells);
+        ImportReport report = changes.toReport(table, cells);
         if (validateOnly || !report.isValid()) {
             return report;
         }
@@ -81,24 +81,24 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
             job.reportProgress(ImportProgress.Step.WRITING, index, commands.size());
             job.write(commands.get(index), commands.get(index).toString());
         }
-        return report.done(List.of());
+        return report.asImported(List.of());
     }
 
     private Optional<String> checkCommand(ImportJob job, SetBookingRules command) {
-        return job.decide(command).outcome() instanceof Outcome.Rejected rejected
+        return job.dryRun(command).outcome() instanceof Outcome.Rejected rejected
                 ? Optional.of(rejected.text())
                 : gateway.checkLevel(command.requiredLevel())
                         .map(failure -> Problem.of(failure).text());
     }
 
-    /** @param excel true for an Excel workbook, false for CSV */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
-        return gateway.read(call, RuleImports::all)
-                .thenCompose(result ->
-                        gateway.runAsync(() -> result.map(all -> SheetWriter.write(RuleTable.rows(all), excel))));
+    /** @param asExcel true for an Excel workbook, false for CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
+        return gateway.read(call, RuleImports::allRules)
+                .thenCompose(result -> gateway.runAsync(
+                        () -> result.map(all -> SheetWriter.write(RuleTable.toExportRows(all), asExcel))));
     }
 
-    private static List<BookingRules> all(LibraryState state) {
+    private static List<BookingRules> allRules(LibraryState state) {
         return List.copyOf(state.rules().all());
     }
 }

@@ -60,17 +60,17 @@ final class RuleTable {
                     RULE),
             line -> RemarkLines.isRemark(line, RULE));
 
-    private static final Map<String, BookingRule> RULES =
+    private static final Map<String, BookingRule> RULES_BY_KEY =
             Stream.of(BookingRule.values()).collect(Collectors.toMap(rule -> Column.key(rule.field()), rule -> rule));
 
     private final ImportJob job;
     private final CellReader cells;
     private final DayRangeCells dates;
     private final PlaceRowGroups groups;
-    private final Map<Scope, Scope> storedNames = new HashMap<>();
-    private final Map<Target, RuleSet> sets = new LinkedHashMap<>();
+    private final Map<Scope, Scope> resolvedScopes = new HashMap<>();
+    private final Map<Target, RuleSet> ruleSets = new LinkedHashMap<>();
     private boolean hasSeenBranch;
-    private Optional<SheetFile.Line> previous = Optional.empty();
+    private Optional<SheetFile.Line> previousLine = Optional.empty();
 
     /** The place, group and days to which a set of rules applies. */
     record Target(Scope scope, Optional<RuleTerms.Days> days, List<DayOfWeek> weekdays) {
@@ -85,7 +85,7 @@ final class RuleTable {
                     + (scope.group().isEmpty() ? "" : ", group " + scope.group())
                     + days.map(range -> ", " + range.first() + " to " + range.last())
                             .orElse("")
-                    + (weekdays.isEmpty() ? "" : ", on " + cell(weekdays));
+                    + (weekdays.isEmpty() ? "" : ", on " + formatWeekdays(weekdays));
         }
     }
 
@@ -110,13 +110,13 @@ final class RuleTable {
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
             if (!cells.isSkipped(line)
-                    && parser.sets.size() <= PlaceRecord.NUMBERS_MAX) { // the caller reports the limit
+                    && parser.ruleSets.size() <= PlaceRecord.RECORD_NUMBER_MAX) { // the caller reports the limit
                 parser.command(line).ifPresent(command -> parser.add(line, command));
             }
-            parser.previous = Optional.of(line);
+            parser.previousLine = Optional.of(line);
         }
         parser.groups.groupRows();
-        return parser.sets;
+        return parser.ruleSets;
     }
 
     /**
@@ -138,27 +138,31 @@ final class RuleTable {
     }
 
     private Optional<SetBookingRules> command(SheetFile.Line line) {
-        int problems = cells.problemCount();
+        int problemCountBefore = cells.problemCount();
         var values = new TreeMap<BookingRule, Integer>();
         var texts = new TreeMap<BookingRule, String>();
-        BookingRule rule = RULES.get(Column.key(line.cell(RULE)));
+        BookingRule rule = RULES_BY_KEY.get(Column.key(line.cell(RULE)));
         if (rule == null) {
             cells.reportProblem(line, RULE, "'" + line.cell(RULE) + "' is not the name of a rule, such as minutes_max");
         } else if (rule.kind() == BookingRule.Kind.TEXT) {
-            texts.put(rule, cells.text(line, VALUE, any -> Optional.empty()).orElse(""));
+            texts.put(rule, cells.readText(line, VALUE, any -> Optional.empty()).orElse(""));
         } else {
             number(line, rule).ifPresent(value -> values.put(rule, value));
         }
-        String explanation = cells.text(line, EXPLANATION, TextRule.EXPLANATION).orElse("");
+        String explanation =
+                cells.readText(line, EXPLANATION, TextRule.EXPLANATION).orElse("");
         int problemsBeforeDays = cells.problemCount();
-        var terms = new RuleTerms(texts, days(line), weekdays(line), explanation);
+        var terms = new RuleTerms(texts, readDays(line), readWeekdays(line), explanation);
         if (cells.problemCount() > problemsBeforeDays
                 || terms.days().stream().anyMatch(days -> days.last().isBefore(days.first()))) {
             groups.markDaysUnknown(line);
         }
-        var input = new SetBookingRules(scope(line), values, terms);
-        groups.add(line, () -> Stream.of(TypedText.key(input.scope().group()) + " " + terms.days() + terms.weekdays()));
-        return cells.problemCount() == problems ? validate(line, input) : Optional.empty();
+        var input = new SetBookingRules(readScope(line), values, terms);
+        groups.add(
+                line,
+                () -> Stream.of(
+                        TypedText.comparisonKey(input.scope().group()) + " " + terms.days() + terms.weekdays()));
+        return cells.problemCount() == problemCountBefore ? validate(line, input) : Optional.empty();
     }
 
     private Optional<SetBookingRules> validate(SheetFile.Line line, SetBookingRules input) {
@@ -187,16 +191,16 @@ final class RuleTable {
         return value;
     }
 
-    private Optional<RuleTerms.Days> days(SheetFile.Line line) {
+    private Optional<RuleTerms.Days> readDays(SheetFile.Line line) {
         return line.cell(DayRangeCells.FIRST_DAY).isEmpty()
                         && line.cell(DayRangeCells.LAST_DAY).isEmpty()
                 ? Optional.empty()
-                : dates.day(line, DayRangeCells.FIRST_DAY)
-                        .flatMap(first ->
-                                dates.day(line, DayRangeCells.LAST_DAY).map(last -> new RuleTerms.Days(first, last)));
+                : dates.readDate(line, DayRangeCells.FIRST_DAY)
+                        .flatMap(first -> dates.readDate(line, DayRangeCells.LAST_DAY)
+                                .map(last -> new RuleTerms.Days(first, last)));
     }
 
-    private List<DayOfWeek> weekdays(SheetFile.Line line) {
+    private List<DayOfWeek> readWeekdays(SheetFile.Line line) {
         String cell = line.cell(WEEKDAYS);
         if (cell.isEmpty()) {
             return List.of();
@@ -208,57 +212,58 @@ final class RuleTable {
         return days;
     }
 
-    private static String cell(List<DayOfWeek> weekdays) {
+    private static String formatWeekdays(List<DayOfWeek> weekdays) {
         return weekdays.stream()
                 .map(day -> day.getDisplayName(TextStyle.FULL, Locale.ENGLISH))
                 .collect(Collectors.joining(", "));
     }
 
-    private Scope scope(SheetFile.Line line) {
-        int problems = cells.problemCount();
+    private Scope readScope(SheetFile.Line line) {
+        int problemCountBefore = cells.problemCount();
         String branch = line.cell(SeatTable.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
             cells.reportProblem(
                     line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
         } else {
-            previous.flatMap(above -> findMergedCell(above, line))
+            previousLine
+                    .flatMap(lineAbove -> findMergedCell(lineAbove, line))
                     .ifPresent(column -> cells.reportProblem(
                             line, column, "repeat this cell in each row, or put the more general rules first"));
         }
         hasSeenBranch |= !branch.isEmpty();
-        if (cells.problemCount() > problems) {
+        if (cells.problemCount() > problemCountBefore) {
             groups.markPlaceUnknown(line);
             groups.markDaysUnknown(line);
         }
         return new Scope(
                 branch,
-                cells.text(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),
-                cells.text(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
+                cells.readText(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),
+                cells.readText(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
     }
 
     /** Finds a cell that may be merged with the one above. Reading it as empty would apply the rule too widely. */
-    private static Optional<Column> findMergedCell(SheetFile.Line above, SheetFile.Line line) {
-        List<Column> changed = Stream.concat(TARGET_COLUMNS.stream(), Stream.of(WEEKDAYS))
-                .filter(column -> !line.cell(column).equals(above.cell(column)))
+    private static Optional<Column> findMergedCell(SheetFile.Line lineAbove, SheetFile.Line line) {
+        List<Column> changedColumns = Stream.concat(TARGET_COLUMNS.stream(), Stream.of(WEEKDAYS))
+                .filter(column -> !line.cell(column).equals(lineAbove.cell(column)))
                 .toList();
-        return changed.stream().map(line::cell).allMatch(String::isEmpty)
-                ? changed.stream().findFirst()
+        return changedColumns.stream().map(line::cell).allMatch(String::isEmpty)
+                ? changedColumns.stream().findFirst()
                 : Optional.empty();
     }
 
     /** Adds a row's rule to the earlier rows of the same target. */
     private void add(SheetFile.Line line, SetBookingRules rule) {
-        Scope scope = storedNames.computeIfAbsent(
+        Scope scope = resolvedScopes.computeIfAbsent(
                 rule.scope(),
                 input -> job.read(state -> state.places().find(input).orElse(input)));
         var target = new Target(scope, rule.terms().days(), rule.terms().weekdays());
         cells.requireUnique(line, RULE, target + Column.key(line.cell(RULE)));
-        RuleSet earlier = sets.getOrDefault(target, new RuleSet(line.row(), rule));
-        var values = new TreeMap<>(earlier.command().values());
+        RuleSet existingSet = ruleSets.getOrDefault(target, new RuleSet(line.row(), rule));
+        var values = new TreeMap<>(existingSet.command().values());
         values.putAll(rule.values());
-        var texts = new TreeMap<>(earlier.command().terms().texts());
+        var texts = new TreeMap<>(existingSet.command().terms().texts());
         texts.putAll(rule.terms().texts());
-        List<String> explanations = Stream.of(earlier.command(), rule)
+        List<String> explanations = Stream.of(existingSet.command(), rule)
                 .map(each -> each.terms().explanation())
                 .filter(text -> !text.isEmpty())
                 .distinct()
@@ -268,7 +273,7 @@ final class RuleTable {
         }
         var terms = new RuleTerms(
                 texts, target.days(), target.weekdays(), explanations.isEmpty() ? "" : explanations.getFirst());
-        sets.put(target, new RuleSet(earlier.row(), new SetBookingRules(scope, values, terms)));
+        ruleSets.put(target, new RuleSet(existingSet.row(), new SetBookingRules(scope, values, terms)));
     }
 
     /** Returns the rules and their explanation by name, for the preview. */
@@ -294,7 +299,7 @@ final class RuleTable {
     }
 
     /** Returns the titles and rows of an export. The last column, for weekdays, is there only if a rule has some. */
-    static List<List<String>> rows(List<BookingRules> all) {
+    static List<List<String>> toExportRows(List<BookingRules> all) {
         List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().columnNames()));
         var generalFirst = Comparator.comparing(BookingRules::scope)
                 .thenComparing(ruleSet -> ruleSet.terms().days().isPresent())
@@ -314,7 +319,7 @@ final class RuleTable {
                             rule,
                             value,
                             terms.explanation(),
-                            cell(terms.weekdays()))));
+                            formatWeekdays(terms.weekdays()))));
         }
         boolean hasWeekdays =
                 all.stream().anyMatch(ruleSet -> !ruleSet.terms().weekdays().isEmpty());

@@ -27,7 +27,7 @@ public final class ActiveStatusWords {
 
     /** Returns true for "active", false for "inactive", and empty for any other text. */
     public static Optional<Boolean> parse(String text) {
-        String key = key(text);
+        String key = normalize(text);
         if (ACTIVE.matcher(key).matches()) {
             return Optional.of(true);
         }
@@ -35,7 +35,7 @@ public final class ActiveStatusWords {
     }
 
     /** Returns a word without case, punctuation, accents and {@link #FEMININE_ENDING}. */
-    public static String key(String word) {
+    public static String normalize(String word) {
         String letters = Column.key(FEMININE_ENDING.matcher(word).replaceFirst(""));
         return ACCENTS.matcher(Normalizer.normalize(letters, Normalizer.Form.NFD))
                 .replaceAll("");

@@ -33,8 +33,8 @@ final class AmbiguousTitles {
     private AmbiguousTitles() {}
 
     static SheetFile resolve(SheetFile.Table file, ImportJob job) {
-        SheetFile.Table table = hasUnrelatedStatusColumn(file, job.mapping()) ? file.withColumnRenamed(ACTIVE,
-                "") : file;
+        SheetFile.Table table =
+                hasUnrelatedStatusColumn(file, job.mapping()) ? file.withColumnRenamed(ACTIVE, "") : file;
         return unmappedTitle(table, NUMBER, job.mapping())
                 .filter(title -> !Column.key(title).equals(NUMBER.name()))
                 .map(title -> resolveSeatNumber(table, title, job))
@@ -66,9 +66,9 @@ final class AmbiguousTitles {
     }
 
     private static SheetFile resolveSeatNumber(SheetFile.Table table, String title, ImportJob job) {
-        SheetFile.Table mapped = job.mapping().applyTo(table);
-        Set<Match> matches = findMatches(mapped, job.read(state -> List.copyOf(state.seats())));
-        boolean canBeLabels = !mapped.columns().contains(LABEL.name());
+        SheetFile.Table mappedTable = job.mapping().applyTo(table);
+        Set<Match> matches = findMatches(mappedTable, job.read(state -> List.copyOf(state.seats())));
+        boolean canBeLabels = !mappedTable.columns().contains(LABEL.name());
         boolean canBeIds = !matches.contains(Match.NOTHING) && !matches.contains(Match.LABEL);
         if (canBeLabels && !canBeIds && !matches.contains(Match.ID)) {
             return table.withColumnRenamed(NUMBER, LABEL.name());
@@ -83,17 +83,19 @@ final class AmbiguousTitles {
 
     private static Set<Match> findMatches(SheetFile.Table table, List<Seat> seats) {
         var byId = seats.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
-        var byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.key(seat.label())));
+        var byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
         Set<Match> matches = EnumSet.noneOf(Match.class);
         for (SheetFile.Line line : table.lines()) {
             ImportJob.checkCancelled();
             String cell = line.cell(NUMBER);
             if (!cell.isEmpty()) {
                 String number = MangledNumbers.repairNumber(cell);
-                matches.add(match(
+                matches.add(classifyMatch(
                         line,
                         Optional.ofNullable(byId.get(number)).filter(seat -> isInPlace(seat, line)),
-                        byLabel.getOrDefault(TypedText.key(cell), byLabel.getOrDefault(number, List.of())).stream()
+                        byLabel
+                                .getOrDefault(TypedText.comparisonKey(cell), byLabel.getOrDefault(number, List.of()))
+                                .stream()
                                 .filter(seat -> isInPlace(seat, line))
                                 .toList()));
             }
@@ -101,17 +103,17 @@ final class AmbiguousTitles {
         return matches;
     }
 
-    private static Match match(SheetFile.Line line, Optional<Seat> withId, List<Seat> withLabel) {
-        if (withId.isEmpty()) {
-            return withLabel.isEmpty() ? Match.NOTHING : Match.LABEL;
+    private static Match classifyMatch(SheetFile.Line line, Optional<Seat> seatById, List<Seat> seatsWithLabel) {
+        if (seatById.isEmpty()) {
+            return seatsWithLabel.isEmpty() ? Match.NOTHING : Match.LABEL;
         }
         String label = line.cell(LABEL);
-        if (withLabel.isEmpty()
+        if (seatsWithLabel.isEmpty()
                 || !label.isEmpty()
-                        && TypedText.areEquivalent(label, withId.get().label())) {
+                        && TypedText.areEquivalent(label, seatById.get().label())) {
             return Match.ID;
         }
-        return withLabel.equals(List.of(withId.get())) ? Match.SAME_SEAT : Match.TWO_SEATS;
+        return seatsWithLabel.equals(List.of(seatById.get())) ? Match.SAME_SEAT : Match.TWO_SEATS;
     }
 
     private static boolean isInPlace(Seat seat, SheetFile.Line line) {

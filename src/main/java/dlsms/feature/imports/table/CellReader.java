@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 /** Reads the cells of a table and collects their problems. Not thread-safe. */
 public final class CellReader {
 
-    private static final Set<String> YES = Set.of(
+    private static final Set<String> YES_WORDS = Set.of(
             "yes",
             "y",
             "true",
@@ -59,7 +59,7 @@ public final class CellReader {
             "verdadeiro",
             "waar");
 
-    private static final Set<String> NO = Set.of(
+    private static final Set<String> NO_WORDS = Set.of(
             "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
             "✘", "☐", "-", "–", "—", "non", "faux", "falso", "não", "nee", "onwaar");
 
@@ -79,22 +79,22 @@ public final class CellReader {
     private static final char REPLACEMENT_CHARACTER = '\ufffd';
 
     private final List<ImportReport.Problem> problems = new ArrayList<>();
-    private final RowsByKey firstRows = new RowsByKey();
+    private final RowsByKey firstRowByKey = new RowsByKey();
     private int problemCount;
 
     private final Calendars calendars;
-    private final SkippedRows skipped;
+    private final SkippedRows skippedRows;
 
     /** @param calendars the source of each place's time zone */
     public CellReader(Calendars calendars) {
         this(calendars, new SkippedRows(false));
     }
 
-    /** @param skipped receives all problems; its shifted rows are reported as problems immediately */
-    CellReader(Calendars calendars, SkippedRows skipped) {
+    /** @param skippedRows receives all problems; its shifted rows are reported as problems immediately */
+    CellReader(Calendars calendars, SkippedRows skippedRows) {
         this.calendars = calendars;
-        this.skipped = skipped;
-        skipped.shifted().forEach(row -> reportProblem(row, "", ExtraCellDetector.ERROR_MESSAGE));
+        this.skippedRows = skippedRows;
+        skippedRows.remainingShiftedRows().forEach(row -> reportProblem(row, "", ExtraCellDetector.ERROR_MESSAGE));
     }
 
     /**
@@ -102,12 +102,12 @@ public final class CellReader {
      * date order.
      */
     public boolean isSkipped(SheetFile.Line line) {
-        return skipped.contains(line);
+        return skippedRows.contains(line);
     }
 
     /** Declares that the rows with the same key can only be imported together. */
     public void addToGroup(SheetFile.Line line, String key) {
-        skipped.addToGroup(line.row(), key);
+        skippedRows.addToGroup(line.row(), key);
     }
 
     /** Returns the first {@link ImportReport#LISTED_MAX} problems, ordered by row. */
@@ -136,7 +136,7 @@ public final class CellReader {
     public void reportProblem(int row, String column, String text) {
         problemCount += 1;
         problems.add(new ImportReport.Problem(row, column, ImportReport.abbreviate(text)));
-        skipped.recordProblem(problems.getLast());
+        skippedRows.recordProblem(problems.getLast());
         if (problems.size() > 2 * ImportReport.LISTED_MAX) {
             keepFirstProblems();
         }
@@ -149,30 +149,30 @@ public final class CellReader {
     }
 
     /** Returns a cell's validated text, or empty if the cell is blank. */
-    public Optional<String> text(SheetFile.Line line, Column column, TextRule rule) {
-        return text(line, column, rule::problem);
+    public Optional<String> readText(SheetFile.Line line, Column column, TextRule rule) {
+        return readText(line, column, rule::problem);
     }
 
-    /** @param problemOf returns an error message for an invalid value, or empty for a valid value */
-    public Optional<String> text(SheetFile.Line line, Column column, Function<String, Optional<String>> problemOf) {
-        return Optional.of(validate(line, column, problemOf.apply(line.cell(column))))
+    /** @param validator returns an error message for an invalid value, or empty for a valid value */
+    public Optional<String> readText(SheetFile.Line line, Column column, Function<String, Optional<String>> validator) {
+        return Optional.of(validate(line, column, validator.apply(line.cell(column))))
                 .filter(cell -> !cell.isEmpty());
     }
 
     /** Returns a required cell's text, and reports a problem if the cell is empty or invalid. */
-    public String required(SheetFile.Line line, Column column, TextRule rule) {
-        return validate(line, column, rule.problemIfRequired(line.cell(column)));
+    public String readRequiredText(SheetFile.Line line, Column column, TextRule rule) {
+        return validate(line, column, rule.validateRequired(line.cell(column)));
     }
 
     private String validate(SheetFile.Line line, Column column, Optional<String> problem) {
         String cell = line.cell(column);
-        problem.or(() -> corruption(column, cell).map(why -> "'" + cell + "' " + why))
+        problem.or(() -> findCorruption(column, cell).map(why -> "'" + cell + "' " + why))
                 .ifPresent(text -> reportProblem(line, column, text));
         return cell;
     }
 
     /** Returns the problem if a cell holds the result of a failed formula, or a letter that could not be decoded. */
-    private static Optional<String> corruption(Column column, String cell) {
+    private static Optional<String> findCorruption(Column column, String cell) {
         // An existing ID or card may look like an error value, so MangledNumbers checks these two columns.
         if (ErrorValues.isError(cell) && column != PeopleColumns.STUDENT_ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.ERROR_MESSAGE);
@@ -215,7 +215,9 @@ public final class CellReader {
     /** Parses a cell as yes or no. Returns empty if it is neither. */
     public static Optional<Boolean> parseBoolean(String cell) {
         String answer = TypedText.clean(cell).toLowerCase(Locale.ROOT);
-        return YES.contains(answer) || NO.contains(answer) ? Optional.of(YES.contains(answer)) : Optional.empty();
+        return YES_WORDS.contains(answer) || NO_WORDS.contains(answer)
+                ? Optional.of(YES_WORDS.contains(answer))
+                : Optional.empty();
     }
 
     /**
@@ -223,7 +225,8 @@ public final class CellReader {
      *
      * @param isEnd whether a date without a time means the end of that day rather than its start
      */
-    Optional<Instant> moment(SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, boolean isEnd) {
+    Optional<Instant> readInstant(
+            SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, boolean isEnd) {
         String cell = line.cell(column);
         Optional<Instant> moment = TimeCells.parseDateTime(cell, isEnd).map(zone);
         if (moment.isEmpty() && !cell.isEmpty()) {
@@ -233,20 +236,20 @@ public final class CellReader {
     }
 
     /** Returns the conversion from local time in the cell's time zone, or in the place's if the cell is empty. */
-    Function<LocalDateTime, Instant> zone(SheetFile.Line line, Column column, Scope place) {
+    Function<LocalDateTime, Instant> readZone(SheetFile.Line line, Column column, Scope place) {
         String cell = line.cell(column);
         if (!cell.isEmpty()) {
             try {
-                ZoneId named = ZoneId.of(cell);
-                return time -> time.atZone(named).toInstant();
+                ZoneId zoneId = ZoneId.of(cell);
+                return time -> time.atZone(zoneId).toInstant();
             } catch (DateTimeException e) {
                 reportProblem(line, column, "'" + cell + "' is not a time zone, such as Europe/Berlin");
             }
         }
-        return zone(place)::toInstant;
+        return zoneOf(place)::toInstant;
     }
 
-    private ZoneOffsets zone(Scope input) {
+    private ZoneOffsets zoneOf(Scope input) {
         return calendars.all().stream()
                 .map(OpeningHours::scope)
                 .filter(place -> TypedText.areEquivalent(place.branch(), input.branch())
@@ -261,9 +264,9 @@ public final class CellReader {
     /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
     public void requireUnique(SheetFile.Line line, Column column, String key) {
         if (!key.isEmpty() && !ErrorValues.isError(line.cell(column))) {
-            int before = firstRows.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
-            if (before > 0) {
-                reportProblem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");
+            int earlierRow = firstRowByKey.putIfAbsent(column.name() + "\n" + TypedText.comparisonKey(key), line.row());
+            if (earlierRow > 0) {
+                reportProblem(line, column, "'" + line.cell(column) + "' stands in row " + earlierRow + " already");
             }
         }
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** Collects what an import would change, for its report. Not thread-safe. */
 public final class ChangeList {
 
-    private final List<ImportReport.Change> shown = new ArrayList<>();
+    private final List<ImportReport.Change> listedChanges = new ArrayList<>();
     private final Map<ImportReport.Kind, Integer> counts = new EnumMap<>(ImportReport.Kind.class);
     private int unchangedCount;
 
@@ -30,18 +30,23 @@ public final class ChangeList {
                 row,
                 before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
                 title,
-                differences(before, after),
+                describeChanges(before, after),
                 "",
-                fields(before, after)));
+                changedFields(before, after)));
         return true;
     }
 
     public void addMissing(String title, Map<String, String> values) {
         add(new ImportReport.Change(
-                0, ImportReport.Kind.MISSING, title, differences(Map.of(), values), "", fields(Map.of(), values)));
+                0,
+                ImportReport.Kind.MISSING,
+                title,
+                describeChanges(Map.of(), values),
+                "",
+                changedFields(Map.of(), values)));
     }
 
-    private static List<ImportReport.Field> fields(Map<String, String> before, Map<String, String> after) {
+    private static List<ImportReport.Field> changedFields(Map<String, String> before, Map<String, String> after) {
         return Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .distinct()
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
@@ -49,8 +54,8 @@ public final class ChangeList {
                 .toList();
     }
 
-    private static String differences(Map<String, String> before, Map<String, String> after) {
-        return fields(before, after).stream()
+    private static String describeChanges(Map<String, String> before, Map<String, String> after) {
+        return changedFields(before, after).stream()
                 .map(ImportReport.Field::name)
                 .map(name -> name + ": " + (before.containsKey(name) ? before.get(name) + " → " : "")
                         + after.getOrDefault(name, "not set"))
@@ -60,9 +65,9 @@ public final class ChangeList {
     private void add(ImportReport.Change change) {
         int kindCount = counts.merge(change.kind(), 1, Integer::sum);
         boolean isMissing = change.kind() == ImportReport.Kind.MISSING; // listed first, because it may be deleted
-        shown.add(isMissing ? Math.min(kindCount - 1, shown.size()) : shown.size(), change);
-        if (shown.size() > ImportReport.LISTED_MAX) {
-            shown.removeLast();
+        listedChanges.add(isMissing ? Math.min(kindCount - 1, listedChanges.size()) : listedChanges.size(), change);
+        if (listedChanges.size() > ImportReport.LISTED_MAX) {
+            listedChanges.removeLast();
         }
     }
 
@@ -70,7 +75,7 @@ public final class ChangeList {
         return counts.getOrDefault(kind, 0);
     }
 
-    public ImportReport report(SheetFile.Table table, CellReader cells) {
+    public ImportReport toReport(SheetFile.Table table, CellReader cells) {
         var total = new ImportReport.Counts(
                 count(ImportReport.Kind.ADDED),
                 count(ImportReport.Kind.CHANGED),
@@ -78,6 +83,6 @@ public final class ChangeList {
                 count(ImportReport.Kind.MISSING),
                 cells.problemCount());
         return ImportReport.ofPreview(
-                table.format(), table.ignoredTitles(), List.copyOf(shown), total, cells.problems());
+                table.format(), table.ignoredTitles(), List.copyOf(listedChanges), total, cells.problems());
     }
 }

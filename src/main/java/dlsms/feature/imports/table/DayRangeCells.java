@@ -52,13 +52,15 @@ public final class DayRangeCells {
     }
 
     /** Reads a required date, or reports a problem. A time of day after it is ignored. */
-    public Optional<LocalDate> day(SheetFile.Line line, Column column) {
+    public Optional<LocalDate> readDate(SheetFile.Line line, Column column) {
         String cell = line.cell(column);
-        Optional<LocalDate> day = dateParser.parse(cell)
+        Optional<LocalDate> day = dateParser
+                .parse(cell)
                 .filter(moment -> moment.offset().isEmpty()) // the library's date may be a different one
                 .flatMap(DateTimeCells.ParsedDateTime::date);
         if (day.isEmpty()) {
-            String why = dateParser.errorMessage(cell)
+            String why = dateParser
+                    .errorMessage(cell)
                     .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
             cells.reportProblem(
                     line,

@@ -19,11 +19,13 @@ public final class DisplacedCounter {
         DisplacedRequests displaced = job.read(state -> DisplacedRequests.of(state, job.now(), decision.events()));
         drawEntries.addAll(displaced.drawEntryNumbers());
         waitlistEntries.addAll(displaced.waitlistEntryIds());
-        decision.events().stream().flatMap(event -> event.changed().stream()).forEach(changed -> {
-            if (changed.cause() == Cause.OFFER_OVER && changed.record() instanceof WaitlistEntry entry) {
-                offers.add(entry.id());
-            }
-        });
+        decision.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .forEach(changed -> {
+                    if (changed.cause() == Cause.OFFER_OVER && changed.record() instanceof WaitlistEntry entry) {
+                        offers.add(entry.id());
+                    }
+                });
     }
 
     public ImportReport.Displaced counts() {

@@ -23,21 +23,21 @@ final class ExportedSeats {
         if (!isCompleteExport(file)) {
             return file;
         }
-        Set<List<String>> all = file.lines().stream()
+        Set<List<String>> allKeys = file.lines().stream()
                 .map(line -> key(line, line.cell(SeatTable.LABEL)))
                 .collect(Collectors.toSet());
-        Set<List<String>> earlier = new HashSet<>();
+        Set<List<String>> seenKeys = new HashSet<>();
         Map<Integer, String> newLabelsByRow = new HashMap<>();
         int number = 0;
         for (SheetFile.Line line : file.lines()) {
             number += 1;
             String label = line.cell(SeatTable.LABEL);
-            boolean isRepeated = !earlier.add(key(line, label));
+            boolean isRepeated = !seenKeys.add(key(line, label));
             boolean isRetired =
                     CellReader.parseBoolean(line.cell(SeatTable.RETIRED)).orElse(false);
             if (label.isEmpty() || isRepeated && isRetired) { // without its number, the row needs a unique label
                 label = Integer.toString(number);
-                while (all.contains(key(line, label))) {
+                while (allKeys.contains(key(line, label))) {
                     label += "a";
                 }
             }
@@ -68,7 +68,7 @@ final class ExportedSeats {
     private static List<String> key(SheetFile.Line line, String label) {
         ImportJob.checkCancelled();
         return Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label)
-                .map(TypedText::key)
+                .map(TypedText::comparisonKey)
                 .toList();
     }
 }

@@ -46,7 +46,7 @@ public final class ImportJob {
     private final Call call;
     private final boolean isSmall;
     private final Mapping mapping;
-    private SkippedRows skipped;
+    private SkippedRows skippedRows;
     private Upload upload;
     private long lastIndex;
     private volatile ImportProgress progress = ImportProgress.WAITING;
@@ -67,7 +67,7 @@ public final class ImportJob {
         this.call = new Call(call.actor(), id, CallTimeouts.MAX, call.freshness());
         this.upload = upload;
         this.mapping = upload.mapping();
-        this.skipped = new SkippedRows(upload.invalidRows() != Upload.InvalidRows.REFUSE);
+        this.skippedRows = new SkippedRows(upload.invalidRows() != Upload.InvalidRows.REFUSE);
         this.isSmall = isSmall;
     }
 
@@ -97,7 +97,7 @@ public final class ImportJob {
             return result;
         } finally {
             releaseFile();
-            skipped = new SkippedRows(false); // the queue remembers finished jobs
+            skippedRows = new SkippedRows(false); // the queue remembers finished jobs
             progress = progress.withResult(result);
         }
         return result;
@@ -112,13 +112,13 @@ public final class ImportJob {
         return mapping;
     }
 
-    public SkippedRows skipped() {
-        return skipped;
+    public SkippedRows skippedRows() {
+        return skippedRows;
     }
 
     /** Returns a new collector for the problems of the job's table. */
     public CellReader newCellReader(Calendars calendars) {
-        return new CellReader(calendars, skipped);
+        return new CellReader(calendars, skippedRows);
     }
 
     Instant now() {
@@ -153,7 +153,7 @@ public final class ImportJob {
     public SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
         reportProgress(ImportProgress.Step.READING, 0, 0);
         byte[] bytes = upload.file().toByteArray();
-        if (!skipped.isAllowed()) {
+        if (!skippedRows.isSkippingAllowed()) {
             releaseFile();
         }
         return reader.apply(bytes, upload.charset());
@@ -162,9 +162,9 @@ public final class ImportJob {
     /** Returns the file of the skipped rows, or empty if it would be too large. */
     Optional<ByteString> copySkippedRows(SheetReader reader, SheetFile.Table table) {
         reportProgress(ImportProgress.Step.READING, 0, 0);
-        boolean excel = upload.invalidRows() == Upload.InvalidRows.SKIP_TO_XLSX;
-        return new SkippedRowsFile(skipped::reason)
-                .copy(reader, upload.file().toByteArray(), upload.charset(), table, excel)
+        boolean asExcel = upload.invalidRows() == Upload.InvalidRows.SKIP_TO_XLSX;
+        return new SkippedRowsFile(skippedRows::reason)
+                .copyRows(reader, upload.file().toByteArray(), upload.charset(), table, asExcel)
                 .map(ByteString::copyFrom);
     }
 
@@ -180,7 +180,7 @@ public final class ImportJob {
     }
 
     /** Returns what the rules would decide for a command now, without applying it. */
-    public Decision decide(LibraryCommand command) {
+    public Decision dryRun(LibraryCommand command) {
         var rules = new LibraryRules(gateway.machine().policy());
         return read(state -> rules.decide(state, call.actor(), gateway.now(), command));
     }
@@ -188,12 +188,12 @@ public final class ImportJob {
     /**
      * Proposes a command.
      *
-     * @param part identifies the command within the import, so that a retry of the import applies it only once
+     * @param partKey identifies the command within the import, so that a retry of the import applies it only once
      */
-    public void write(LibraryCommand command, String part) {
-        String request = UUID.nameUUIDFromBytes((id() + part).getBytes(StandardCharsets.UTF_8))
+    public void write(LibraryCommand command, String partKey) {
+        String requestId = UUID.nameUUIDFromBytes((id() + partKey).getBytes(StandardCharsets.UTF_8))
                 .toString();
-        await(() -> gateway.propose(call.withRequestId(request), command, answer -> true));
+        await(() -> gateway.propose(call.withRequestId(requestId), command, answer -> true));
     }
 
     /** Waits for a step. Repeats it while the node is overloaded, so that a rush of students only delays an import. */
@@ -221,9 +221,9 @@ public final class ImportJob {
 
     /** Ends the job if its caller has lost rights since the call was admitted. User 0 has no account. */
     private void checkRights() {
-        Rights admitted = call.actor().rights();
+        Rights originalRights = call.actor().rights();
         if (user().value() != 0
-                && !gateway.machine().rightsOf(user()).orElse(admitted).includes(admitted)) {
+                && !gateway.machine().rightsOf(user()).orElse(originalRights).includes(originalRights)) {
             throw new Stopped(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
         }
     }

@@ -27,8 +27,8 @@ public record ImportProgress(
         FAILED
     }
 
-    ImportProgress withStep(Step next, int done, int total) {
-        return new ImportProgress(next, done, total, counts, failure);
+    ImportProgress withStep(Step newStep, int done, int total) {
+        return new ImportProgress(newStep, done, total, counts, failure);
     }
 
     ImportProgress withResult(Result<?> result) {

@@ -46,8 +46,8 @@ public final class ImportQueue {
     private final Semaphore largeJobPermit = new Semaphore(1, true);
     // The forms that add a person or seats send small tables, and must not wait for minutes behind a large one.
     private final Semaphore smallJobPermit = new Semaphore(1, true);
-    private final List<ImportJob> active = new ArrayList<>();
-    private final List<RetainedImport> retained = new ArrayList<>(); // oldest first
+    private final List<ImportJob> activeJobs = new ArrayList<>();
+    private final List<RetainedImport> retainedImports = new ArrayList<>(); // oldest first
 
     /** @param permits limits the memory of all uploaded and exported files */
     public ImportQueue(Gateway gateway, Permits permits) {
@@ -99,7 +99,7 @@ public final class ImportQueue {
      * rather than queued behind a large job, because an idle HTTP download would time out.
      */
     public synchronized CompletableFuture<Result<byte[]>> export(Call call, Function<ImportJob, byte[]> work) {
-        if (!active.stream().allMatch(ImportJob::isSmall)) {
+        if (!activeJobs.stream().allMatch(ImportJob::isSmall)) {
             return CompletableFuture.completedFuture(
                     Result.failed(new Failure.Busy("largeTablesMax", Failure.Busy.UPLOAD_RETRY_MILLIS)));
         }
@@ -107,16 +107,16 @@ public final class ImportQueue {
     }
 
     /** Counts an exported file against the memory for spreadsheets until its call has ended, or refuses it. */
-    public Result<byte[]> holdDuringCall(Call call, Result<byte[]> exported) {
+    public Result<byte[]> reserveMemoryDuringCall(Call call, Result<byte[]> exported) {
         if (!(exported instanceof Result.Ok<byte[]> file)) {
             return exported;
         }
         Permit permit = permits.acquireUpload();
         permit.addBytes(file.value().length);
-        Optional<Limit> reached = permit.exceededByteLimit();
-        if (reached.isPresent()) {
+        Optional<Limit> exceededLimit = permit.exceededByteLimit();
+        if (exceededLimit.isPresent()) {
             permit.release();
-            return Result.failed(Failure.Busy.of(reached.get()));
+            return Result.failed(Failure.Busy.of(exceededLimit.get()));
         }
         runWhen(call.isCancelled(), new CompletableFuture<>(), permit::release);
         return exported;
@@ -147,15 +147,15 @@ public final class ImportQueue {
         }
         List<?> fingerprint =
                 List.of(kind, upload.checksum(), upload.encoding(), upload.mapping(), upload.invalidRows(), options);
-        Optional<RetainedImport> earlier = retained(call, call.requestId())
+        Optional<RetainedImport> firstAttempt = findRetained(call, call.requestId())
                 .filter(each -> each.fingerprint().equals(fingerprint) && each.isReusableForRetry());
-        if (earlier.isPresent()) {
-            return earlier.get().report().thenApply(ImportQueue::markReplayed);
+        if (firstAttempt.isPresent()) {
+            return firstAttempt.get().report().thenApply(ImportQueue::markReplayed);
         }
         return admit(upload.validate()).then(admitted -> {
             var job = new ImportJob(gateway, call, upload);
             CompletableFuture<Result<ImportReport>> report = start(job, work, () -> false);
-            holdAfterCall(call, upload.file().size(), report);
+            reserveMemoryAfterCall(call, upload.file().size(), report);
             retain(new RetainedImport(
                     job,
                     fingerprint,
@@ -172,28 +172,28 @@ public final class ImportQueue {
 
     /** Returns the progress of one of the caller's imports or running previews. */
     public synchronized Result<ImportProgress> progress(Call call, String id) {
-        Optional<ImportJob> job = active.stream()
+        Optional<ImportJob> job = activeJobs.stream()
                 .filter(each -> matches(each, call, id))
                 .findFirst()
-                .or(() -> retained(call, id).map(RetainedImport::job));
+                .or(() -> findRetained(call, id).map(RetainedImport::job));
         return job.map(found -> Result.ok(found.progress()))
                 .orElseGet(() -> Result.failed(new Failure.ImportUnknown()));
     }
 
-    private synchronized void retain(RetainedImport newest) {
-        retained.add(newest);
-        List<RetainedImport> sameSize = retained.stream()
-                .filter(each -> each.job().isSmall() == newest.job().isSmall())
+    private synchronized void retain(RetainedImport newImport) {
+        retainedImports.add(newImport);
+        List<RetainedImport> sameSizeImports = retainedImports.stream()
+                .filter(each -> each.job().isSmall() == newImport.job().isSmall())
                 .toList();
-        if (sameSize.size() > RETAINED_IMPORTS_MAX) {
-            retained.remove(sameSize.getFirst());
+        if (sameSizeImports.size() > RETAINED_IMPORTS_MAX) {
+            retainedImports.remove(sameSizeImports.getFirst());
         }
     }
 
-    private Optional<RetainedImport> retained(Call call, String id) {
-        Instant oldest = gateway.now().minus(RETENTION_MAX);
-        retained.removeIf(each -> each.startedAt().isBefore(oldest));
-        return retained.reversed().stream()
+    private Optional<RetainedImport> findRetained(Call call, String id) {
+        Instant cutoff = gateway.now().minus(RETENTION_MAX);
+        retainedImports.removeIf(each -> each.startedAt().isBefore(cutoff));
+        return retainedImports.reversed().stream()
                 .filter(each -> matches(each.job(), call, id))
                 .findFirst();
     }
@@ -209,14 +209,14 @@ public final class ImportQueue {
     }
 
     private Result<?> admit(Optional<Failure> failure) {
-        return active.size() < JOBS_MAX
+        return activeJobs.size() < JOBS_MAX
                 ? Inputs.check(failure)
                 : Result.failed(new Failure.Busy("importsMax", Failure.Busy.UPLOAD_RETRY_MILLIS));
     }
 
     private <T> CompletableFuture<Result<T>> start(
             ImportJob job, Function<ImportJob, T> work, BooleanSupplier isCancelled) {
-        active.add(job);
+        activeJobs.add(job);
         var result = new CompletableFuture<Result<T>>();
         long endNanos = System.nanoTime() + CallTimeouts.LONG_RUNNING.toNanos();
         return result.completeAsync(() -> run(job, work), task -> {
@@ -233,7 +233,7 @@ public final class ImportQueue {
             return job.run(same -> runWithPermit(job, work));
         } finally {
             synchronized (this) {
-                active.remove(job);
+                activeJobs.remove(job);
             }
         }
     }
@@ -253,7 +253,7 @@ public final class ImportQueue {
     }
 
     /** Keeps counting a file against the upload memory limit if its import continues after the call has ended. */
-    private void holdAfterCall(Call call, int bytes, CompletableFuture<?> job) {
+    private void reserveMemoryAfterCall(Call call, int bytes, CompletableFuture<?> job) {
         Permit permit = permits.acquireUpload();
         runWhen(call.isCancelled(), job, () -> permit.addBytes(bytes));
         job.whenComplete((result, error) -> permit.release());

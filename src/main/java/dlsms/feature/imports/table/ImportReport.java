@@ -34,7 +34,7 @@ public record ImportReport(
 
     public ImportReport(
             String format,
-            List<String> ignored,
+            List<String> ignoredTitles,
             List<Change> changes,
             Counts counts,
             List<Problem> problems,
@@ -42,7 +42,18 @@ public record ImportReport(
             List<AccountCode> codes,
             Columns columns,
             Review review) {
-        this(format, ignored, changes, counts, problems, done, codes, columns, review, Skipped.NONE, Displaced.NONE);
+        this(
+                format,
+                ignoredTitles,
+                changes,
+                counts,
+                problems,
+                done,
+                codes,
+                columns,
+                review,
+                Skipped.NONE,
+                Displaced.NONE);
     }
 
     /**
@@ -120,8 +131,8 @@ public record ImportReport(
      */
     public record Change(int row, Kind kind, String key, String details, String remark, List<Field> fields) {
 
-        public Change(int row, Kind kind, String key, String what) {
-            this(row, kind, key, what, "", List.of());
+        public Change(int row, Kind kind, String key, String description) {
+            this(row, kind, key, description, "", List.of());
         }
 
         /**
@@ -173,15 +184,15 @@ public record ImportReport(
         }
     }
 
-    public static ImportReport unreadable(String why) {
+    public static ImportReport ofUnreadableFile(String why) {
         return ofPreview("", List.of(), List.of(), new Counts(0, 0, 0, 0, 1), List.of(new Problem(0, "", why)));
     }
 
     /** Creates the report of a table that has been checked but not imported. */
     public static ImportReport ofPreview(
-            String format, List<String> ignored, List<Change> changes, Counts counts, List<Problem> problems) {
+            String format, List<String> ignoredTitles, List<Change> changes, Counts counts, List<Problem> problems) {
         return new ImportReport(
-                format, ignored, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
+                format, ignoredTitles, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
     }
 
     /** Omits the middle of a long text, because the explanation follows the quoted cell. */
@@ -198,10 +209,11 @@ public record ImportReport(
     }
 
     ImportReport withoutCodesAndFile() {
-        return (done ? done(List.of()) : this).with(new Skipped(skipped.reasons(), ByteString.EMPTY), counts.skipped());
+        return (done ? asImported(List.of()) : this)
+                .with(new Skipped(skipped.reasons(), ByteString.EMPTY), counts.skipped());
     }
 
-    public ImportReport done(List<AccountCode> accountCodes) {
+    public ImportReport asImported(List<AccountCode> accountCodes) {
         return new ImportReport(
                 format,
                 ignoredColumns,
@@ -216,25 +228,25 @@ public record ImportReport(
                 displaced);
     }
 
-    ImportReport with(Columns found) {
+    ImportReport with(Columns newValue) {
         return new ImportReport(
-                format, ignoredColumns, changes, counts, problems, done, codes, found, review, skipped, displaced);
+                format, ignoredColumns, changes, counts, problems, done, codes, newValue, review, skipped, displaced);
     }
 
-    public ImportReport with(Review found) {
+    public ImportReport with(Review newValue) {
         return new ImportReport(
-                format, ignoredColumns, changes, counts, problems, done, codes, columns, found, skipped, displaced);
+                format, ignoredColumns, changes, counts, problems, done, codes, columns, newValue, skipped, displaced);
     }
 
-    public ImportReport with(Displaced found) {
+    public ImportReport with(Displaced newValue) {
         return new ImportReport(
-                format, ignoredColumns, changes, counts, problems, done, codes, columns, review, skipped, found);
+                format, ignoredColumns, changes, counts, problems, done, codes, columns, review, skipped, newValue);
     }
 
-    ImportReport with(Skipped found, int count) {
+    ImportReport with(Skipped newValue, int count) {
         Counts all = counts.with(counts.problems(), count);
         return new ImportReport(
-                format, ignoredColumns, changes, all, problems, done, codes, columns, review, found, displaced);
+                format, ignoredColumns, changes, all, problems, done, codes, columns, review, newValue, displaced);
     }
 
     ImportReport withFileProblem(String text) {

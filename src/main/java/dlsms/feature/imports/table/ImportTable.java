@@ -52,7 +52,7 @@ public interface ImportTable<W, R extends StateRecord> {
     }
 
     /** Returns a warning if {@link #repair} discards a value of this line. */
-    default Optional<ImportReport.Conflict> warning(SheetFile.Line line) {
+    default Optional<ImportReport.Conflict> findWarning(SheetFile.Line line) {
         return Optional.empty();
     }
 
@@ -83,20 +83,20 @@ public interface ImportTable<W, R extends StateRecord> {
      *
      * @param all the existing records
      */
-    default Function<R, String> remarks(List<R> all) {
+    default Function<R, String> newRecordRemarks(List<R> all) {
         return added -> "";
     }
 
     /** Returns all existing records. Must be called on the main loop's thread. */
     List<R> existingRecords(LibraryState state);
 
-    /** Returns whether the record counts towards {@link #max}. */
+    /** Returns whether the record counts towards {@link #recordsMax}. */
     boolean countsTowardsLimit(R record);
 
     /** Returns the maximum number of records. */
-    int max(Policy policy);
+    int recordsMax(Policy policy);
 
-    Class<R> type();
+    Class<R> recordType();
 
     /** Returns the record's display name. */
     String title(R record);
@@ -106,7 +106,7 @@ public interface ImportTable<W, R extends StateRecord> {
      *
      * @param calendars the source of each place's time zone
      */
-    List<Cell> cells(R record, Calendars calendars);
+    List<Cell> toCells(R record, Calendars calendars);
 
     record Cell(String column, String text) {}
 
@@ -116,7 +116,7 @@ public interface ImportTable<W, R extends StateRecord> {
     }
 
     /** Returns the one-time codes that the import has given to these records. */
-    default List<ImportReport.AccountCode> codes(Stream<R> records, ImportCodes codes) {
+    default List<ImportReport.AccountCode> issuedCodes(Stream<R> records, ImportCodes codes) {
         return List.of();
     }
 }

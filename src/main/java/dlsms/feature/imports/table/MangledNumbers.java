@@ -31,7 +31,7 @@ public final class MangledNumbers {
     private static final Pattern NON_DIGIT = Pattern.compile("[^0-9]");
 
     /** Matches a number rounded to scientific notation, but not an ID such as 21E1841. */
-    private static final Pattern ROUNDED =
+    private static final Pattern ROUNDED_NUMBER =
             Pattern.compile("[0-9](?:[.,][0-9]+E\\+?|E\\+)[0-9]{1,3}", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern DATE = Pattern.compile(
@@ -57,9 +57,9 @@ public final class MangledNumbers {
     private final Set<String> existingIds;
     private final Map<String, String> zeroPaddedIds;
 
-    /** @param known the normalized IDs that already exist */
-    public MangledNumbers(Stream<String> known) {
-        this.existingIds = known.collect(Collectors.toSet());
+    /** @param knownIds the normalized IDs that already exist */
+    public MangledNumbers(Stream<String> knownIds) {
+        this.existingIds = knownIds.collect(Collectors.toSet());
         this.zeroPaddedIds = this.existingIds.stream()
                 .filter(id -> id.startsWith("0"))
                 .collect(Collectors.toMap(
@@ -99,11 +99,11 @@ public final class MangledNumbers {
      * zero.
      */
     public static boolean areTruncated(Stream<String> ids) {
-        List<String> lost = ids.filter(id -> LONG_NUMBER.matcher(id).matches())
+        List<String> trailingDigits = ids.filter(id -> LONG_NUMBER.matcher(id).matches())
                 .map(id -> id.substring(SPREADSHEET_PRECISION_DIGITS))
                 .toList();
-        return lost.stream().mapToInt(String::length).sum() >= TRAILING_ZEROS_MIN
-                && lost.stream().allMatch(digits -> digits.chars().allMatch(digit -> digit == '0'));
+        return trailingDigits.stream().mapToInt(String::length).sum() >= TRAILING_ZEROS_MIN
+                && trailingDigits.stream().allMatch(digits -> digits.chars().allMatch(digit -> digit == '0'));
     }
 
     public boolean isKnown(String key) {
@@ -115,22 +115,22 @@ public final class MangledNumbers {
      *
      * @param areTruncated whether the column's long numbers have lost digits
      */
-    public Optional<String> problem(String id, boolean areTruncated) {
+    public Optional<String> findProblem(String id, boolean areTruncated) {
         if (areTruncated && LONG_NUMBER.matcher(id).matches()) {
             return Optional.of(ROUNDED_ERROR);
         }
         return THOUSANDS_DOTTED.matcher(id).matches()
                 ? Optional.of("has dots between its thousands: make the column a text in the spreadsheet")
-                : problem(id);
+                : findProblem(id);
     }
 
     /** Validates a new label or ID, which may contain dots. Returns an error phrase, or empty if the value is valid. */
-    public Optional<String> problem(String id) {
-        String padded = zeroPaddedIds.get(TypedText.key(id));
-        if (padded != null) {
-            return Optional.of("has lost the zeros before it: there is " + padded);
+    public Optional<String> findProblem(String id) {
+        String paddedId = zeroPaddedIds.get(TypedText.comparisonKey(id));
+        if (paddedId != null) {
+            return Optional.of("has lost the zeros before it: there is " + paddedId);
         }
-        if (ROUNDED.matcher(id).matches()) {
+        if (ROUNDED_NUMBER.matcher(id).matches()) {
             return Optional.of(ROUNDED_ERROR);
         }
         if (DATE.matcher(id).matches()) {

@@ -33,18 +33,18 @@ public final class PlaceRowGroups {
 
     /** @param days the keys that distinguish the row's units from the other units of its place */
     public void add(SheetFile.Line line, Supplier<Stream<String>> days) {
-        if (job.skipped().isAllowed()) {
+        if (job.skippedRows().isSkippingAllowed()) {
             rows.add(new Row(line.row(), placeOf(line), days));
         }
     }
 
     public static Scope placeOf(SheetFile.Line line) {
-        return key(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
+        return normalize(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
     }
 
     /** Returns a key that is the same for all spellings of a place. */
-    public static Scope key(Scope place) {
-        return new Scope(TypedText.key(place.branch()), TypedText.key(place.area()));
+    public static Scope normalize(Scope place) {
+        return new Scope(TypedText.comparisonKey(place.branch()), TypedText.comparisonKey(place.area()));
     }
 
     public void markPlaceUnknown(SheetFile.Line line) {
@@ -58,29 +58,29 @@ public final class PlaceRowGroups {
     /** Registers the groups. Call it after all rows have been read and their problems reported. */
     public void groupRows() {
         findUnknownPlaces();
-        Set<String> daysOfAnyPlace = new HashSet<>();
-        Set<Scope> placesOfAnyDays = new HashSet<>();
+        Set<String> daysWithUnknownPlace = new HashSet<>();
+        Set<Scope> placesWithUnknownDays = new HashSet<>();
         for (Row row : rows) {
             if (rowsWithUnknownPlace.contains(row.number())) {
                 row.days()
                         .get()
-                        .takeWhile(any -> daysOfAnyPlace.size() < SkippedRows.GROUP_MEMBERSHIPS_MAX)
-                        .forEach(daysOfAnyPlace::add);
+                        .takeWhile(any -> daysWithUnknownPlace.size() < SkippedRows.GROUP_MEMBERSHIPS_MAX)
+                        .forEach(daysWithUnknownPlace::add);
             } else if (rowsWithUnknownDays.contains(row.number())) {
-                placesOfAnyDays.add(row.place());
+                placesWithUnknownDays.add(row.place());
             }
         }
-        boolean groupsAll = rowsWithUnknownDays.stream().anyMatch(rowsWithUnknownPlace::contains);
+        boolean mustGroupAll = rowsWithUnknownDays.stream().anyMatch(rowsWithUnknownPlace::contains);
         for (Row row : rows) {
             ImportJob.checkCancelled();
             row.days()
                     .get()
-                    .forEach(days -> job.skipped()
+                    .forEach(days -> job.skippedRows()
                             .addToGroup(
                                     row.number(),
-                                    (daysOfAnyPlace.contains(days) ? "any place" : row.place()) + " " + days));
-            if (groupsAll || placesOfAnyDays.contains(row.place())) {
-                job.skipped().addToGroup(row.number(), (groupsAll ? "any place" : row.place()) + " any days");
+                                    (daysWithUnknownPlace.contains(days) ? "any place" : row.place()) + " " + days));
+            if (mustGroupAll || placesWithUnknownDays.contains(row.place())) {
+                job.skippedRows().addToGroup(row.number(), (mustGroupAll ? "any place" : row.place()) + " any days");
             }
         }
     }
@@ -94,7 +94,8 @@ public final class PlaceRowGroups {
         for (Row row : rows) {
             Scope place = row.place();
             boolean isUnknown = place.branch().isEmpty()
-                    ? !place.area().isEmpty() || hasSeenBranch && job.skipped().hasProblem(row.number())
+                    ? !place.area().isEmpty()
+                            || hasSeenBranch && job.skippedRows().hasProblem(row.number())
                     : !placeExists.computeIfAbsent(place, this::exists);
             if (isUnknown) {
                 rowsWithUnknownPlace.add(row.number());

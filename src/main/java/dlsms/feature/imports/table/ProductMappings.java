@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 final class ProductMappings {
 
     /** The product's name in the log if the titles identify none. */
-    static final String UNKNOWN = "none";
+    static final String UNKNOWN_PRODUCT = "none";
 
-    private static final List<Stored> STORED = load();
+    private static final List<Stored> ENTRIES = load();
 
     /**
      * An entry of the resource. {@code translations} and {@code ownWords} are null if it lacks them.
@@ -38,26 +38,27 @@ final class ProductMappings {
             Map<String, Map<String, String>> words,
             Map<String, Map<String, String>> ownWords) {
 
-        ProductMapping mapping() {
+        ProductMapping toMapping() {
             Map<String, String> names = new HashMap<>();
-            columns.forEach((title, name) -> translated(title).forEach(each -> names.put(each, name)));
+            columns.forEach((title, name) -> withTranslations(title).forEach(each -> names.put(each, name)));
             return new ProductMapping(
                     product,
-                    titles.stream().map(this::translated).toList(),
+                    titles.stream().map(this::withTranslations).toList(),
                     names,
-                    replacements(Stream.concat(Stream.of(words), Stream.ofNullable(ownWords))));
+                    compileReplacements(Stream.concat(Stream.of(words), Stream.ofNullable(ownWords))));
         }
 
-        private List<String> translated(String title) {
-            List<String> others = translations == null ? List.of() : translations.getOrDefault(title, List.of());
-            return Stream.concat(Stream.of(title), others.stream()).toList();
+        private List<String> withTranslations(String title) {
+            List<String> translatedTitles =
+                    translations == null ? List.of() : translations.getOrDefault(title, List.of());
+            return Stream.concat(Stream.of(title), translatedTitles.stream()).toList();
         }
     }
 
     private ProductMappings() {}
 
     static List<ProductMapping> of(String kind) {
-        return stored(kind).map(Stored::mapping).toList();
+        return entriesOfKind(kind).map(Stored::toMapping).toList();
     }
 
     /**
@@ -66,16 +67,19 @@ final class ProductMappings {
      */
     static ProductMapping forUnknownProduct(String kind) {
         return new ProductMapping(
-                UNKNOWN, List.of(), Map.of(), replacements(stored(kind).map(Stored::words)));
+                UNKNOWN_PRODUCT,
+                List.of(),
+                Map.of(),
+                compileReplacements(entriesOfKind(kind).map(Stored::words)));
     }
 
-    private static Stream<Stored> stored(String kind) {
-        return STORED.stream().filter(each -> each.kind().equals(kind));
+    private static Stream<Stored> entriesOfKind(String kind) {
+        return ENTRIES.stream().filter(each -> each.kind().equals(kind));
     }
 
-    private static Map<String, List<Replacement>> replacements(Stream<Map<String, Map<String, String>>> words) {
+    private static Map<String, List<Replacement>> compileReplacements(Stream<Map<String, Map<String, String>>> words) {
         Map<String, List<Replacement>> byColumn = new HashMap<>();
-        words.forEach(some -> some.forEach((column, meanings) ->
+        words.forEach(productWords -> productWords.forEach((column, meanings) ->
                 meanings.forEach((cell, meaning) -> byColumn.computeIfAbsent(column, any -> new ArrayList<>())
                         .add(new Replacement(
                                 Pattern.compile(cell, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE), meaning)))));

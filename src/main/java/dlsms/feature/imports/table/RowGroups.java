@@ -7,13 +7,13 @@ import java.util.Map;
 /** Groups the rows that share a key, directly or through other rows (union-find). Not thread-safe. */
 final class RowGroups {
 
-    private final RowsByKey firstRows = new RowsByKey();
+    private final RowsByKey firstRowByKey = new RowsByKey();
     private final Map<Integer, Integer> parents = new HashMap<>(); // only rows that share a key
 
     void add(int row, String key) {
-        int first = firstRows.putIfAbsent(key, row);
-        if (first > 0) {
-            int group = groupOf(first);
+        int firstRow = firstRowByKey.putIfAbsent(key, row);
+        if (firstRow > 0) {
+            int group = groupOf(firstRow);
             parents.put(group, group);
             parents.put(groupOf(row), group);
         }

@@ -19,11 +19,11 @@ final class RowsByKey {
 
     /** Returns the key's row number, or 0 if the key is unknown. */
     int get(String key) {
-        return rows[slot(hash(key))];
+        return rows[findSlot(hash(key))];
     }
 
     /** Returns the row number of the first known key, or 0 if all are unknown. */
-    int getAny(List<String> keys) {
+    int getFirstMatch(List<String> keys) {
         return keys.stream()
                 .mapToInt(this::get)
                 .filter(row -> row > 0)
@@ -39,15 +39,15 @@ final class RowsByKey {
      */
     int putIfAbsent(String key, int row) {
         long hash = hash(key);
-        int before = rows[slot(hash)];
-        if (before == 0) {
+        int existingRow = rows[findSlot(hash)];
+        if (existingRow == 0) {
             store(hash, row);
             size += 1;
             if (size > rows.length / 4 * 3) {
                 grow();
             }
         }
-        return before;
+        return existingRow;
     }
 
     private long hash(String key) {
@@ -55,7 +55,7 @@ final class RowsByKey {
                 .getLong();
     }
 
-    private int slot(long hash) {
+    private int findSlot(long hash) {
         int slot = Math.floorMod(hash, rows.length);
         while (rows[slot] != 0 && hashes[slot] != hash) {
             slot = (slot + 1) % rows.length;
@@ -64,7 +64,7 @@ final class RowsByKey {
     }
 
     private void store(long hash, int row) {
-        int slot = slot(hash);
+        int slot = findSlot(hash);
         hashes[slot] = hash;
         rows[slot] = row;
     }

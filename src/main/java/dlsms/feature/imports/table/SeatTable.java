@@ -50,14 +50,14 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                     "Zweigbibliothek",
                     "图书馆",
                     "分馆")
-            .asShown();
+            .asDisplayedText();
     public static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室")
-            .asShown();
+            .asDisplayedText();
     public static final Column LABEL = Column.of(
                     "label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号")
-            .asShown();
+            .asDisplayedText();
     public static final Column NUMBER =
-            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").asShown();
+            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").asDisplayedText();
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
     private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭")
@@ -86,9 +86,9 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     private static final Column CLOSED_REASON =
             Column.of("closed_reason", "Reason", "Reason for closing", "Grund", "Sperrgrund", "原因");
     static final Column RETIRED = Column.of("retired", "Removed", "Ausgemustert", "Entfernt", "停用");
-    private static final Column X = Column.of("plan_x", "x", "Plan x");
-    private static final Column Y = Column.of("plan_y", "y", "Plan y");
-    private static final SortedMap<SeatFeature, Column> FEATURES = new TreeMap<>(Map.of(
+    private static final Column PLAN_X = Column.of("plan_x", "x", "Plan x");
+    private static final Column PLAN_Y = Column.of("plan_y", "y", "Plan y");
+    private static final SortedMap<SeatFeature, Column> FEATURE_COLUMNS = new TreeMap<>(Map.of(
             SeatFeature.WINDOW,
             Column.of("window", "Fenster", "Fensterplatz", "靠窗"),
             SeatFeature.QUIET,
@@ -100,27 +100,27 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
             SeatFeature.GROUP_ROOM,
             Column.of("group_room", "Group room", "Gruppenraum", "研讨室")));
 
-    private static final SortedMap<SeatQuantity, Column> QUANTITIES = new TreeMap<>(
+    private static final SortedMap<SeatQuantity, Column> QUANTITY_COLUMNS = new TreeMap<>(
             Map.of(SeatQuantity.PEOPLE, Column.of("people", "Places", "Persons", "Personen", "Plätze", "人数")));
 
-    private static final SortedMap<SeatText, Column> TEXTS =
+    private static final SortedMap<SeatText, Column> TEXT_COLUMNS =
             new TreeMap<>(Map.of(SeatText.NOTE, Column.of("note", "Seat note", "Hinweis", "座位说明")));
 
     private static final SheetReader READER = new SheetReader(
             Stream.of(
                             Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
-                            QUANTITIES.values().stream(),
-                            Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
-                            features(Behaviour.SEAT_DETAILS).values().stream(),
-                            TEXTS.values().stream(),
-                            features(Behaviour.GROUP_ROOMS).values().stream(),
+                            QUANTITY_COLUMNS.values().stream(),
+                            Stream.of(PLAN_X, PLAN_Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
+                            featureColumns(Behaviour.SEAT_DETAILS).values().stream(),
+                            TEXT_COLUMNS.values().stream(),
+                            featureColumns(Behaviour.GROUP_ROOMS).values().stream(),
                             Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, CONTAINER))
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
 
-    private static final List<Column> NUMERIC = Stream.concat(
-                    Stream.of(NUMBER, X, Y, CAPACITY), QUANTITIES.values().stream())
+    private static final List<Column> NUMERIC_COLUMNS = Stream.concat(
+                    Stream.of(NUMBER, PLAN_X, PLAN_Y, CAPACITY), QUANTITY_COLUMNS.values().stream())
             .toList();
 
     /** The maximum number of rows, which leaves room for retired seats. */
@@ -191,7 +191,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     @Override
     public SheetFile.Line repair(SheetFile.Line line) {
         SheetFile.Line repaired = line;
-        for (Column column : NUMERIC) {
+        for (Column column : NUMERIC_COLUMNS) {
             repaired = repaired.with(column, MangledNumbers.repairNumber(line.cell(column)));
         }
         String active = line.cell(ACTIVE);
@@ -201,9 +201,9 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public LibraryCommand.SeatRow parseRow(SheetFile.Line line, CellReader reader) {
-        String branch = reader.required(line, BRANCH, TextRule.BRANCH);
-        String area = reader.required(line, AREA, TextRule.AREA);
-        Optional<String> label = reader.text(line, LABEL, TextRule.LABEL);
+        String branch = reader.readRequiredText(line, BRANCH, TextRule.BRANCH);
+        String area = reader.readRequiredText(line, AREA, TextRule.AREA);
+        Optional<String> label = reader.readText(line, LABEL, TextRule.LABEL);
         String number = line.cell(NUMBER);
         boolean isNumber = POSITIVE_INTEGER.matcher(number).matches();
         if (!number.isEmpty() && !isNumber) {
@@ -218,10 +218,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
             reader.requireUnique(
                     line, LABEL, label.map(text -> placeKey(branch, area, text)).orElse(""));
         }
-        SortedMap<SeatFeature, Boolean> features = features(line, reader);
-        SortedMap<SeatQuantity, Integer> quantities = quantities(line, reader);
+        SortedMap<SeatFeature, Boolean> features = readFeatures(line, reader);
+        SortedMap<SeatQuantity, Integer> quantities = readQuantities(line, reader);
         if (!quantities.containsKey(SeatQuantity.PEOPLE) && !line.cell(CAPACITY).equals("0")) {
-            Optional<Integer> capacity = positiveInt(line, CAPACITY, SeatQuantity.PEOPLE.max(), reader);
+            Optional<Integer> capacity = readPositiveInt(line, CAPACITY, SeatQuantity.PEOPLE.max(), reader);
             capacity.ifPresent(people -> quantities.put(SeatQuantity.PEOPLE, people));
             if (capacity.orElse(1) > 1) {
                 features.putIfAbsent(SeatFeature.GROUP_ROOM, true);
@@ -235,52 +235,54 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                         .or(() -> reader.parseBoolean(line, ACTIVE).map(active -> !active)),
                 features,
                 quantities,
-                closing(line, new Scope(branch, area), reader),
-                position(line, reader),
+                readClosure(line, new Scope(branch, area), reader),
+                readPosition(line, reader),
                 retired,
                 Optional.empty(),
-                texts(line, reader));
+                readTexts(line, reader));
         return new LibraryCommand.SeatRow(
                 isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(), branch, area, change);
     }
 
-    private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, CellReader reader) {
+    private static SortedMap<SeatFeature, Boolean> readFeatures(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        FEATURES.forEach((feature, column) ->
+        FEATURE_COLUMNS.forEach((feature, column) ->
                 reader.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer)));
         return features;
     }
 
-    private static SortedMap<SeatQuantity, Integer> quantities(SheetFile.Line line, CellReader reader) {
+    private static SortedMap<SeatQuantity, Integer> readQuantities(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatQuantity, Integer> quantities = new TreeMap<>();
-        QUANTITIES.forEach((field, column) ->
-                positiveInt(line, column, field.max(), reader).ifPresent(value -> quantities.put(field, value)));
+        QUANTITY_COLUMNS.forEach((field, column) ->
+                readPositiveInt(line, column, field.max(), reader).ifPresent(value -> quantities.put(field, value)));
         return quantities;
     }
 
-    private static SortedMap<SeatText, String> texts(SheetFile.Line line, CellReader reader) {
+    private static SortedMap<SeatText, String> readTexts(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatText, String> texts = new TreeMap<>();
-        TEXTS.forEach(
-                (field, column) -> reader.text(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
+        TEXT_COLUMNS.forEach((field, column) ->
+                reader.readText(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
         return texts;
     }
 
-    private static Optional<SeatDetails.Position> position(SheetFile.Line line, CellReader reader) {
-        Optional<Integer> x = positiveInt(line, X, SeatDetails.Position.MAX, reader);
-        Optional<Integer> y = positiveInt(line, Y, SeatDetails.Position.MAX, reader);
-        if (line.cell(X).isEmpty() != line.cell(Y).isEmpty()) {
+    private static Optional<SeatDetails.Position> readPosition(SheetFile.Line line, CellReader reader) {
+        Optional<Integer> x = readPositiveInt(line, PLAN_X, SeatDetails.Position.MAX, reader);
+        Optional<Integer> y = readPositiveInt(line, PLAN_Y, SeatDetails.Position.MAX, reader);
+        if (line.cell(PLAN_X).isEmpty() != line.cell(PLAN_Y).isEmpty()) {
             reader.reportProblem(
-                    line, x.isEmpty() ? X : Y, "a position on the plan needs both " + X.name() + " and " + Y.name());
+                    line,
+                    x.isEmpty() ? PLAN_X : PLAN_Y,
+                    "a position on the plan needs both " + PLAN_X.name() + " and " + PLAN_Y.name());
         }
         return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
     }
 
-    private static Optional<SeatDetails.Closure> closing(SheetFile.Line line, Scope place, CellReader reader) {
+    private static Optional<SeatDetails.Closure> readClosure(SheetFile.Line line, Scope place, CellReader reader) {
         // An export includes the time zone, because seats are imported into a new cluster before time zones are.
-        Function<LocalDateTime, Instant> zone = reader.zone(line, CLOSED_ZONE, place);
-        Optional<Instant> from = reader.moment(line, CLOSED_FROM, zone, false);
-        Optional<Instant> until = reader.moment(line, CLOSED_UNTIL, zone, true);
-        Optional<String> reason = reader.text(line, CLOSED_REASON, TextRule.REASON);
+        Function<LocalDateTime, Instant> zone = reader.readZone(line, CLOSED_ZONE, place);
+        Optional<Instant> from = reader.readInstant(line, CLOSED_FROM, zone, false);
+        Optional<Instant> until = reader.readInstant(line, CLOSED_UNTIL, zone, true);
+        Optional<String> reason = reader.readText(line, CLOSED_REASON, TextRule.REASON);
         if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
             reader.reportProblem(
                     line,
@@ -294,7 +296,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         return slot.map(closed -> new SeatDetails.Closure(closed, reason.orElse("")));
     }
 
-    private static Optional<Integer> positiveInt(SheetFile.Line line, Column column, int max, CellReader reader) {
+    private static Optional<Integer> readPositiveInt(SheetFile.Line line, Column column, int max, CellReader reader) {
         String cell = line.cell(column);
         if (cell.isEmpty()) {
             return Optional.empty();
@@ -307,28 +309,30 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     private static String placeKey(String branch, String area, String label) {
-        return String.join("\n", TypedText.key(branch), TypedText.key(area), TypedText.key(label));
+        return String.join(
+                "\n", TypedText.comparisonKey(branch), TypedText.comparisonKey(area), TypedText.comparisonKey(label));
     }
 
     /** Reports corrupted labels, and rows that would move an existing seat to another branch or area. */
     @Override
     public void checkAgainstExisting(List<SheetFile.Line> lines, List<Seat> existing, CellReader reader) {
-        var byNumber =
+        var seatsByNumber =
                 existing.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
-        Map<String, List<Seat>> byPlace =
+        Map<String, List<Seat>> seatsByArea =
                 existing.stream().collect(Collectors.groupingBy(seat -> placeKey(seat.branch(), seat.area(), "")));
         Map<String, MangledNumbers> labels = new HashMap<>();
         for (SheetFile.Line line : lines) {
             String label = line.cell(LABEL);
             MangledNumbers areaLabels = labels.computeIfAbsent(
                     placeKey(line.cell(BRANCH), line.cell(AREA), ""),
-                    place -> new MangledNumbers(
-                            byPlace.getOrDefault(place, List.of()).stream().map(seat -> TypedText.key(seat.label()))));
-            if (!areaLabels.isKnown(TypedText.key(label))) {
-                areaLabels.problem(label).ifPresent(text -> reader.reportProblem(line, LABEL,
-                        "'" + label + "' " + text));
+                    place -> new MangledNumbers(seatsByArea.getOrDefault(place, List.of()).stream()
+                            .map(seat -> TypedText.comparisonKey(seat.label()))));
+            if (!areaLabels.isKnown(TypedText.comparisonKey(label))) {
+                areaLabels
+                        .findProblem(label)
+                        .ifPresent(text -> reader.reportProblem(line, LABEL, "'" + label + "' " + text));
             }
-            Seat seat = byNumber.get(line.cell(NUMBER));
+            Seat seat = seatsByNumber.get(line.cell(NUMBER));
             if (seat != null
                     && !(TypedText.areEquivalent(seat.branch(), line.cell(BRANCH))
                             && TypedText.areEquivalent(seat.area(), line.cell(AREA)))) {
@@ -341,20 +345,21 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     /** A file covers only the seats of the branches that it mentions. */
     @Override
     public Predicate<Seat> scopeOf(List<SheetFile.Line> lines) {
-        Set<String> branches =
-                lines.stream().map(line -> TypedText.key(line.cell(BRANCH))).collect(Collectors.toSet());
-        return seat -> branches.contains(TypedText.key(seat.branch()));
+        Set<String> branches = lines.stream()
+                .map(line -> TypedText.comparisonKey(line.cell(BRANCH)))
+                .collect(Collectors.toSet());
+        return seat -> branches.contains(TypedText.comparisonKey(seat.branch()));
     }
 
     /** Warns about new branches and areas, because they may result from a typo. */
     @Override
-    public Function<Seat, String> remarks(List<Seat> all) {
+    public Function<Seat, String> newRecordRemarks(List<Seat> all) {
         Set<String> branches = all.stream().map(Seat::branch).collect(Collectors.toSet());
         Set<String> areas =
                 all.stream().map(seat -> seat.branch() + "\n" + seat.area()).collect(Collectors.toSet());
-        return added -> !branches.contains(added.branch())
+        return newSeat -> !branches.contains(newSeat.branch())
                 ? "a new library; "
-                : areas.contains(added.branch() + "\n" + added.area()) ? "" : "a new area; ";
+                : areas.contains(newSeat.branch() + "\n" + newSeat.area()) ? "" : "a new area; ";
     }
 
     @Override
@@ -408,12 +413,12 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     @Override
-    public int max(Policy policy) {
+    public int recordsMax(Policy policy) {
         return policy.seatsMax();
     }
 
     @Override
-    public Class<Seat> type() {
+    public Class<Seat> recordType() {
         return Seat.class;
     }
 
@@ -424,7 +429,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     @Override
-    public List<Cell> cells(Seat seat, Calendars calendars) {
+    public List<Cell> toCells(Seat seat, Calendars calendars) {
         var cells = new ArrayList<>(List.of(
                 new Cell(NUMBER.name(), Integer.toString(seat.number())),
                 new Cell(BRANCH.name(), seat.branch()),
@@ -434,40 +439,40 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                 new Cell(MONITOR.name(), seat.monitor() ? "yes" : "no"),
                 new Cell(CLOSED.name(), seat.maintenance() ? "yes" : "no"),
                 new Cell(RETIRED.name(), seat.details().retired() ? "yes" : "no")));
-        QUANTITIES.forEach((field, column) -> cells.add(
+        QUANTITY_COLUMNS.forEach((field, column) -> cells.add(
                 new Cell(column.name(), Integer.toString(seat.details().quantity(field)))));
         Optional<SeatDetails.Position> position = seat.details().position();
-        cells.add(
-                new Cell(X.name(), position.map(at -> Integer.toString(at.x())).orElse("")));
-        cells.add(
-                new Cell(Y.name(), position.map(at -> Integer.toString(at.y())).orElse("")));
-        Optional<SeatDetails.Closure> closing =
+        cells.add(new Cell(
+                PLAN_X.name(), position.map(at -> Integer.toString(at.x())).orElse("")));
+        cells.add(new Cell(
+                PLAN_Y.name(), position.map(at -> Integer.toString(at.y())).orElse("")));
+        Optional<SeatDetails.Closure> closure =
                 seat.details().closings().stream().findFirst();
-        Function<Instant, String> local =
+        Function<Instant, String> formatLocalTime =
                 moment -> calendars.at(seat).toLocal(moment).toString().replace('T', ' ');
         cells.add(new Cell(
                 CLOSED_FROM.name(),
-                closing.map(each -> local.apply(each.slot().start())).orElse("")));
+                closure.map(each -> formatLocalTime.apply(each.slot().start())).orElse("")));
         cells.add(new Cell(
                 CLOSED_UNTIL.name(),
-                closing.map(each -> local.apply(each.slot().end())).orElse("")));
+                closure.map(each -> formatLocalTime.apply(each.slot().end())).orElse("")));
         cells.add(new Cell(
-                CLOSED_REASON.name(), closing.map(SeatDetails.Closure::reason).orElse("")));
+                CLOSED_REASON.name(), closure.map(SeatDetails.Closure::reason).orElse("")));
         BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
                 cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
-        features(Behaviour.SEAT_DETAILS).forEach(addFeature);
-        TEXTS.forEach((field, column) ->
+        featureColumns(Behaviour.SEAT_DETAILS).forEach(addFeature);
+        TEXT_COLUMNS.forEach((field, column) ->
                 cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
-        features(Behaviour.GROUP_ROOMS).forEach(addFeature);
+        featureColumns(Behaviour.GROUP_ROOMS).forEach(addFeature);
         cells.add(new Cell(
                 CLOSED_ZONE.name(),
-                closing.map(any -> calendars.at(seat).zone().zone()).orElse("")));
+                closure.map(any -> calendars.at(seat).zone().zone()).orElse("")));
         return cells;
     }
 
     /** Returns the feature columns of a behaviour. New columns go last, for programs that read by position. */
-    private static SortedMap<SeatFeature, Column> features(Behaviour behaviour) {
-        var selected = new TreeMap<>(FEATURES);
+    private static SortedMap<SeatFeature, Column> featureColumns(Behaviour behaviour) {
+        var selected = new TreeMap<>(FEATURE_COLUMNS);
         selected.keySet().removeIf(feature -> feature.behaviour() != behaviour);
         return selected;
     }

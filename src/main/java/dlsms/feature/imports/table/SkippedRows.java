@@ -24,33 +24,33 @@ public final class SkippedRows {
      */
     static final int GROUP_MEMBERSHIPS_MAX = 500_000;
 
-    private final boolean isAllowed;
-    private final SortedMap<Integer, ImportReport.Problem> skipped = new TreeMap<>();
-    private List<Integer> shifted = List.of();
+    private final boolean isSkippingAllowed;
+    private final SortedMap<Integer, ImportReport.Problem> reasonsByRow = new TreeMap<>();
+    private List<Integer> shiftedRows = List.of();
     private boolean isFileOfSkippedRows;
     private boolean hasFileProblem;
-    private int rounds;
+    private int roundCount;
 
     // The fields below belong to the current round.
     private final SortedMap<Integer, ImportReport.Problem> roundProblems = new TreeMap<>();
     private RowGroups groups = new RowGroups();
     private int membershipCount;
 
-    /** @param isAllowed false if any problem prevents the whole import */
-    public SkippedRows(boolean isAllowed) {
-        this.isAllowed = isAllowed;
+    /** @param isSkippingAllowed false if any problem prevents the whole import */
+    public SkippedRows(boolean isSkippingAllowed) {
+        this.isSkippingAllowed = isSkippingAllowed;
     }
 
-    boolean isAllowed() {
-        return isAllowed;
+    boolean isSkippingAllowed() {
+        return isSkippingAllowed;
     }
 
     boolean isEmpty() {
-        return skipped.isEmpty();
+        return reasonsByRow.isEmpty();
     }
 
     boolean contains(SheetFile.Line line) {
-        return skipped.containsKey(line.row());
+        return reasonsByRow.containsKey(line.row());
     }
 
     /** Returns whether this round has found a problem in the row. */
@@ -59,9 +59,9 @@ public final class SkippedRows {
     }
 
     /** Records the table's shifted rows, excluding remarks and other ignored rows. */
-    public void findShifted(SheetFile.Table table) {
+    public void recordShiftedRows(SheetFile.Table table) {
         if (!table.shiftedRows().isEmpty()) {
-            shifted = table.lines().stream()
+            shiftedRows = table.lines().stream()
                     .map(SheetFile.Line::row)
                     .filter(table.shiftedRows()::contains)
                     .toList();
@@ -69,8 +69,10 @@ public final class SkippedRows {
     }
 
     /** Returns the shifted rows that are not skipped yet. */
-    List<Integer> shifted() {
-        return shifted.stream().filter(row -> !skipped.containsKey(row)).toList();
+    List<Integer> remainingShiftedRows() {
+        return shiftedRows.stream()
+                .filter(row -> !reasonsByRow.containsKey(row))
+                .toList();
     }
 
     /** Records that the table consists of the rows that an earlier import has skipped. */
@@ -84,24 +86,24 @@ public final class SkippedRows {
 
     /** Returns whether records can be reported as missing, which requires a complete file with no skipped rows. */
     public boolean canFindMissing() {
-        return skipped.isEmpty() && !isFileOfSkippedRows;
+        return reasonsByRow.isEmpty() && !isFileOfSkippedRows;
     }
 
     /** Records a problem. If its row has already been skipped, it counts as a problem of the whole file. */
     void recordProblem(ImportReport.Problem problem) {
-        if (problem.row() == 0 || skipped.containsKey(problem.row())) {
+        if (problem.row() == 0 || reasonsByRow.containsKey(problem.row())) {
             recordFileProblem();
-        } else if (isAllowed && roundProblems.size() <= ROWS_MAX) {
+        } else if (isSkippingAllowed && roundProblems.size() <= ROWS_MAX) {
             roundProblems.merge(problem.row(), problem, SkippedRows::merge);
         }
     }
 
     private static ImportReport.Problem merge(ImportReport.Problem first, ImportReport.Problem next) {
         return new ImportReport.Problem(
-                first.row(), first.column(), ImportReport.abbreviate(first.text() + "; " + withColumn(next)));
+                first.row(), first.column(), ImportReport.abbreviate(first.text() + "; " + formatProblem(next)));
     }
 
-    private static String withColumn(ImportReport.Problem problem) {
+    private static String formatProblem(ImportReport.Problem problem) {
         return (problem.column().isEmpty() ? "" : problem.column() + ": ") + problem.text();
     }
 
@@ -112,7 +114,7 @@ public final class SkippedRows {
 
     /** Declares for this round that the rows with the same key are either all imported or all skipped. */
     public void addToGroup(int row, String key) {
-        if (isAllowed && ++membershipCount <= GROUP_MEMBERSHIPS_MAX) {
+        if (isSkippingAllowed && ++membershipCount <= GROUP_MEMBERSHIPS_MAX) {
             groups.add(row, key);
         }
     }
@@ -124,26 +126,26 @@ public final class SkippedRows {
 
     /** Returns whether the round must find every problem, because its invalid rows can still be skipped. */
     boolean needsAllProblems() {
-        return canSkipMore() && skipped.size() + roundProblems.size() <= ROWS_MAX;
+        return canSkipMore() && reasonsByRow.size() + roundProblems.size() <= ROWS_MAX;
     }
 
     /** Skips the rows with problems and the other rows of their groups. Returns the refusal if this exceeds a limit. */
     Optional<String> endRound() {
-        Map<Integer, Integer> causes = new HashMap<>();
-        roundProblems.keySet().forEach(row -> causes.putIfAbsent(groups.groupOf(row), row));
-        skipped.putAll(roundProblems);
+        Map<Integer, Integer> causeRowByGroup = new HashMap<>();
+        roundProblems.keySet().forEach(row -> causeRowByGroup.putIfAbsent(groups.groupOf(row), row));
+        reasonsByRow.putAll(roundProblems);
         for (int row : groups.groupedRows()) {
-            Integer cause = causes.get(groups.groupOf(row));
-            if (cause != null) {
-                skipped.putIfAbsent(
-                        row, new ImportReport.Problem(row, "", "can be imported only together with row " + cause));
+            Integer causeRow = causeRowByGroup.get(groups.groupOf(row));
+            if (causeRow != null) {
+                reasonsByRow.putIfAbsent(
+                        row, new ImportReport.Problem(row, "", "can be imported only together with row " + causeRow));
             }
         }
-        boolean exceedsRoundLimits = ++rounds > ROUNDS_MAX || membershipCount > GROUP_MEMBERSHIPS_MAX;
+        boolean exceedsRoundLimits = ++roundCount > ROUNDS_MAX || membershipCount > GROUP_MEMBERSHIPS_MAX;
         roundProblems.clear();
         groups = new RowGroups();
         membershipCount = 0;
-        if (skipped.size() > ROWS_MAX) {
+        if (reasonsByRow.size() > ROWS_MAX) {
             return Optional.of("more than " + ROWS_MAX + " rows would be skipped (limit skippedRowsMax)");
         }
         return exceedsRoundLimits
@@ -152,16 +154,16 @@ public final class SkippedRows {
     }
 
     int count() {
-        return skipped.size();
+        return reasonsByRow.size();
     }
 
     /** Returns the first {@link ImportReport#LISTED_MAX} reasons. */
     List<ImportReport.Problem> listedReasons() {
-        return skipped.values().stream().limit(ImportReport.LISTED_MAX).toList();
+        return reasonsByRow.values().stream().limit(ImportReport.LISTED_MAX).toList();
     }
 
     /** Returns the row's reason as shown in the file of skipped rows, or empty if the row is not skipped. */
     Optional<String> reason(int row) {
-        return Optional.ofNullable(skipped.get(row)).map(problem -> "Row " + row + ": " + withColumn(problem));
+        return Optional.ofNullable(reasonsByRow.get(row)).map(problem -> "Row " + row + ": " + formatProblem(problem));
     }
 }

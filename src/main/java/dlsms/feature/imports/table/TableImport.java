@@ -27,9 +27,9 @@ public final class TableImport<W, R extends StateRecord> {
     private final List<ImportReport.Change> listedChanges = new ArrayList<>();
     private final RowsByKey changedKeys = new RowsByKey(); // the keys of the records to add or change
     private final BitSet changedRows = new BitSet();
-    private final DisplacedCounter displaced = new DisplacedCounter();
-    private int added;
-    private int changed;
+    private final DisplacedCounter displacedCounter = new DisplacedCounter();
+    private int addedCount;
+    private int changedCount;
 
     public TableImport(ImportJob job, ImportTable<W, R> table, SheetFile.Table file) {
         this.job = job;
@@ -37,94 +37,101 @@ public final class TableImport<W, R extends StateRecord> {
         this.file = file;
         this.calendars = job.read(LibraryState::calendars);
         List<R> existing = job.read(table::existingRecords);
-        this.rows = new ValidatedRows<>(table, table.prepare(file, existing), existing, calendars, job.skipped());
+        this.rows = new ValidatedRows<>(table, table.prepare(file, existing), existing, calendars, job.skippedRows());
     }
 
     /**
      * Computes what the import would change in the current state. Must be called once, before {@link #write}.
      *
-     * @param max the maximum number of records
+     * @param recordsMax the maximum number of records
      */
-    public ImportReport preview(int max) {
+    public ImportReport preview(int recordsMax) {
         List<R> existing = job.read(table::existingRecords);
-        Function<R, String> remarks = table.remarks(existing);
+        Function<R, String> remarks = table.newRecordRemarks(existing);
         int total = rows.lines().size();
         for (int from = 0; from < total; ) {
             job.reportProgress(ImportProgress.Step.CHECKING, from, total);
             from += previewBatch(from, remarks);
         }
-        long count = existing.stream().filter(table::countsTowardsLimit).count() + added;
+        long count = existing.stream().filter(table::countsTowardsLimit).count() + addedCount;
         CellReader cells = rows.cells();
-        if (count > max) {
-            cells.reportProblem("there would be " + count + ", and " + max + " is the limit");
+        if (count > recordsMax) {
+            cells.reportProblem("there would be " + count + ", and " + recordsMax + " is the limit");
         }
-        if (job.skipped().canSkipMore()) {
+        if (job.skippedRows().canSkipMore()) {
             table.allOrNothingReason(file, existing).ifPresent(cells::reportProblem);
         }
-        List<R> missing = !job.skipped().canFindMissing()
+        List<R> missingRecords = !job.skippedRows().canFindMissing()
                 ? List.of()
                 : existing.stream()
                         .filter(table.scopeOf(rows.lines()))
                         .filter(record -> table.isReportedIfMissing(record) && rows.rowOf(record) == 0)
                         .toList();
-        missing.forEach(record ->
+        missingRecords.forEach(record ->
                 listChange(() -> new ImportReport.Change(0, ImportReport.Kind.MISSING, table.title(record), "")));
         var counts = new ImportReport.Counts(
-                added, changed, total - changedRows.cardinality(), missing.size(), cells.problemCount());
+                addedCount,
+                changedCount,
+                total - changedRows.cardinality(),
+                missingRecords.size(),
+                cells.problemCount());
         return ImportReport.ofPreview(
                         file.format(), file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
-                .with(warnings())
-                .with(displaced.counts());
+                .with(collectWarnings())
+                .with(displacedCounter.counts());
     }
 
-    private ImportReport.Review warnings() {
-        List<ImportReport.Conflict> listed = new ArrayList<>();
+    private ImportReport.Review collectWarnings() {
+        List<ImportReport.Conflict> listedWarnings = new ArrayList<>();
         int count = 0;
         for (SheetFile.Line line : file.lines()) {
             Optional<ImportReport.Conflict> warning =
-                    rows.cells().isSkipped(line) ? Optional.empty() : table.warning(line);
+                    rows.cells().isSkipped(line) ? Optional.empty() : table.findWarning(line);
             if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
-                listed.add(warning.get());
+                listedWarnings.add(warning.get());
             }
         }
-        return new ImportReport.Review(listed, count, 0, 0);
+        return new ImportReport.Review(listedWarnings, count, 0, 0);
     }
 
     /** Previews one batch, and returns the number of rows checked. */
     private int previewBatch(int from, Function<R, String> remarks) {
-        Decision decision = job.decide(table.command(rows.batch(from)));
-        if (decision.outcome() instanceof Outcome.Rejected why) {
-            int row = why.item()
+        Decision decision = job.dryRun(table.command(rows.parseBatch(from)));
+        if (decision.outcome() instanceof Outcome.Rejected rejection) {
+            int row = rejection
+                    .item()
                     .map(item -> rows.lines().get(from + item - 1).row())
                     .orElse(0);
-            rows.cells().reportProblem(row, "", why.text());
-            if (why.refusal() == Refusal.LIMIT_REACHED) {
-                job.skipped().recordFileProblem();
+            rows.cells().reportProblem(row, "", rejection.text());
+            if (rejection.refusal() == Refusal.LIMIT_REACHED) {
+                job.skippedRows().recordFileProblem();
             }
             // The rules stop at the first refused row. All such rows must be found if they are to be skipped.
-            return job.skipped().needsAllProblems() ? why.item().orElseThrow() : ImportJob.BATCH_ROWS;
+            return job.skippedRows().needsAllProblems() ? rejection.item().orElseThrow() : ImportJob.BATCH_ROWS;
         }
-        displaced.add(job, decision);
+        displacedCounter.add(job, decision);
         decision.events().stream()
-                .flatMap(event -> event.changed().stream())
-                .filter(event -> table.type().isInstance(event.record())) // skip side effects on other records
+                .flatMap(event -> event.recordChange().stream())
+                .filter(event -> table.recordType().isInstance(event.record())) // skip side effects on other records
                 .forEach(event -> recordChange(
-                        event.before().map(table.type()::cast), table.type().cast(event.record()), remarks));
+                        event.before().map(table.recordType()::cast),
+                        table.recordType().cast(event.record()),
+                        remarks));
         return ImportJob.BATCH_ROWS;
     }
 
     private void recordChange(Optional<R> before, R after, Function<R, String> remarks) {
         int row = rows.rowOf(after);
         if (before.isEmpty()) {
-            added += 1;
+            addedCount += 1;
         } else if (!changedRows.get(row)) { // users who swap cards change twice
-            changed += 1;
+            changedCount += 1;
         }
         if (row > 0) {
             changedRows.set(row);
             table.recordKeys(after).forEach(key -> changedKeys.putIfAbsent(key, row));
         }
-        listChange(() -> change(row, before, after, before.isEmpty() ? remarks.apply(after) : ""));
+        listChange(() -> toReportChange(row, before, after, before.isEmpty() ? remarks.apply(after) : ""));
     }
 
     private void listChange(Supplier<ImportReport.Change> change) {
@@ -133,14 +140,14 @@ public final class TableImport<W, R extends StateRecord> {
         }
     }
 
-    private ImportReport.Change change(int row, Optional<R> before, R after, String remark) {
-        List<ImportTable.Cell> cells = table.cells(after, calendars);
-        Optional<List<ImportTable.Cell>> old = before.map(record -> table.cells(record, calendars));
+    private ImportReport.Change toReportChange(int row, Optional<R> before, R after, String remark) {
+        List<ImportTable.Cell> cells = table.toCells(after, calendars);
+        Optional<List<ImportTable.Cell>> oldCells = before.map(record -> table.toCells(record, calendars));
         List<ImportReport.Field> fields = IntStream.range(0, cells.size())
-                .mapToObj(at -> new ImportReport.Field(
-                        cells.get(at).column(),
-                        old.map(all -> all.get(at).text()).orElse(""),
-                        cells.get(at).text()))
+                .mapToObj(index -> new ImportReport.Field(
+                        cells.get(index).column(),
+                        oldCells.map(all -> all.get(index).text()).orElse(""),
+                        cells.get(index).text()))
                 .filter(field -> !field.before().equals(field.after()))
                 .toList();
         String differences = fields.stream()
@@ -160,14 +167,15 @@ public final class TableImport<W, R extends StateRecord> {
         int total = rows.lines().size();
         for (int from = 0; from < total; from += ImportJob.BATCH_ROWS) {
             job.reportProgress(ImportProgress.Step.WRITING, from, total);
-            List<W> batch = rows.batch(from).stream()
-                    .filter(row -> changedKeys.getAny(table.rowKeys(row)) > 0)
+            List<W> batch = rows.parseBatch(from).stream()
+                    .filter(row -> changedKeys.getFirstMatch(table.rowKeys(row)) > 0)
                     .map(row -> table.withCode(row, codes))
                     .toList();
             if (!batch.isEmpty()) {
                 job.write(table.command(batch), batch.toString());
             }
         }
-        return table.codes(job.read(table::existingRecords).stream().filter(record -> rows.rowOf(record) > 0), codes);
+        return table.issuedCodes(
+                job.read(table::existingRecords).stream().filter(record -> rows.rowOf(record) > 0), codes);
     }
 }

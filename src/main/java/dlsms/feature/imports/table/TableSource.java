@@ -24,7 +24,10 @@ import org.slf4j.LoggerFactory;
  * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
  */
 public record TableSource(
-        String kind, SheetReader reader, Predicate<SheetFile.Line> isRemarkLine, UnaryOperator<SheetFile.Table> prepare) {
+        String kind,
+        SheetReader reader,
+        Predicate<SheetFile.Line> isRemarkLine,
+        UnaryOperator<SheetFile.Table> prepare) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
 
@@ -37,9 +40,9 @@ public record TableSource(
         Mapping mapping = job.mapping();
         validateMapping(mapping);
         SheetFile file = job.readFile((bytes, encoding) -> read(bytes, encoding, mapping));
-        return switch (file instanceof SheetFile.Table found ? AmbiguousTitles.resolve(found, job) : file) {
+        return switch (file instanceof SheetFile.Table rawTable ? AmbiguousTitles.resolve(rawTable, job) : file) {
             case SheetFile.Unreadable unreadable ->
-                ImportReport.unreadable(unreadable.message())
+                ImportReport.ofUnreadableFile(unreadable.message())
                         .with(new ImportReport.Columns(unreadable.titles(), reader.columnNames(), List.of()));
             case SheetFile.Table table -> {
                 ImportReport report = importValidRows(job, table, work);
@@ -47,7 +50,7 @@ public record TableSource(
                     LOG.info(
                             "event=import-mapped kind={} product={} columns={} fixed={} words={}",
                             kind,
-                            table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN),
+                            table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN_PRODUCT),
                             mapping.columns().size(),
                             mapping.fixedValues().size(),
                             mapping.words().size());
@@ -64,16 +67,16 @@ public record TableSource(
      */
     private ImportReport importValidRows(
             ImportJob job, SheetFile.Table table, Function<SheetFile.Table, ImportReport> work) {
-        SkippedRows skipped = job.skipped();
+        SkippedRows skippedRows = job.skippedRows();
         if (SkippedRowsFile.isSourceOf(table)) {
-            skipped.setFileOfSkippedRows();
+            skippedRows.setFileOfSkippedRows();
         }
-        SheetFile.Table mapped = prepare.apply(job.mapping().applyTo(table));
-        skipped.findShifted(mapped);
-        ImportReport report = work.apply(mapped);
+        SheetFile.Table mappedTable = prepare.apply(job.mapping().applyTo(table));
+        skippedRows.recordShiftedRows(mappedTable);
+        ImportReport report = work.apply(mappedTable);
         ByteString file = ByteString.EMPTY;
-        while (!report.isValid() && skipped.canSkipMore()) {
-            Optional<String> refusal = skipped.endRound();
+        while (!report.isValid() && skippedRows.canSkipMore()) {
+            Optional<String> refusal = skippedRows.endRound();
             if (refusal.isPresent()) {
                 return report.withFileProblem(refusal.get());
             }
@@ -84,15 +87,15 @@ public record TableSource(
                 return report.withFileProblem(SkippedRowsFile.TOO_LARGE_MESSAGE);
             }
             file = copy.get();
-            report = work.apply(mapped);
+            report = work.apply(mappedTable);
         }
-        if (skipped.isEmpty() || !report.isValid()) {
+        if (skippedRows.isEmpty() || !report.isValid()) {
             return report;
         }
         if (report.done()) {
-            LOG.info("event=import-rows-skipped kind={} rows={}", kind, skipped.count());
+            LOG.info("event=import-rows-skipped kind={} rows={}", kind, skippedRows.count());
         }
-        return report.with(new ImportReport.Skipped(skipped.listedReasons(), file), skipped.count());
+        return report.with(new ImportReport.Skipped(skippedRows.listedReasons(), file), skippedRows.count());
     }
 
     private SheetReader readerWith(Mapping mapping) {
@@ -102,10 +105,10 @@ public record TableSource(
     /** Finds the columns and skips the remark lines. Cell values are not mapped yet. */
     public SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
         SheetFile file = readerWith(mapping).read(bytes, encoding);
-        if (!(file instanceof SheetFile.Table found)) {
+        if (!(file instanceof SheetFile.Table rawTable)) {
             return file;
         }
-        SheetFile.Table table = found.withoutRows(isRemarkLine);
+        SheetFile.Table table = rawTable.withoutRows(isRemarkLine);
         return mapping.columns().isEmpty() ? table : table.withDefaultProduct(ProductMappings.forUnknownProduct(kind));
     }
 
@@ -115,19 +118,20 @@ public record TableSource(
         for (String name : mapping.fixedValues().keySet()) {
             checkName("fixed_values", name);
             if (mapping.columns().containsValue(name)) {
-                throw invalid("fixed_values", "'" + name + "' has both a mapped column and a fixed value: choose one");
+                throw invalidInput(
+                        "fixed_values", "'" + name + "' has both a mapped column and a fixed value: choose one");
             }
         }
     }
 
     private void checkName(String field, String name) {
         if (!reader.columnNames().contains(name)) {
-            throw invalid(
+            throw invalidInput(
                     field, "there is no column '" + name + "'. Names are " + String.join(", ", reader.columnNames()));
         }
     }
 
-    private static ImportJob.Stopped invalid(String field, String why) {
+    private static ImportJob.Stopped invalidInput(String field, String why) {
         return new ImportJob.Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, why));
     }
 }

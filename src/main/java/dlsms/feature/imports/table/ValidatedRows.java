@@ -30,30 +30,30 @@ public final class ValidatedRows<W, R extends StateRecord> {
             ImportJob.checkCancelled();
             return table.repair(file.lines().get(index));
         };
-        int[] valid = IntStream.range(0, file.lines().size())
-                .filter(index -> check(line.apply(index)))
+        int[] validIndexes = IntStream.range(0, file.lines().size())
+                .filter(index -> validateAndIndex(line.apply(index)))
                 .toArray();
         this.lines = new AbstractList<>() {
             @Override
             public SheetFile.Line get(int index) {
-                return line.apply(valid[index]);
+                return line.apply(validIndexes[index]);
             }
 
             @Override
             public int size() {
-                return valid.length;
+                return validIndexes.length;
             }
         };
         table.checkAgainstExisting(lines, existing, cells);
     }
 
-    private boolean check(SheetFile.Line line) {
+    private boolean validateAndIndex(SheetFile.Line line) {
         if (cells.isSkipped(line)) {
             return false;
         }
-        int before = cells.problemCount();
+        int problemCountBefore = cells.problemCount();
         W row = table.parseRow(line, cells);
-        boolean isValid = cells.problemCount() == before;
+        boolean isValid = cells.problemCount() == problemCountBefore;
         if (isValid) {
             table.rowKeys(row).forEach(key -> rowNumbers.putIfAbsent(key, line.row()));
         }
@@ -70,15 +70,15 @@ public final class ValidatedRows<W, R extends StateRecord> {
     }
 
     /** Parses up to {@link ImportJob#BATCH_ROWS} rows, starting at a position in {@link #lines}. */
-    List<W> batch(int from) {
-        var unused = new CellReader(calendars);
+    List<W> parseBatch(int from) {
+        var scratchReader = new CellReader(calendars);
         return lines.subList(from, Math.min(from + ImportJob.BATCH_ROWS, lines.size())).stream()
-                .map(line -> table.parseRow(line, unused))
+                .map(line -> table.parseRow(line, scratchReader))
                 .toList();
     }
 
     /** Returns the number of the row that refers to a record, or 0 if there is none. */
     public int rowOf(R record) {
-        return rowNumbers.getAny(table.recordKeys(record));
+        return rowNumbers.getFirstMatch(table.recordKeys(record));
     }
 }

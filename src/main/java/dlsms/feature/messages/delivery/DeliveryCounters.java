@@ -8,5 +8,5 @@ public interface DeliveryCounters {
     void recordAttempt(MessageChannel channel, DeliveryResult delivery);
 
     /** Counts messages that are dropped because they are expired or outdated, or because their queue is full. */
-    default void recordDropped(MessageChannel channel, int messages) {}
+    default void recordDropped(MessageChannel channel, int messageCount) {}
 }

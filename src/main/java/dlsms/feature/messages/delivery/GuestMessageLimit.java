@@ -37,11 +37,11 @@ final class GuestMessageLimit {
         if (!isForGuest || message.channel() == MessageChannel.WEBHOOK) {
             return true;
         }
-        Reservation room = notice.reservation().orElseThrow();
-        if (room.party().isConfirmedBy(notice.user())) {
+        Reservation meeting = notice.reservation().orElseThrow();
+        if (meeting.party().isConfirmedBy(notice.user())) {
             return true;
         }
-        var key = new Key(room.user(), notice.user(), message.channel(), message.target());
+        var key = new Key(meeting.user(), notice.user(), message.channel(), message.target());
         if (limiter.waitMillis(key) > 0) {
             LOG.info("event=guest-message-dropped host={} guest={}", key.host(), key.guest());
             return false;

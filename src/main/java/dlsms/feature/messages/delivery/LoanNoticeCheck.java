@@ -8,19 +8,19 @@ import dlsms.core.model.state.LoanBook;
 import java.util.Optional;
 
 /** Compares a queued loan notice with the current state, so that outdated messages are not sent. */
-record LoanNoticeCheck(LoanUpdate news, LoanBook book) {
+record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
 
     /** Returns whether the notice is still accurate. */
     boolean isCurrent() {
-        return switch (news.step()) {
+        return switch (update.step()) {
             case APPLIED, WISHES_CHANGED ->
                 activeApplication()
                         .map(Application::ticket)
-                        .equals(news.application().map(Application::ticket));
+                        .equals(update.application().map(Application::ticket));
             case APPLICATION_WITHDRAWN -> activeApplication().isEmpty();
             case APPLICATION_LISTED ->
                 activeApplication().isPresent()
-                        && book.allocation(news.allocation())
+                        && book.allocation(update.allocation())
                                 .filter(Allocation::isDrawn)
                                 .isEmpty();
             case APPLICATION_WAITS ->
@@ -28,7 +28,7 @@ record LoanNoticeCheck(LoanUpdate news, LoanBook book) {
             case PLACE_OFFERED, PLACE_REPLACED, PLACE_IMPROVED, PLACE_ACCEPTED ->
                 activeApplication().filter(this::hasSameAward).isPresent();
             case LOAN_MADE, LOAN_EXTENDED, LOAN_ENDS_SOON ->
-                currentLoan().map(Loan::term).equals(news.loan().map(Loan::term));
+                currentLoan().map(Loan::term).equals(update.loan().map(Loan::term));
             case KEY_OVERDUE ->
                 currentLoan()
                         .filter(latest -> latest.key().mustBeReturned()
@@ -41,21 +41,21 @@ record LoanNoticeCheck(LoanUpdate news, LoanBook book) {
 
     /** Returns the current application, or empty if it has left the allocation or the allocation was cancelled. */
     private Optional<Application> activeApplication() {
-        boolean isCancelled = book.allocation(news.allocation())
+        boolean isCancelled = book.allocation(update.allocation())
                 .flatMap(Allocation::cancelled)
                 .isPresent();
-        return book.applications(news.allocation())
-                .of(news.user())
+        return book.applications(update.allocation())
+                .of(update.user())
                 .filter(latest ->
                         !latest.hasLeft() && (!isCancelled || latest.status() == Application.Status.ACCEPTED));
     }
 
     private boolean hasSameAward(Application latest) {
-        return latest.award().place() == news.place()
-                && latest.award().answerBy().equals(news.deadline());
+        return latest.award().place() == update.place()
+                && latest.award().answerBy().equals(update.deadline());
     }
 
     private Optional<Loan> currentLoan() {
-        return news.loan().flatMap(original -> book.loan(original.number()));
+        return update.loan().flatMap(original -> book.loan(original.number()));
     }
 }

@@ -28,26 +28,26 @@ final class MessageContentLoader {
 
     private final LibraryState state;
     private final Translations translations;
-    private final Optional<URI> site;
-    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> links;
+    private final Optional<URI> siteUrl;
+    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory;
 
     /**
-     * @param site the base URL of the web pages
-     * @param links creates the links for a notice
+     * @param siteUrl the base URL of the web pages
+     * @param linkFactory creates the links for a notice
      */
     MessageContentLoader(
             LibraryState state,
             Translations translations,
-            Optional<URI> site,
-            BiFunction<User, PersonalNotice, List<MessageContent.Link>> links) {
+            Optional<URI> siteUrl,
+            BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory) {
         this.state = state;
         this.translations = translations;
-        this.site = site;
-        this.links = links;
+        this.siteUrl = siteUrl;
+        this.linkFactory = linkFactory;
     }
 
     /** A message with its content and its recipient's address. */
-    record AddressedMessage(QueuedMessage message, MessageContent letter, String target) {}
+    record AddressedMessage(QueuedMessage message, MessageContent content, String address) {}
 
     /**
      * Loads the content of a message. Returns empty if the message is outdated or the user no longer has the address.
@@ -55,15 +55,15 @@ final class MessageContentLoader {
     Optional<AddressedMessage> load(QueuedMessage message) {
         Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
         if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(recipient -> addressed(message, recipient, message.notice()));
+            return user.map(recipient -> buildMessage(message, recipient, message.notice()));
         }
         if (user.isEmpty()
                 || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())
                 || isSuperseded(message.notice())) {
             return Optional.empty();
         }
-        var maker = new MessageFactory(state, Set.of(message.channel()));
-        return maker.refresh(message.notice()).map(notice -> addressed(message, user.get(), notice));
+        var factory = new MessageFactory(state, Set.of(message.channel()));
+        return factory.refresh(message.notice()).map(notice -> buildMessage(message, user.get(), notice));
     }
 
     /**
@@ -79,30 +79,30 @@ final class MessageContentLoader {
                 .isPresent();
     }
 
-    private AddressedMessage addressed(QueuedMessage message, User user, PersonalNotice notice) {
+    private AddressedMessage buildMessage(QueuedMessage message, User user, PersonalNotice notice) {
         String language = MessageFormatter.of(translations, user).language().tag();
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
         Optional<LoanMessageData> loan =
-                notice.loan().map(news -> LoanMessageData.of(state, news, language, notice.time()));
+                notice.loan().map(update -> LoanMessageData.of(state, update, language, notice.time()));
         var library = new MessageContent.Library(
                 details(Scope.ALL).map(PlaceDetails::name).orElse(""),
-                site.map(URI::toString).orElse(""),
+                siteUrl.map(URI::toString).orElse(""),
                 zone(seat.map(Scope::of)
                         .or(() -> loan.map(LoanMessageData::scope))
                         .or(() -> waitlistBranch(notice))
                         .orElse(new Scope(notice.branch(), ""))),
                 CalendarIds.from(state),
                 translations);
-        var letter = new MessageContent(
+        var content = new MessageContent(
                 message.id(),
                 notice,
                 user.withPassword(""),
-                seat.map(each -> place(each, language)),
+                seat.map(each -> toSeatLocation(each, language)),
                 library,
-                site.isEmpty() ? List.of() : links.apply(user, notice),
+                siteUrl.isEmpty() ? List.of() : linkFactory.apply(user, notice),
                 loan,
                 seat.map(room -> roomAnswer(message, user, room)).orElse(""));
-        return new AddressedMessage(message, letter, RecipientAddresses.of(user, message));
+        return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 
     /**
@@ -128,13 +128,13 @@ final class MessageContentLoader {
             return Optional.empty();
         }
         return notice.period()
-                .flatMap(wanted -> state.waitlistOf(notice.user()).stream()
-                        .filter(entry -> entry.desired().equals(Optional.of(wanted.start())))
+                .flatMap(period -> state.waitlistOf(notice.user()).stream()
+                        .filter(entry -> entry.desired().equals(Optional.of(period.start())))
                         .findFirst())
                 .map(entry -> new Scope(entry.branch(), ""));
     }
 
-    private MessageContent.SeatLocation place(Seat seat, String language) {
+    private MessageContent.SeatLocation toSeatLocation(Seat seat, String language) {
         Scope area = Scope.of(seat);
         return new MessageContent.SeatLocation(
                 seat.displayName(),

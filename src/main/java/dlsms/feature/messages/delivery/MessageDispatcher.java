@@ -56,33 +56,33 @@ public final class MessageDispatcher implements AutoCloseable {
 
     private final Gateway gateway;
     private final Map<MessageChannel, MessageSender> senders;
-    private final Optional<URI> site;
-    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> links;
-    private final DeliveryCounters counts;
+    private final Optional<URI> siteUrl;
+    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory;
+    private final DeliveryCounters counters;
     private final ExecutorService executor =
             Executors.newCachedThreadPool(Threads.named("sender").factory());
     private final BlockingQueue<Attempt> finishedAttempts = new LinkedBlockingQueue<>();
-    private final Map<MessageChannel, Set<String>> inFlight = new EnumMap<>(MessageChannel.class);
-    private final Map<String, Instant> acceptedAt = new HashMap<>(); // last success, by webhook name
+    private final Map<MessageChannel, Set<String>> inFlightIds = new EnumMap<>(MessageChannel.class);
+    private final Map<String, Instant> lastSuccessByWebhook = new HashMap<>(); // last success, by webhook name
     private final Instant startedAt;
 
     /**
-     * @param site the base URL of the web pages
-     * @param links creates the links for a notice
+     * @param siteUrl the base URL of the web pages
+     * @param linkFactory creates the links for a notice
      */
     public MessageDispatcher(
             Gateway gateway,
             Map<MessageChannel, MessageSender> senders,
-            Optional<URI> site,
-            BiFunction<User, PersonalNotice, List<MessageContent.Link>> links,
-            DeliveryCounters counts) {
+            Optional<URI> siteUrl,
+            BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory,
+            DeliveryCounters counters) {
         this.gateway = gateway;
         this.senders = Map.copyOf(senders);
-        this.site = site;
-        this.links = links;
-        this.counts = counts;
+        this.siteUrl = siteUrl;
+        this.linkFactory = linkFactory;
+        this.counters = counters;
         this.startedAt = gateway.now();
-        senders.keySet().forEach(channel -> inFlight.put(channel, new HashSet<>()));
+        senders.keySet().forEach(channel -> inFlightIds.put(channel, new HashSet<>()));
     }
 
     private record Attempt(QueuedMessage message, String address, DeliveryResult delivery) {}
@@ -92,27 +92,30 @@ public final class MessageDispatcher implements AutoCloseable {
     }
 
     /** Stores the results of finished attempts, and starts the next attempts. */
-    void advance() {
+    void dispatch() {
         storeResults();
         if (!senders.isEmpty()) {
             gateway.translations(); // the first call reads the language files, which must not stall the main loop
         }
         Instant now = gateway.now();
-        List<DueMessage> due = read(state -> Stream.of(MessageChannel.values())
-                .flatMap(channel -> isAvailable(channel) ? due(state, channel, now) : expired(state, channel, now))
+        List<DueMessage> dueMessages = read(state -> Stream.of(MessageChannel.values())
+                .flatMap(channel -> isAvailable(channel)
+                        ? findDueMessages(state, channel, now)
+                        : findExpiredMessages(state, channel, now))
                 .toList());
-        List<String> obsolete = new ArrayList<>();
-        for (DueMessage dueMessage : due) {
-            if (dueMessage.letter().isEmpty()) {
-                obsolete.add(dueMessage.message().id());
-                counts.recordDropped(dueMessage.message().channel(), 1);
-            } else if (inFlight.get(dueMessage.message().channel())
+        List<String> obsoleteIds = new ArrayList<>();
+        for (DueMessage dueMessage : dueMessages) {
+            if (dueMessage.addressedMessage().isEmpty()) {
+                obsoleteIds.add(dueMessage.message().id());
+                counters.recordDropped(dueMessage.message().channel(), 1);
+            } else if (inFlightIds
+                    .get(dueMessage.message().channel())
                     .add(dueMessage.message().id())) {
-                executor.execute(() -> send(dueMessage.letter().get()));
+                executor.execute(() -> send(dueMessage.addressedMessage().get()));
             }
         }
-        if (!obsolete.isEmpty()) {
-            propose(new MessagingCommand.SettleMessages(List.of(), obsolete, List.of()));
+        if (!obsoleteIds.isEmpty()) {
+            propose(new MessagingCommand.SettleMessages(List.of(), obsoleteIds, List.of()));
         }
     }
 
@@ -121,29 +124,30 @@ public final class MessageDispatcher implements AutoCloseable {
     }
 
     /** Logs and counts messages that were not created because the webhook's queue is full. */
-    void recordSkipped(String webhook, int messages) {
-        LOG.warn("event=webhook-full name={} messages={}", webhook, messages);
-        counts.recordDropped(MessageChannel.WEBHOOK, messages);
+    void recordSkipped(String webhook, int messageCount) {
+        LOG.warn("event=webhook-full name={} messages={}", webhook, messageCount);
+        counters.recordDropped(MessageChannel.WEBHOOK, messageCount);
     }
 
-    /** @param letter empty if the message is obsolete */
-    private record DueMessage(QueuedMessage message, Optional<MessageContentLoader.AddressedMessage> letter) {}
+    /** @param addressedMessage empty if the message is obsolete */
+    private record DueMessage(
+            QueuedMessage message, Optional<MessageContentLoader.AddressedMessage> addressedMessage) {}
 
     /** Returns the channel's messages to send now. Runs on the main loop while the producer's thread waits. */
-    private Stream<DueMessage> due(LibraryState state, MessageChannel channel, Instant now) {
-        var letters = new MessageContentLoader(state, gateway.translations(), site, links);
-        Set<String> sending = inFlight.get(channel);
+    private Stream<DueMessage> findDueMessages(LibraryState state, MessageChannel channel, Instant now) {
+        var contentLoader = new MessageContentLoader(state, gateway.translations(), siteUrl, linkFactory);
+        Set<String> sendingIds = inFlightIds.get(channel);
         int max = senders.get(channel).concurrentSendsMax();
-        return state.messages().due(channel, now, max + sending.size()).stream()
-                .filter(message -> !sending.contains(message.id()))
-                .limit(Math.max(0, max - sending.size()))
+        return state.messages().findDue(channel, now, max + sendingIds.size()).stream()
+                .filter(message -> !sendingIds.contains(message.id()))
+                .limit(Math.max(0, max - sendingIds.size()))
                 .map(message -> new DueMessage(
-                        message, message.usefulUntil().isAfter(now) ? letters.load(message) : Optional.empty()));
+                        message, message.usefulUntil().isAfter(now) ? contentLoader.load(message) : Optional.empty()));
     }
 
     /** Finds the expired messages of a channel that is disabled or whose server is down. */
-    private static Stream<DueMessage> expired(LibraryState state, MessageChannel channel, Instant now) {
-        return state.messages().due(channel, now, EXPIRED_PER_ROUND_MAX).stream()
+    private static Stream<DueMessage> findExpiredMessages(LibraryState state, MessageChannel channel, Instant now) {
+        return state.messages().findDue(channel, now, EXPIRED_PER_ROUND_MAX).stream()
                 .filter(message -> !message.usefulUntil().isAfter(now))
                 .map(message -> new DueMessage(message, Optional.empty()));
     }
@@ -165,13 +169,13 @@ public final class MessageDispatcher implements AutoCloseable {
     private void send(MessageContentLoader.AddressedMessage addressed) {
         DeliveryResult delivery;
         try {
-            delivery = senders.get(addressed.message().channel()).send(addressed.letter(), addressed.target());
+            delivery = senders.get(addressed.message().channel()).send(addressed.content(), addressed.address());
         } catch (RuntimeException e) {
             LOG.error("event=message-failed id={}", addressed.message().id(), e);
             delivery = new DeliveryResult.TemporaryFailure(
                     "the node failed: " + e.getClass().getSimpleName(), RETRY_DELAY_MIN);
         }
-        finishedAttempts.add(new Attempt(addressed.message(), addressed.target(), delivery));
+        finishedAttempts.add(new Attempt(addressed.message(), addressed.address(), delivery));
     }
 
     private void storeResults() {
@@ -181,42 +185,46 @@ public final class MessageDispatcher implements AutoCloseable {
             return;
         }
         List<String> sent = new ArrayList<>();
-        List<String> dropped = new ArrayList<>();
+        List<String> droppedIds = new ArrayList<>();
         List<MessagingCommand.Postponed> postponed = new ArrayList<>();
         for (Attempt attempt : finished) {
-            List<String> done = attempt.delivery() instanceof DeliveryResult.Sent ? sent : dropped;
+            List<String> settledIds = attempt.delivery() instanceof DeliveryResult.Sent ? sent : droppedIds;
             scheduleRetry(attempt)
                     .ifPresentOrElse(
-                            postponed::add, () -> done.add(attempt.message().id()));
+                            postponed::add,
+                            () -> settledIds.add(attempt.message().id()));
         }
         try {
             finished.forEach(this::markIfAddressUnknown);
-            propose(new MessagingCommand.SettleMessages(sent, dropped, postponed));
+            propose(new MessagingCommand.SettleMessages(sent, droppedIds, postponed));
         } catch (RuntimeException e) {
             finishedAttempts.addAll(finished); // retry storing the results, not sending
             throw e;
         }
         finished.forEach(attempt -> {
-            inFlight.get(attempt.message().channel()).remove(attempt.message().id());
-            count(attempt, dropped);
+            inFlightIds
+                    .get(attempt.message().channel())
+                    .remove(attempt.message().id());
+            recordMetrics(attempt, droppedIds);
         });
         finished.stream()
                 .filter(attempt -> attempt.message().channel() == MessageChannel.WEBHOOK)
-                .forEach(attempt -> disableIfDead(
-                        attempt, dropped.contains(attempt.message().id())));
+                .forEach(attempt -> disableWebhookIfFailing(
+                        attempt, droppedIds.contains(attempt.message().id())));
     }
 
-    private void count(Attempt attempt, List<String> dropped) {
+    private void recordMetrics(Attempt attempt, List<String> droppedIds) {
         if (attempt.delivery() instanceof DeliveryResult.TemporaryFailure
-                && dropped.contains(attempt.message().id())) {
-            counts.recordDropped(attempt.message().channel(), 1);
+                && droppedIds.contains(attempt.message().id())) {
+            counters.recordDropped(attempt.message().channel(), 1);
         } else {
-            counts.recordAttempt(attempt.message().channel(), attempt.delivery());
+            counters.recordAttempt(attempt.message().channel(), attempt.delivery());
         }
     }
 
     private void markIfAddressUnknown(Attempt attempt) {
-        if (attempt.delivery() instanceof DeliveryResult.PermanentFailure never && never.isUnknownAddress()) {
+        if (attempt.delivery() instanceof DeliveryResult.PermanentFailure permanentFailure
+                && permanentFailure.isUnknownAddress()) {
             propose(new LibraryCommand.MarkAddress(attempt.message().notice().user(), attempt.address(), true));
         }
     }
@@ -247,24 +255,26 @@ public final class MessageDispatcher implements AutoCloseable {
     }
 
     /** Returns an exponential backoff, capped so that another attempt is possible before the message expires. */
-    private Duration backoff(QueuedMessage message, Duration atLeast) {
+    private Duration backoff(QueuedMessage message, Duration minDelay) {
         Duration exponential = RETRY_DELAY_MIN.multipliedBy(1L << Math.min(message.attempts(), BACKOFF_DOUBLINGS_MAX));
-        Duration half = Duration.between(gateway.now(), message.usefulUntil()).dividedBy(2);
-        return Stream.of(exponential, half, QueuedMessage.RETRY_DELAY_MAX)
+        Duration halfRemainingLifetime =
+                Duration.between(gateway.now(), message.usefulUntil()).dividedBy(2);
+        return Stream.of(exponential, halfRemainingLifetime, QueuedMessage.RETRY_DELAY_MAX)
                 .min(Comparator.naturalOrder())
-                .filter(delay -> delay.compareTo(atLeast) > 0)
-                .orElse(atLeast);
+                .filter(delay -> delay.compareTo(minDelay) > 0)
+                .orElse(minDelay);
     }
 
     /** Disables a webhook that fails permanently, or that has accepted nothing during a message's entire lifetime. */
-    private void disableIfDead(Attempt attempt, boolean isDropped) {
+    private void disableWebhookIfFailing(Attempt attempt, boolean isDropped) {
         QueuedMessage message = attempt.message();
         switch (attempt.delivery()) {
-            case DeliveryResult.Sent sent -> acceptedAt.put(message.target(), gateway.now());
-            case DeliveryResult.PermanentFailure never -> disableWebhook(message.target(), never.problem());
+            case DeliveryResult.Sent sent -> lastSuccessByWebhook.put(message.target(), gateway.now());
+            case DeliveryResult.PermanentFailure permanentFailure ->
+                disableWebhook(message.target(), permanentFailure.problem());
             case DeliveryResult.TemporaryFailure(String problem, Duration delay) -> {
-                Instant accepted = acceptedAt.getOrDefault(message.target(), startedAt);
-                if (isDropped && accepted.isBefore(message.notice().time())) {
+                Instant lastSuccess = lastSuccessByWebhook.getOrDefault(message.target(), startedAt);
+                if (isDropped && lastSuccess.isBefore(message.notice().time())) {
                     disableWebhook(message.target(), problem);
                 }
             }
@@ -276,7 +286,7 @@ public final class MessageDispatcher implements AutoCloseable {
                 .filter(Webhook::isEnabled)
                 .ifPresent(enabled -> {
                     LOG.warn("event=webhook-off name={} problem={}", webhook, problem);
-                    propose(new MessagingCommand.SetWebhook(enabled.disabled(problem)));
+                    propose(new MessagingCommand.SetWebhook(enabled.asDisabled(problem)));
                 });
     }
 

@@ -53,10 +53,10 @@ public final class MessageFactory {
 
     private final LibraryState state;
     private final Set<MessageChannel> channels;
-    private final SortedMap<String, Integer> skipped = new TreeMap<>();
+    private final SortedMap<String, Integer> skippedCounts = new TreeMap<>();
 
     // Cached by branch, because finding the staff scans all accounts.
-    private final Map<String, List<User>> staff = new TreeMap<>();
+    private final Map<String, List<User>> staffByBranch = new TreeMap<>();
 
     /** @param channels the channels that this node can send through */
     MessageFactory(LibraryState state, Set<MessageChannel> channels) {
@@ -82,29 +82,31 @@ public final class MessageFactory {
     /**
      * Returns one message per webhook and per channel that the user has chosen. An outdated notice yields no messages.
      */
-    Stream<QueuedMessage> create(PersonalNotice derived, String localId) {
-        PersonalNotice notice = forLevel(derived, state.level());
-        if (notice.kind().isExtended() && !state.has(Behaviour.EXTENDED_NOTICES)) {
+    Stream<QueuedMessage> create(PersonalNotice originalNotice, String localId) {
+        PersonalNotice notice = downgradeToLevel(originalNotice, state.level());
+        if (notice.kind().needsExtendedNotices() && !state.has(Behaviour.EXTENDED_NOTICES)) {
             return Stream.empty();
         }
         String id = withClusterPrefix(state.cluster(), localId);
         if (notice.isForStaff()) {
             return refresh(notice).stream()
-                    .flatMap(current -> Stream.concat(toStaff(current, id), toWebhooks(current, id)));
+                    .flatMap(current ->
+                            Stream.concat(createStaffMessages(current, id), createWebhookMessages(current, id)));
         }
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
                 .flatMap(user -> refresh(notice).stream()
-                        .flatMap(current -> Stream.concat(create(user, current, id), toWebhooks(current, id))));
+                        .flatMap(current ->
+                                Stream.concat(create(user, current, id), createWebhookMessages(current, id))));
     }
 
     /** Returns the notice without the fields that the given cluster level does not support. */
-    public static PersonalNotice forLevel(PersonalNotice notice, Level level) {
-        return level.has(Behaviour.EXTENDED_NOTICES) ? notice : notice.replacing(Optional.empty());
+    public static PersonalNotice downgradeToLevel(PersonalNotice notice, Level level) {
+        return level.has(Behaviour.EXTENDED_NOTICES) ? notice : notice.withReplaced(Optional.empty());
     }
 
-    private Stream<QueuedMessage> toStaff(PersonalNotice notice, String id) {
+    private Stream<QueuedMessage> createStaffMessages(PersonalNotice notice, String id) {
         String branch = notice.seat().flatMap(state::seat).orElseThrow().branch();
-        return staff
+        return staffByBranch
                 .computeIfAbsent(
                         branch,
                         any -> state.users().stream()
@@ -114,7 +116,7 @@ public final class MessageFactory {
                 .flatMap(user -> create(user, notice.withRecipient(user.id()), id + "-" + user.id()));
     }
 
-    private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
+    private Stream<QueuedMessage> createWebhookMessages(PersonalNotice notice, String id) {
         if (!channels.contains(MessageChannel.WEBHOOK)) {
             return Stream.empty();
         }
@@ -123,16 +125,16 @@ public final class MessageFactory {
             if (!webhook.isEnabled() || !webhook.isSubscribedTo(notice)) {
                 continue;
             }
-            if (isFull(webhook)) {
-                skipped.merge(webhook.name(), 1, Integer::sum);
+            if (isQueueFull(webhook)) {
+                skippedCounts.merge(webhook.name(), 1, Integer::sum);
             } else {
-                created.add(toWebhook(webhook.name(), notice, id, notice.time()));
+                created.add(createWebhookMessage(webhook.name(), notice, id, notice.time()));
             }
         }
         return created.stream();
     }
 
-    private boolean isFull(Webhook webhook) {
+    private boolean isQueueFull(Webhook webhook) {
         MessageQueue queue = state.messages();
         return queue.size(MessageChannel.WEBHOOK) >= WEBHOOK_MESSAGES_MAX
                 && queue.sizeFor(webhook)
@@ -140,14 +142,14 @@ public final class MessageFactory {
     }
 
     /** Returns, for each webhook, how many messages were skipped because its queue is full. */
-    SortedMap<String, Integer> skipped() {
-        return skipped;
+    SortedMap<String, Integer> skippedCounts() {
+        return skippedCounts;
     }
 
     /**
      * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
      */
-    public static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
+    public static QueuedMessage createWebhookMessage(String name, PersonalNotice notice, String id, Instant now) {
         // For a staff notice, the webhook gets the reservation's owner as the user.
         PersonalNotice sent = notice.isForStaff()
                 ? notice.withRecipient(notice.reservation().orElseThrow().user())
@@ -161,10 +163,10 @@ public final class MessageFactory {
                 .filter(channels::contains)
                 .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
                         .map(target -> new QueuedMessage(
-                                id(id, channel, target), channel, target, notice, expiresAt(notice))));
+                                messageId(id, channel, target), channel, target, notice, expiresAt(notice))));
     }
 
-    private static String id(String id, MessageChannel channel, String target) {
+    private static String messageId(String id, MessageChannel channel, String target) {
         return id + "-" + channel.name().toLowerCase(Locale.ROOT) + (target.isEmpty() ? "" : "-" + target);
     }
 
@@ -188,27 +190,27 @@ public final class MessageFactory {
     Optional<PersonalNotice> refresh(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> refreshFreeSeat(notice);
-            case CHECK_IN_SOON -> ifUnchanged(notice, Reservation.Status.CONFIRMED);
+            case CHECK_IN_SOON -> keepIfUnchanged(notice, Reservation.Status.CONFIRMED);
             case ENDS_SOON, CLOSES_SOON ->
-                ifUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::withEndKind);
+                keepIfUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::adjustForClosingTime);
             case INVITED ->
-                ifReservationMatches(
+                keepIfReservationMatches(
                                 notice,
                                 now -> now.status().isOpen() && now.party().awaitsAnswerOf(notice.user()))
                         .map(invitation -> invitation.withHostName(state::user));
             case MEETING_SOON ->
-                ifReservationMatches(
+                keepIfReservationMatches(
                         notice, now -> now.status().isOpen() && now.party().isConfirmedBy(notice.user()));
-            case APPROVAL_REQUESTED -> ifReservationMatches(notice, Reservation::awaitsApproval);
+            case APPROVAL_REQUESTED -> keepIfReservationMatches(notice, Reservation::awaitsApproval);
             case ACCOUNT_ENDS ->
                 state.user(notice.user())
                         .filter(user -> user.lifecycle().expiresAt().equals(notice.until()))
                         .map(same -> notice);
             case LOAN ->
                 notice.loan()
-                        .filter(news -> new LoanNoticeCheck(news, state.loans()).isCurrent())
+                        .filter(update -> new LoanNoticeCheck(update, state.loans()).isCurrent())
                         .map(same -> notice);
-            case REPORTED_EMPTY -> ifReservationMatches(notice, Reservation::isReportedEmpty);
+            case REPORTED_EMPTY -> keepIfReservationMatches(notice, Reservation::isReportedEmpty);
             case PAUSED, PAUSED_HERE ->
                 state.user(notice.user())
                         .filter(user -> user.details().penalties().stream()
@@ -219,7 +221,7 @@ public final class MessageFactory {
     }
 
     /** Changes an "ends soon" notice to "closes soon" if the place closes then, so that no extension is offered. */
-    private PersonalNotice withEndKind(PersonalNotice notice) {
+    private PersonalNotice adjustForClosingTime(PersonalNotice notice) {
         Instant end = notice.reservation().orElseThrow().slot().end();
         boolean staysOpen = notice.seat()
                 .flatMap(state::seat)
@@ -233,27 +235,27 @@ public final class MessageFactory {
         return state.waitlistOf(notice.user()).stream()
                 .filter(entry -> entry.notified().isPresent())
                 .filter(entry -> entry.offer().map(Offer::seat).orElse(seat).equals(seat))
-                .filter(entry -> entry.span()
-                        .flatMap(span -> state.overlapping(seat, span))
+                .filter(entry -> entry.requestedPeriod()
+                        .flatMap(span -> state.findOverlapping(seat, span))
                         .isEmpty())
                 .findFirst()
                 .map(entry -> {
                     PersonalNotice offered = entry.offer()
-                            .map(offer -> notice.until(offer.until()))
+                            .map(offer -> notice.withUntil(offer.until()))
                             .orElse(notice);
-                    return entry.span().map(offered::period).orElse(offered);
+                    return entry.requestedPeriod().map(offered::withPeriod).orElse(offered);
                 });
     }
 
-    private Optional<PersonalNotice> ifUnchanged(PersonalNotice notice, Reservation.Status status) {
-        return ifReservationMatches(
+    private Optional<PersonalNotice> keepIfUnchanged(PersonalNotice notice, Reservation.Status status) {
+        return keepIfReservationMatches(
                 notice,
                 now -> now.status() == status
                         && now.slot().equals(notice.reservation().orElseThrow().slot()));
     }
 
     /** Returns the notice if its reservation meets the condition now. */
-    private Optional<PersonalNotice> ifReservationMatches(PersonalNotice notice, Predicate<Reservation> condition) {
+    private Optional<PersonalNotice> keepIfReservationMatches(PersonalNotice notice, Predicate<Reservation> condition) {
         return notice.reservation()
                 .flatMap(original -> state.reservation(original.id()))
                 .filter(condition)

@@ -71,16 +71,16 @@ public final class MessageProducer implements AutoCloseable {
 
     // The in-memory read position, ahead of the stored one. This field and those below are confined to the producer's
     // thread.
-    private NoticeId scannedTo = NoticeId.after(0);
-    private Instant remindedTo = Instant.MIN;
-    private Optional<Remainder> remainder = Optional.empty();
+    private NoticeId localPosition = NoticeId.after(0);
+    private Instant remindedUntil = Instant.MIN;
+    private Optional<LeftoverNotices> leftoverNotices = Optional.empty();
 
     /**
      * Notices that were read but did not fit into the previous batch.
      *
-     * @param after the last notice of that batch
+     * @param lastProcessed the last notice of that batch
      */
-    private record Remainder(NoticeId after, PersonalNotices.Batch batch) {}
+    private record LeftoverNotices(NoticeId lastProcessed, PersonalNotices.Batch batch) {}
 
     public MessageProducer(Gateway gateway, PersonalNotices notices, MessageDispatcher dispatcher) {
         this.gateway = gateway;
@@ -100,7 +100,7 @@ public final class MessageProducer implements AutoCloseable {
         createAndSend();
         // Give the senders more messages as soon as they finish, until the round is over.
         while (isActiveLeader() && dispatcher.awaitAttempt(endNanos)) {
-            runLoggingFailure(dispatcher::advance);
+            runLoggingFailure(dispatcher::dispatch);
         }
         LockSupport.parkNanos(endNanos - System.nanoTime()); // a follower skips the loop above
     }
@@ -108,7 +108,7 @@ public final class MessageProducer implements AutoCloseable {
     public void createAndSend() {
         if (isActiveLeader()) {
             runLoggingFailure(this::createAllMessages);
-            runLoggingFailure(dispatcher::advance);
+            runLoggingFailure(dispatcher::dispatch);
         }
     }
 
@@ -128,35 +128,35 @@ public final class MessageProducer implements AutoCloseable {
     }
 
     private void createAllMessages() {
-        Optional<Position> position = position();
+        Optional<Position> position = readPosition();
         for (int part = 0;
                 part < BATCHES_PER_ROUND_MAX
                         && position.filter(this::createBatch).isPresent();
                 part++) {
-            dispatcher.advance(); // start sending before the whole backlog is read
-            position = position();
+            dispatcher.dispatch(); // start sending before the whole backlog is read
+            position = readPosition();
         }
         // Use the absolute difference, because remindedTo is in the future if the clock was set back.
-        if (Duration.between(remindedTo, gateway.now()).abs().compareTo(REMINDER_INTERVAL) >= 0) {
-            position().ifPresent(this::queueReminders);
+        if (Duration.between(remindedUntil, gateway.now()).abs().compareTo(REMINDER_INTERVAL) >= 0) {
+            readPosition().ifPresent(this::queueReminders);
         }
     }
 
-    /** @param applied the index of the last entry that this node has applied */
-    private record Position(MessageProgress progress, long applied) {}
+    /** @param appliedIndex the index of the last entry that this node has applied */
+    private record Position(MessageProgress progress, long appliedIndex) {}
 
     /** Returns the position from which to create messages, or empty if none should be created now. */
-    private Optional<Position> position() {
+    private Optional<Position> readPosition() {
         boolean isCatchingUp = isCatchingUp();
-        long applied = gateway.appliedIndex();
+        long appliedIndex = gateway.appliedIndex();
         // A stalled leader may have been replaced, so this read is confirmed by a majority.
         MessageQueue.QueueStatus queueStatus = read(state -> state.messages().status());
         if (queueStatus.progress().isEmpty() && !isCatchingUp) {
             // Start at the current entry: events from before messages were enabled are not sent.
-            propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
+            propose(Optional.empty(), new MessageProgress(NoticeId.after(appliedIndex), gateway.now()));
         }
         return queueStatus.userMessageCount() < QUEUED_MESSAGES_MAX
-                ? queueStatus.progress().map(known -> new Position(known, applied))
+                ? queueStatus.progress().map(known -> new Position(known, appliedIndex))
                 : Optional.empty();
     }
 
@@ -166,57 +166,59 @@ public final class MessageProducer implements AutoCloseable {
      */
     private boolean isCatchingUp() {
         Instant threshold = gateway.now().minus(CATCH_UP_THRESHOLD);
-        return gateway.machine().nextDue().filter(threshold::isAfter).isPresent();
+        return gateway.machine().nextTickAt().filter(threshold::isAfter).isPresent();
     }
 
     /** Creates the messages for one batch of notices. Returns whether more notices remain. */
     private boolean createBatch(Position position) {
         MessageProgress stored = position.progress();
-        NoticeId from = laterPosition(stored.lastProcessed(), scannedTo, position.applied());
-        PersonalNotices.Batch batch = remainder
-                .filter(left -> left.after().equals(from))
-                .map(Remainder::batch)
-                .orElseGet(() -> noticesFrom(from));
-        List<PersonalNotice> next = batch.notices().stream()
+        NoticeId from = laterPosition(stored.lastProcessed(), localPosition, position.appliedIndex());
+        PersonalNotices.Batch batch = leftoverNotices
+                .filter(left -> left.lastProcessed().equals(from))
+                .map(LeftoverNotices::batch)
+                .orElseGet(() -> readNoticesFrom(from));
+        List<PersonalNotice> nextNotices = batch.notices().stream()
                 .filter(notice -> notice.id().compareTo(from) > 0)
                 .limit(MESSAGES_PER_ENTRY_MAX)
                 .toList();
-        boolean isLastBatch = next.size() < MESSAGES_PER_ENTRY_MAX;
+        boolean isLastBatch = nextNotices.size() < MESSAGES_PER_ENTRY_MAX;
         NoticeId to = isLastBatch
                 ? NoticeId.after(Math.max(batch.through(), from.index() - 1))
-                : next.getLast().id();
-        remainder = isLastBatch ? Optional.empty() : Optional.of(new Remainder(to, batch));
+                : nextNotices.getLast().id();
+        leftoverNotices = isLastBatch ? Optional.empty() : Optional.of(new LeftoverNotices(to, batch));
         List<QueuedMessage> messages = createMessages(
-                next, (factory, notice) -> factory.create(notice, notice.id().toString()));
-        List<Announcement.Part> affected = announcementParts(next);
+                nextNotices,
+                (factory, notice) -> factory.create(notice, notice.id().toString()));
+        List<Announcement.Part> announcementParts = announcementParts(nextNotices);
         if (!messages.isEmpty()
-                || !affected.isEmpty()
+                || !announcementParts.isEmpty()
                 || to.index() - stored.lastProcessed().index() > CHECKPOINT_INTERVAL_ENTRIES) {
             var progress = new MessageProgress(to, stored.remindedUntil());
             propose(new MessagingCommand.QueueMessages(
-                    Optional.of(stored.lastProcessed()), Optional.of(progress), messages, affected));
+                    Optional.of(stored.lastProcessed()), Optional.of(progress), messages, announcementParts));
             // Continue from the stored position, because another leader may have advanced it first.
-            scannedTo = NoticeId.after(0);
+            localPosition = NoticeId.after(0);
         } else {
-            scannedTo = to;
+            localPosition = to;
         }
-        return to.index() <= position.applied();
+        return to.index() <= position.appliedIndex();
     }
 
-    private PersonalNotices.Batch noticesFrom(NoticeId from) {
-        boolean ofAllUsers = channels.contains(MessageChannel.WEBHOOK)
+    private PersonalNotices.Batch readNoticesFrom(NoticeId from) {
+        boolean includesAllUsers = channels.contains(MessageChannel.WEBHOOK)
                 && read(state -> state.messages().webhooks()).stream()
                         .anyMatch(each -> each.isEnabled() && each.ownActions());
         PersonalNotices.Batch batch = notices.forMessages(
-                from.index() - 1, ofAllUsers ? user -> true : gateway.machine().userAccess()::wantsOwnActions);
+                from.index() - 1,
+                includesAllUsers ? user -> true : gateway.machine().userAccess()::wantsOwnActionMessages);
         if (batch.missed() > 0) {
             LOG.warn("event=messages-missed after={} entries={}", from.index() - 1, batch.missed());
         }
         return batch;
     }
 
-    /** @param skipped the number of skipped messages for each webhook whose queue is full */
-    private record CreatedMessages(List<QueuedMessage> messages, Map<String, Integer> skipped) {}
+    /** @param skippedCounts the number of skipped messages for each webhook whose queue is full */
+    private record CreatedMessages(List<QueuedMessage> messages, Map<String, Integer> skippedCounts) {}
 
     private <T> List<QueuedMessage> createMessages(
             List<T> sources, BiFunction<MessageFactory, T, Stream<QueuedMessage>> create) {
@@ -226,22 +228,25 @@ public final class MessageProducer implements AutoCloseable {
         CreatedMessages created = read(state -> {
             var factory = new MessageFactory(state, channels);
             return new CreatedMessages(
-                    sources.stream().flatMap(each -> create.apply(factory, each)).toList(), factory.skipped());
+                    sources.stream()
+                            .flatMap(each -> create.apply(factory, each))
+                            .toList(),
+                    factory.skippedCounts());
         });
-        created.skipped().forEach(dispatcher::recordSkipped);
+        created.skippedCounts().forEach(dispatcher::recordSkipped);
         return created.messages().stream().filter(guestLimit::tryAcquire).toList();
     }
 
-    private static List<Announcement.Part> announcementParts(List<PersonalNotice> next) {
-        SortedMap<Long, List<PersonalNotice>> byEntry = next.stream()
+    private static List<Announcement.Part> announcementParts(List<PersonalNotice> nextNotices) {
+        SortedMap<Long, List<PersonalNotice>> byEntry = nextNotices.stream()
                 .filter(notice -> notice.kind().isChangeByStaff())
                 .collect(Collectors.groupingBy(notice -> notice.id().index(), TreeMap::new, Collectors.toList()));
         return byEntry.values().stream()
-                .map(ofEntry -> new Announcement.Part(
-                        ofEntry.getFirst().id().index(),
-                        ofEntry.getFirst().time(),
-                        ofEntry.getFirst().reason(),
-                        ofEntry.stream().map(PersonalNotice::user).toList()))
+                .map(entryNotices -> new Announcement.Part(
+                        entryNotices.getFirst().id().index(),
+                        entryNotices.getFirst().time(),
+                        entryNotices.getFirst().reason(),
+                        entryNotices.stream().map(PersonalNotice::user).toList()))
                 .toList();
     }
 
@@ -252,11 +257,12 @@ public final class MessageProducer implements AutoCloseable {
             return;
         }
         NoticeId readTo = position.progress().lastProcessed();
-        List<Reminders.Reminder> due =
-                Reminders.due(read(LibraryState::timetable), time, readTo).toList();
+        List<Reminders.Reminder> dueReminders =
+                Reminders.findDue(read(LibraryState::timetable), time, readTo).toList();
         boolean hasQueued = false;
-        for (int at = 0; at < due.size(); at += MESSAGES_PER_ENTRY_MAX) {
-            List<Reminders.Reminder> part = due.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, due.size()));
+        for (int at = 0; at < dueReminders.size(); at += MESSAGES_PER_ENTRY_MAX) {
+            List<Reminders.Reminder> part =
+                    dueReminders.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, dueReminders.size()));
             List<QueuedMessage> messages =
                     createMessages(part, (factory, each) -> factory.create(each.notice(), each.id()));
             if (!messages.isEmpty()) {
@@ -267,14 +273,14 @@ public final class MessageProducer implements AutoCloseable {
         if (hasQueued) {
             propose(Optional.of(readTo), new MessageProgress(readTo, time.end()));
         }
-        remindedTo = time.end();
+        remindedUntil = time.end();
     }
 
     /**
      * Returns the later of the stored and the local read position. A local position from before a restore is ignored.
      */
-    private static NoticeId laterPosition(NoticeId stored, NoticeId scanned, long applied) {
-        return scanned.compareTo(stored) > 0 && scanned.index() <= applied + 1 ? scanned : stored;
+    private static NoticeId laterPosition(NoticeId stored, NoticeId scanned, long appliedIndex) {
+        return scanned.compareTo(stored) > 0 && scanned.index() <= appliedIndex + 1 ? scanned : stored;
     }
 
     /**
@@ -284,7 +290,7 @@ public final class MessageProducer implements AutoCloseable {
     private Slot reminderPeriod(Instant stored) {
         Instant now = gateway.now();
         Instant earliest = now.minus(Reminders.LEAD_TIME);
-        Instant from = Stream.of(stored, remindedTo, earliest)
+        Instant from = Stream.of(stored, remindedUntil, earliest)
                 .filter(moment -> !moment.isAfter(now)) // ignore times from before a clock reset
                 .max(Instant::compareTo)
                 .orElse(now);

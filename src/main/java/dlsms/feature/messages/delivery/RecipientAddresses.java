@@ -29,7 +29,7 @@ public final class RecipientAddresses {
     }
 
     /** Returns the user's email address for an email, or the message's target for any other channel. */
-    static String of(User user, QueuedMessage message) {
+    static String addressFor(User user, QueuedMessage message) {
         return message.channel() == MessageChannel.MAIL ? email(user) : message.target();
     }
 

@@ -30,24 +30,25 @@ final class Reminders {
     record Reminder(PersonalNotice notice, String id) {}
 
     /** @param period the period from the previous run of reminders until now */
-    static Stream<Reminder> due(Timetable seats, Slot period, NoticeId position) {
-        return seats.seats().stream()
-                .flatMap(seat -> seat.endingAfter(period.start(), RESERVATIONS_PER_SEAT_MAX).stream())
+    static Stream<Reminder> findDue(Timetable timetable, Slot period, NoticeId position) {
+        return timetable.seats().stream()
+                .flatMap(seat -> seat.reservationsEndingAfter(period.start(), RESERVATIONS_PER_SEAT_MAX).stream())
                 .flatMap(reservation -> Stream.concat(
-                        due(reservation, period, position).stream(), dueForGuests(reservation, period, position)));
+                        findDue(reservation, period, position).stream(),
+                        findDueForGuests(reservation, period, position)));
     }
 
-    private static Optional<Reminder> due(Reservation reservation, Slot period, NoticeId position) {
+    private static Optional<Reminder> findDue(Reservation reservation, Slot period, NoticeId position) {
         return switch (reservation.status()) {
             case CONFIRMED ->
-                due(
+                createIfDue(
                         reservation,
                         PersonalNotice.Kind.CHECK_IN_SOON,
                         reservation.slot().start(),
                         period,
                         position);
             case CHECKED_IN ->
-                due(
+                createIfDue(
                         reservation,
                         PersonalNotice.Kind.ENDS_SOON,
                         reservation.slot().end(),
@@ -57,25 +58,31 @@ final class Reminders {
         };
     }
 
-    private static Stream<Reminder> dueForGuests(Reservation room, Slot period, NoticeId position) {
-        if (!room.status().isOpen()) {
+    private static Stream<Reminder> findDueForGuests(Reservation meeting, Slot period, NoticeId position) {
+        if (!meeting.status().isOpen()) {
             return Stream.empty();
         }
-        return room.party().confirmedGuests().stream()
+        return meeting.party().confirmedGuests().stream()
                 .flatMap(guest ->
-                        due(room, PersonalNotice.Kind.MEETING_SOON, room.slot().start(), period, position).stream()
+                        createIfDue(
+                                        meeting,
+                                        PersonalNotice.Kind.MEETING_SOON,
+                                        meeting.slot().start(),
+                                        period,
+                                        position)
+                                .stream()
                                 .map(reminder -> new Reminder(
                                         reminder.notice().withRecipient(guest), reminder.id() + "-" + guest)));
     }
 
-    private static Optional<Reminder> due(
-            Reservation reservation, PersonalNotice.Kind kind, Instant moment, Slot period, NoticeId position) {
-        Instant due = moment.minus(LEAD_TIME);
+    private static Optional<Reminder> createIfDue(
+            Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Slot period, NoticeId position) {
+        Instant dueAt = eventTime.minus(LEAD_TIME);
         // A person who reserved less than a quarter of an hour before the start needs no reminder.
-        if (!due.isAfter(period.start())
-                || due.isAfter(period.end())
-                || !moment.isAfter(period.end())
-                || due.isBefore(reservation.created())) {
+        if (!dueAt.isAfter(period.start())
+                || dueAt.isAfter(period.end())
+                || !eventTime.isAfter(period.end())
+                || dueAt.isBefore(reservation.created())) {
             return Optional.empty();
         }
         var notice = new PersonalNotice(
@@ -85,7 +92,7 @@ final class Reminders {
                 period.end(),
                 Optional.of(reservation),
                 Optional.of(reservation.seat()),
-                Optional.of(moment),
+                Optional.of(eventTime),
                 Optional.empty(),
                 "",
                 Optional.empty(),
@@ -93,6 +100,6 @@ final class Reminders {
         return Optional.of(new Reminder(
                 notice,
                 "reservation-" + reservation.id() + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
-                        + moment.getEpochSecond()));
+                        + eventTime.getEpochSecond()));
     }
 }

@@ -15,17 +15,17 @@ public final class RetryAfter {
     private RetryAfter() {}
 
     /**
-     * Returns the delay that a response asks for, between {@code min} and {@link QueuedMessage#RETRY_DELAY_MAX}. The
-     * cap is needed because the queue treats a longer delay as a clock error and retries immediately.
+     * Returns the delay that a response asks for, between {@code minDelay} and {@link QueuedMessage#RETRY_DELAY_MAX}.
+     * The cap is needed because the queue treats a longer delay as a clock error and retries immediately.
      */
-    public static Duration of(HttpResponse<?> response, Instant now, Duration min) {
+    public static Duration of(HttpResponse<?> response, Instant now, Duration minDelay) {
         return response.headers()
                 .firstValue("Retry-After")
                 .flatMap(text -> parse(text, now))
-                .filter(delay -> delay.compareTo(min) > 0)
+                .filter(delay -> delay.compareTo(minDelay) > 0)
                 .map(delay ->
                         delay.compareTo(QueuedMessage.RETRY_DELAY_MAX) > 0 ? QueuedMessage.RETRY_DELAY_MAX : delay)
-                .orElse(min);
+                .orElse(minDelay);
     }
 
     private static Optional<Duration> parse(String text, Instant now) {

@@ -30,11 +30,11 @@ public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
 
     private final ExecutorService executor =
             Executors.newThreadPerTaskExecutor(Threads.named("sender").factory());
-    private final MailSender mails;
+    private final MailSender mailSender;
     private final Supplier<Translations> translations;
 
-    public AccountMailSender(MailSender mails, Supplier<Translations> translations) {
-        this.mails = mails;
+    public AccountMailSender(MailSender mailSender, Supplier<Translations> translations) {
+        this.mailSender = mailSender;
         this.translations = translations;
     }
 
@@ -42,12 +42,12 @@ public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
     public CompletableFuture<Result<Inputs.Success>> send(User recipient, String email, String code) {
 
         return CompletableFuture.supplyAsync(
-                () -> switch (mails.sendShortMail(
+                () -> switch (mailSender.sendShortMail(
                         MessageFormatter.of(translations.get(), recipient), "code", Map.of("code", code), email)) {
                     case DeliveryResult.Sent sent -> Result.ok(new Inputs.Success());
                     case DeliveryResult.TemporaryFailure(String problem, Duration retryDelay) ->
                         Result.failed(new Failure.Busy("mailServer", retryDelay.toMillis()));
-                    case DeliveryResult.PermanentFailure never ->
+                    case DeliveryResult.PermanentFailure permanentFailure ->
                         Result.failed(Failure.Invalid.of(
                                 Failure.InvalidReason.BAD_VALUE, "email", "The mail server refuses this address"));
                 },
@@ -55,25 +55,25 @@ public final class AccountMailSender implements EmailCodeSender, AutoCloseable {
     }
 
     @Override
-    public void sendToOwner(User owner, String text, Map<String, String> values) {
+    public void sendToOwner(User owner, String textKey, Map<String, String> values) {
         Profile profile = owner.details().profile();
         executor.execute(() -> {
-            boolean isSent = mails.tryAcquirePermit()
-                    && mails.sendShortMail(
+            boolean isSent = mailSender.tryAcquirePermit()
+                    && mailSender.sendShortMail(
                                     MessageFormatter.of(translations.get(), owner),
-                                    text,
+                                    textKey,
                                     values,
                                     profile.get(ProfileField.EMAIL))
                             instanceof DeliveryResult.Sent;
             if (!isSent) {
-                LOG.warn("event=account-mail-failed user={} text={}", owner.number(), text);
+                LOG.warn("event=account-mail-failed user={} text={}", owner.number(), textKey);
             }
         });
     }
 
     @Override
     public boolean isDown() {
-        return mails.isDown();
+        return mailSender.isDown();
     }
 
     @Override

@@ -15,7 +15,7 @@ final class AsciiAddress {
 
     static InternetAddress of(String address) throws AddressException {
         int domainStart = address.lastIndexOf('@') + 1;
-        String ascii = address.substring(0, domainStart) + punycode(address.substring(domainStart));
+        String ascii = address.substring(0, domainStart) + toPunycode(address.substring(domainStart));
         if (!isAscii(ascii)) {
             throw new AddressException("it has letters that can't be written in ASCII");
         }
@@ -23,7 +23,7 @@ final class AsciiAddress {
     }
 
     /** Returns the domain's ASCII form, or the domain itself if the JDK would change its letters, as from ß to ss. */
-    private static String punycode(String domain) {
+    private static String toPunycode(String domain) {
         try {
             String ascii = IDN.toASCII(domain);
             return IDN.toUnicode(ascii).equalsIgnoreCase(domain) ? ascii : domain;

@@ -36,8 +36,8 @@ public final class BounceMailbox implements AutoCloseable {
     private long uidValidity;
     private long lastUid;
 
-    /** @param trust the socket factory that validates the server's certificate; empty for Java's default */
-    public BounceMailbox(MailSettings.Mailbox mailbox, Optional<SSLSocketFactory> trust) {
+    /** @param sslSocketFactory the socket factory that validates the server's certificate; empty for Java's default */
+    public BounceMailbox(MailSettings.Mailbox mailbox, Optional<SSLSocketFactory> sslSocketFactory) {
         this.mailbox = mailbox;
         MailSettings.Security security = mailbox.server().security();
         var properties = new Properties();
@@ -45,7 +45,7 @@ public final class BounceMailbox implements AutoCloseable {
         properties.put("mail.imap.starttls.required", "" + (security == MailSettings.Security.STARTTLS));
         properties.put("mail.imap.ssl.checkserveridentity", "true");
         properties.put("mail.imap.ssl.protocols", "TLSv1.3 TLSv1.2");
-        trust.ifPresent(factory -> properties.put("mail.imap.ssl.socketFactory", factory));
+        sslSocketFactory.ifPresent(factory -> properties.put("mail.imap.ssl.socketFactory", factory));
         properties.put("mail.imap.socketFactory.fallback", "false");
         properties.put("mail.imap.connectiontimeout", "" + TIMEOUT.toMillis());
         properties.put("mail.imap.timeout", "" + TIMEOUT.toMillis());
@@ -54,7 +54,7 @@ public final class BounceMailbox implements AutoCloseable {
     }
 
     /** Opens the mailbox without changing it. On failure, returns a description of the problem and how to fix it. */
-    public Optional<String> test() {
+    public Optional<String> testConnection() {
         try {
             open().close(false);
             return Optional.empty();
@@ -70,7 +70,7 @@ public final class BounceMailbox implements AutoCloseable {
         IMAPFolder inbox = open();
         try {
             int readCount = 0;
-            for (Message mail : newMails(inbox)) {
+            for (Message mail : fetchNewMails(inbox)) {
                 // An open-ended UID range always includes the newest email, even if its UID is below the range.
                 if (!mail.isExpunged() && inbox.getUID(mail) > lastUid && readCount < MAILS_PER_READ_MAX) {
                     if (!mail.isSet(Flags.Flag.SEEN)) {
@@ -103,7 +103,7 @@ public final class BounceMailbox implements AutoCloseable {
         return inbox;
     }
 
-    private Message[] newMails(IMAPFolder inbox) throws MessagingException {
+    private Message[] fetchNewMails(IMAPFolder inbox) throws MessagingException {
         if (inbox.getUIDValidity() != uidValidity) {
             uidValidity = inbox.getUIDValidity();
             lastUid = 0;

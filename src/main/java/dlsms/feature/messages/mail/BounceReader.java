@@ -91,7 +91,7 @@ public final class BounceReader implements AutoCloseable {
 
     private BounceKind handle(DeliveryReport report) {
         Call call = Call.bySystem("", MessageDispatcher.TIMEOUT);
-        Optional<User> recipient = BounceTokens.user(report.token())
+        Optional<User> recipient = BounceTokens.parseUserId(report.token())
                 .flatMap(id -> MessageDispatcher.valueOrThrow(
                         gateway.read(call, state -> state.user(id)).join()))
                 .filter(user -> tokens.isValidFor(report.token(), user));

@@ -42,7 +42,7 @@ public final class BounceTokens {
     }
 
     /** Returns the user identified by the token, without verifying the signature. */
-    static Optional<UserId> user(String token) {
+    static Optional<UserId> parseUserId(String token) {
         return Optional.of(TOKEN_FORMAT.matcher(token))
                 .filter(Matcher::matches)
                 .map(parts -> new UserId(Integer.parseInt(parts.group(1))));

@@ -60,7 +60,7 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
      */
     private static boolean mayBeInCalendar(PersonalNotice notice) {
         return notice.reservation()
-                .flatMap(room -> room.party().guest(notice.user()))
+                .flatMap(room -> room.party().findGuest(notice.user()))
                 .map(Guest::hasConfirmed)
                 .orElse(true);
     }
@@ -68,24 +68,25 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
     private static Optional<CalendarUpdate> of(MessageContent content, boolean isCancellation) {
         PersonalNotice notice = content.notice();
         return notice.reservation()
-                .flatMap(reservation -> content.place().map(place -> event(content, reservation, place)))
+                .flatMap(reservation -> content.location().map(location -> createEvent(content, reservation, location)))
                 .map(event -> new CalendarUpdate(isCancellation, event, notice.time()));
     }
 
-    private static CalendarFile.Event event(
-            MessageContent content, Reservation reservation, MessageContent.SeatLocation place) {
-        Language texts = MessageText.words(content).language();
+    private static CalendarFile.Event createEvent(
+            MessageContent content, Reservation reservation, MessageContent.SeatLocation location) {
+        Language language = MessageText.formatterFor(content).language();
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 content.library().calendarIds().of(reservation),
                 CalendarFile.revision(origin.created(), content.notice().time()),
                 reservation.slot().start(),
                 reservation.slot().end(),
-                PersonalCalendars.title(texts, place.seat(), place.isRoom(), place.area(), reservation.isPending()),
-                place.branch(),
+                PersonalCalendars.title(
+                        language, location.seat(), location.isRoom(), location.area(), reservation.isPending()),
+                location.branch(),
                 reservation.isPending(),
                 PersonalCalendars.link(content.library().siteUrl(), reservation),
-                PersonalCalendars.titleLanguage(texts));
+                PersonalCalendars.titleLanguage(language));
     }
 
     /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */
@@ -97,7 +98,7 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
      * @param organizer the library's email address
      * @param attendee the reader's email address
      */
-    public byte[] file(String organizer, String attendee) {
+    public byte[] toCalendarFile(String organizer, String attendee) {
         return isCancellation
                 ? CalendarFile.cancellation(event, time, organizer, attendee)
                 : CalendarFile.invitation(event, time, organizer, attendee);

@@ -62,14 +62,14 @@ record DeliveryReport(String token, List<String> failures) {
             int length = Math.min(mail.length, MAIL_BYTES_MAX);
             checkLimit(countBoundaryLines(mail, length), BOUNDARY_LINES_MAX);
             var start = new ByteArrayInputStream(mail, 0, length);
-            List<Part> parts = parts(new MimeMessage(SESSION, start), 0);
-            String status = text(parts, "message/delivery-status", "message/global-delivery-status");
-            String returned =
-                    text(parts, "message/rfc822", "text/rfc822-headers", "message/global", "message/global-headers");
-            String token = field(returned.stripLeading(), BounceTokens.HEADER);
+            List<Part> parts = flattenParts(new MimeMessage(SESSION, start), 0);
+            String status = firstPartText(parts, "message/delivery-status", "message/global-delivery-status");
+            String originalMail = firstPartText(
+                    parts, "message/rfc822", "text/rfc822-headers", "message/global", "message/global-headers");
+            String token = headerValue(originalMail.stripLeading(), BounceTokens.HEADER);
             return status.isEmpty() || token.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new DeliveryReport(token, failures(status, text(parts, "text/plain"))));
+                    : Optional.of(new DeliveryReport(token, parseFailures(status, firstPartText(parts, "text/plain"))));
         } catch (MessagingException | IOException e) {
             return Optional.empty();
         }
@@ -89,18 +89,18 @@ record DeliveryReport(String token, List<String> failures) {
                 .count();
     }
 
-    private static List<Part> parts(Part whole, int depth) throws MessagingException {
-        checkLimit(whole.getContentType().length(), CONTENT_TYPE_CHARS_MAX);
-        if (depth == DEPTH_MAX || !whole.isMimeType("multipart/*")) {
-            return List.of(whole);
+    private static List<Part> flattenParts(Part parent, int depth) throws MessagingException {
+        checkLimit(parent.getContentType().length(), CONTENT_TYPE_CHARS_MAX);
+        if (depth == DEPTH_MAX || !parent.isMimeType("multipart/*")) {
+            return List.of(parent);
         }
-        if (new ContentType(whole.getContentType()).getParameter("boundary") == null) {
-            return List.of(whole); // the parser would take a line of any length as the boundary
+        if (new ContentType(parent.getContentType()).getParameter("boundary") == null) {
+            return List.of(parent); // the parser would take a line of any length as the boundary
         }
-        var inner = new MimeMultipart(whole.getDataHandler().getDataSource());
+        var inner = new MimeMultipart(parent.getDataHandler().getDataSource());
         List<Part> parts = new ArrayList<>();
         for (int i = 0; i < inner.getCount(); i++) {
-            parts.addAll(parts(inner.getBodyPart(i), depth + 1));
+            parts.addAll(flattenParts(inner.getBodyPart(i), depth + 1));
         }
         return parts;
     }
@@ -112,7 +112,7 @@ record DeliveryReport(String token, List<String> failures) {
     }
 
     /** Returns the content of the first part that has one of the MIME types, or an empty string. */
-    private static String text(List<Part> parts, String... types) throws MessagingException, IOException {
+    private static String firstPartText(List<Part> parts, String... types) throws MessagingException, IOException {
         for (Part part : parts) {
             for (String type : types) {
                 if (part.isMimeType(type)) {
@@ -126,23 +126,24 @@ record DeliveryReport(String token, List<String> failures) {
     /**
      * Lists the failures. Falls back on the human-readable explanation, where Exim puts the errors it detects itself.
      */
-    private static List<String> failures(String status, String explanation) throws MessagingException {
+    private static List<String> parseFailures(String status, String explanation) throws MessagingException {
         String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));
-        String verdict = fallback.stripLeading().startsWith(GOOGLE_UNKNOWN_ADDRESS) ? " " + GOOGLE_UNKNOWN_ADDRESS : "";
+        String googleSuffix =
+                fallback.stripLeading().startsWith(GOOGLE_UNKNOWN_ADDRESS) ? " " + GOOGLE_UNKNOWN_ADDRESS : "";
         List<String> failures = new ArrayList<>();
         String[] blocks = status.split("\r?\n\\s*\n");
         checkLimit(blocks.length, STATUS_BLOCKS_MAX);
         for (String recipient : blocks) {
-            if (field(recipient, "Action").toLowerCase(Locale.ROOT).startsWith("failed")) {
-                String diagnostic = field(recipient, "Diagnostic-Code");
-                failures.add(SingleLine.of(
-                        field(recipient, "Status") + " " + (diagnostic.isEmpty() ? fallback : diagnostic + verdict)));
+            if (headerValue(recipient, "Action").toLowerCase(Locale.ROOT).startsWith("failed")) {
+                String diagnostic = headerValue(recipient, "Diagnostic-Code");
+                failures.add(SingleLine.of(headerValue(recipient, "Status") + " "
+                        + (diagnostic.isEmpty() ? fallback : diagnostic + googleSuffix)));
             }
         }
         return failures;
     }
 
-    private static String field(String fields, String name) throws MessagingException {
+    private static String headerValue(String fields, String name) throws MessagingException {
         var headers = new InternetHeaders(new ByteArrayInputStream(fields.getBytes(StandardCharsets.UTF_8)));
         return Objects.requireNonNullElse(headers.getHeader(name, null), "").strip();
     }

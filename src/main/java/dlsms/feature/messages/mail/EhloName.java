@@ -10,13 +10,13 @@ import java.util.stream.Stream;
  * Chooses the name with which a node greets the mail server. Servers refuse or throttle clients whose name is not fully
  * qualified (RFC 5321, 4.1.4), such as {@code localhost} or a container's id.
  *
- * @param configured the name that the operator has set
+ * @param configuredName the name that the operator has set
  * @param siteHost the host of the site's public URL
  */
-public record EhloName(Optional<String> configured, Optional<String> siteHost) {
+public record EhloName(Optional<String> configuredName, Optional<String> siteHost) {
 
-    private static final Pattern QUALIFIED = Pattern.compile("(?i)([a-z0-9-]{1,63}\\.){1,20}[a-z][a-z0-9-]{1,62}");
-    private static final Pattern LOCAL = Pattern.compile("(?i)localhost\\d?\\..*|.*\\.local(host|domain\\d?)?");
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("(?i)([a-z0-9-]{1,63}\\.){1,20}[a-z][a-z0-9-]{1,62}");
+    private static final Pattern LOCAL_NAME = Pattern.compile("(?i)localhost\\d?\\..*|.*\\.local(host|domain\\d?)?");
     private static final Pattern ADDRESS_LITERAL =
             Pattern.compile("\\[(\\d{1,3}(\\.\\d{1,3}){3}|IPv6:[\\p{XDigit}:.]+)]");
 
@@ -28,18 +28,18 @@ public record EhloName(Optional<String> configured, Optional<String> siteHost) {
 
     /** @throws IllegalArgumentException if the configured name is invalid */
     public EhloName {
-        if (configured.isPresent()
-                && !isQualified(configured.get())
-                && !ADDRESS_LITERAL.matcher(configured.get()).matches()) {
+        if (configuredName.isPresent()
+                && !isQualified(configuredName.get())
+                && !ADDRESS_LITERAL.matcher(configuredName.get()).matches()) {
             throw new IllegalArgumentException(
                     "--mail-ehlo must be a public host name, such as seats.example.org, or an"
-                            + " address such as [192.0.2.1], not '" + configured.get() + "'");
+                            + " address such as [192.0.2.1], not '" + configuredName.get() + "'");
         }
     }
 
     /** Returns the name. This may wait for a DNS server. */
-    String forSender(String address) {
-        return configured.orElseGet(() -> choose(machineName(), address));
+    String resolveForSender(String address) {
+        return configuredName.orElseGet(() -> choose(machineName(), address));
     }
 
     String choose(String machineName, String sender) {
@@ -50,7 +50,8 @@ public record EhloName(Optional<String> configured, Optional<String> siteHost) {
     }
 
     private static boolean isQualified(String name) {
-        return QUALIFIED.matcher(name).matches() && !LOCAL.matcher(name).matches();
+        return QUALIFIED_NAME.matcher(name).matches()
+                && !LOCAL_NAME.matcher(name).matches();
     }
 
     private static String machineName() {

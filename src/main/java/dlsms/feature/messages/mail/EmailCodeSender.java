@@ -19,9 +19,9 @@ public interface EmailCodeSender {
     /**
      * Emails the account's own address in the background. A failure is only logged.
      *
-     * @param text the key of the text in the language files
+     * @param textKey the key of the text in the language files
      */
-    void sendToOwner(User owner, String text, Map<String, String> values);
+    void sendToOwner(User owner, String textKey, Map<String, String> values);
 
     /** Returns whether the mail server is known to accept no emails at the moment. */
     default boolean isDown() {

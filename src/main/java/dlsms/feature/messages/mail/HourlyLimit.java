@@ -26,17 +26,17 @@ final class HourlyLimit {
     /** Acquires a permit for one email and returns zero, or returns how long to wait for a permit. */
     synchronized Duration tryAcquire(MessagePriority priority) {
         long now = nanoClock.getAsLong();
-        int reserved = sendTimes.length
+        int reservedPermits = sendTimes.length
                 / 10
                 * switch (priority) {
                     case URGENT -> 0;
                     case DEADLINE, USUAL -> 1;
                     case BULK -> 3;
                 };
-        if (sentCount >= sendTimes.length - reserved) {
-            long wait = sendTimes[(int) ((sentCount + reserved) % sendTimes.length)] + HOUR_NANOS - now;
-            if (wait > 0) {
-                return Duration.ofNanos(wait);
+        if (sentCount >= sendTimes.length - reservedPermits) {
+            long waitNanos = sendTimes[(int) ((sentCount + reservedPermits) % sendTimes.length)] + HOUR_NANOS - now;
+            if (waitNanos > 0) {
+                return Duration.ofNanos(waitNanos);
             }
         }
         sendTimes[(int) (sentCount % sendTimes.length)] = now;

@@ -49,9 +49,9 @@ final class MailCircuitBreaker {
      */
     synchronized TemporaryFailure recordFailure(TemporaryFailure fault) {
         failedRecipients.clear();
-        Duration doubled =
+        Duration doubledDelay =
                 lastFailure.map(each -> each.retryDelay().multipliedBy(2)).orElse(Duration.ZERO);
-        Duration delay = doubled.compareTo(RETRY_DELAY_MAX) > 0 ? RETRY_DELAY_MAX : doubled;
+        Duration delay = doubledDelay.compareTo(RETRY_DELAY_MAX) > 0 ? RETRY_DELAY_MAX : doubledDelay;
         lastFailure = Optional.of(new TemporaryFailure(
                 fault.problem(), delay.compareTo(fault.retryDelay()) > 0 ? delay : fault.retryDelay()));
         openUntilNanos = nanoClock.getAsLong() + lastFailure.get().retryDelay().toNanos();

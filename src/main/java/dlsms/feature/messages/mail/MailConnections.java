@@ -27,7 +27,7 @@ final class MailConnections implements AutoCloseable {
     private final MailSettings settings;
     private final Session session;
     // The idle connections, most recently used first. Guarded by this.
-    private final Deque<Connection> idle = new ArrayDeque<>();
+    private final Deque<Connection> idleConnections = new ArrayDeque<>();
     private boolean isClosed;
 
     MailConnections(MailSettings settings) {
@@ -52,7 +52,7 @@ final class MailConnections implements AutoCloseable {
     }
 
     /** Connects and signs in, without sending an email. */
-    void check() throws MessagingException {
+    void testConnection() throws MessagingException {
         close(connect());
     }
 
@@ -90,7 +90,7 @@ final class MailConnections implements AutoCloseable {
     private Transport connect() throws MessagingException {
         var transport = (SMTPTransport) session.getTransport();
         transport.setLocalHost(settings.ehlo()
-                .forSender(MailSettings.parseAddress(settings.from()).getAddress()));
+                .resolveForSender(MailSettings.parseAddress(settings.from()).getAddress()));
         String user = settings.server().user().orElse(null);
         transport.connect(
                 settings.server().host().replaceAll("[\\[\\]]", ""),
@@ -101,17 +101,17 @@ final class MailConnections implements AutoCloseable {
     }
 
     private synchronized Connection pollIdle() {
-        return idle.pollFirst();
+        return idleConnections.pollFirst();
     }
 
     private synchronized boolean release(Transport transport) {
         if (isClosed) {
             return false;
         }
-        if (idle.isEmpty()) {
+        if (idleConnections.isEmpty()) {
             Threads.named("mail-idle").start(this::closeIdle);
         }
-        idle.addFirst(new Connection(transport, System.nanoTime()));
+        idleConnections.addFirst(new Connection(transport, System.nanoTime()));
         return true;
     }
 
@@ -127,15 +127,16 @@ final class MailConnections implements AutoCloseable {
     }
 
     private boolean closeIdleLongerThan(Duration age) {
-        Deque<Connection> old = new ArrayDeque<>();
+        Deque<Connection> expiredConnections = new ArrayDeque<>();
         boolean hasMore;
         synchronized (this) {
-            while (!idle.isEmpty() && System.nanoTime() - idle.peekLast().lastUsedNanos() >= age.toNanos()) {
-                old.add(idle.removeLast());
+            while (!idleConnections.isEmpty()
+                    && System.nanoTime() - idleConnections.peekLast().lastUsedNanos() >= age.toNanos()) {
+                expiredConnections.add(idleConnections.removeLast());
             }
-            hasMore = !idle.isEmpty();
+            hasMore = !idleConnections.isEmpty();
         }
-        old.forEach(each -> close(each.transport()));
+        expiredConnections.forEach(each -> close(each.transport()));
         return hasMore;
     }
 
@@ -167,7 +168,8 @@ final class MailConnections implements AutoCloseable {
                 "" + (settings.server().security() == Security.STARTTLS));
         properties.put("mail." + protocol + ".ssl.checkserveridentity", "true");
         properties.put("mail." + protocol + ".ssl.protocols", "TLSv1.3 TLSv1.2");
-        settings.trust().ifPresent(trust -> properties.put("mail." + protocol + ".ssl.socketFactory", trust));
+        settings.sslSocketFactory()
+                .ifPresent(trust -> properties.put("mail." + protocol + ".ssl.socketFactory", trust));
         properties.put("mail." + protocol + ".connectiontimeout", "" + CONNECT_TIMEOUT.toMillis());
         properties.put("mail." + protocol + ".timeout", "" + READ_TIMEOUT.toMillis());
         properties.put("mail." + protocol + ".quitwait", "false");

@@ -26,9 +26,9 @@ import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
  *
  * @param scope the extent of the fault, which determines whether other emails would fail too
  */
-record MailFault(DeliveryResult delivery, Scope scope) {
+record MailFault(DeliveryResult result, FaultScope scope) {
 
-    enum Scope {
+    enum FaultScope {
         /** Only this email is affected. */
         MAIL,
         /**
@@ -50,9 +50,9 @@ record MailFault(DeliveryResult delivery, Scope scope) {
 
     private static final Duration QUOTA_RETRY_DELAY = Duration.ofMinutes(10);
 
-    private static final String RECIPIENT = "this address";
-    private static final int TEMPORARY = 4;
-    private static final int PERMANENT = 5;
+    private static final String RECIPIENT_PHRASE = "this address";
+    private static final int TEMPORARY_CODE_CLASS = 4;
+    private static final int PERMANENT_CODE_CLASS = 5;
     private static final int SERVICE_UNAVAILABLE = 421;
     private static final int AUTHENTICATION_REQUIRED = 530;
 
@@ -80,26 +80,26 @@ record MailFault(DeliveryResult delivery, Scope scope) {
         List<Throwable> causes = Stream.<Throwable>iterate(failure, each -> each != null, Throwable::getCause)
                 .limit(20)
                 .toList();
-        Optional<String> overQuota = causes.stream()
+        Optional<String> quotaResponse = causes.stream()
                 .map(MailFault::responseText)
                 .filter(OVER_QUOTA.asPredicate())
                 .findFirst();
-        if (overQuota.isPresent()) {
+        if (quotaResponse.isPresent()) {
             return ofServer(
-                    settings.server() + " accepts no more mail from this sender today: " + overQuota.get(),
+                    settings.server() + " accepts no more mail from this sender today: " + quotaResponse.get(),
                     QUOTA_RETRY_DELAY);
         }
         if (failure instanceof MailConnections.BrokenConnectionException) {
             return ofBrokenConnection(rootCauseText(causes), settings);
         }
         return findCause(causes, SMTPAddressFailedException.class)
-                .map(each -> ofResponse(each.getReturnCode(), responseText(each), RECIPIENT, settings))
+                .map(each -> ofResponse(each.getReturnCode(), responseText(each), RECIPIENT_PHRASE, settings))
                 .or(() -> findCause(causes, SMTPSenderFailedException.class)
-                        .map(each -> ofSender(responseText(each), settings)))
+                        .map(each -> ofRefusedSender(responseText(each), settings)))
                 .or(() -> findCause(causes, SMTPSendFailedException.class)
                         .map(each -> ofResponse(each.getReturnCode(), responseText(each), "this mail", settings)))
                 .or(() -> findCause(causes, AuthenticationFailedException.class)
-                        .map(each -> ofSignIn(responseText(each), settings)))
+                        .map(each -> ofFailedSignIn(responseText(each), settings)))
                 .orElseGet(() -> ofServer(describeConnectionFailure(causes, settings), SHORT_RETRY_DELAY));
     }
 
@@ -114,26 +114,28 @@ record MailFault(DeliveryResult delivery, Scope scope) {
             return new MailFault(
                     new TemporaryFailure(
                             settings.server() + " accepts no mail at the moment: " + response, SHORT_RETRY_DELAY),
-                    Scope.UNCLEAR);
+                    FaultScope.UNCLEAR);
         }
-        if (code / 100 != TEMPORARY && code / 100 != PERMANENT) {
+        if (code / 100 != TEMPORARY_CODE_CLASS && code / 100 != PERMANENT_CODE_CLASS) {
             return ofBrokenConnection(response, settings);
         }
-        String problem =
-                "The mail server " + (code / 100 == TEMPORARY ? "postpones " : "refuses ") + subject + ": " + response;
-        if (code / 100 == PERMANENT && subject.equals(RECIPIENT) && UnknownAddress.isIndicatedBy(response)) {
-            return ofMail(new PermanentFailure(problem, true));
+        String problem = "The mail server " + (code / 100 == TEMPORARY_CODE_CLASS ? "postpones " : "refuses ") + subject
+                + ": " + response;
+        if (code / 100 == PERMANENT_CODE_CLASS
+                && subject.equals(RECIPIENT_PHRASE)
+                && UnknownAddress.isIndicatedBy(response)) {
+            return ofSingleMail(new PermanentFailure(problem, true));
         }
         if (code == AUTHENTICATION_REQUIRED
                 || SENDER_REFUSED
                         .matcher(ADDRESS.matcher(response).replaceAll(""))
                         .find()) {
-            return ofSender(response, settings);
+            return ofRefusedSender(response, settings);
         }
-        boolean isPermanent = (subject.equals(RECIPIENT) ? BAD_RECIPIENT : BAD_MAIL)
+        boolean isPermanent = (subject.equals(RECIPIENT_PHRASE) ? BAD_RECIPIENT : BAD_MAIL)
                 .matcher(response)
                 .find();
-        return ofMail(
+        return ofSingleMail(
                 isPermanent ? new PermanentFailure(problem) : new TemporaryFailure(problem, GREYLIST_RETRY_DELAY));
     }
 
@@ -142,18 +144,18 @@ record MailFault(DeliveryResult delivery, Scope scope) {
      * connect detects the outage.
      */
     private static MailFault ofBrokenConnection(String cause, MailSettings settings) {
-        return ofMail(new TemporaryFailure(
+        return ofSingleMail(new TemporaryFailure(
                 settings.server() + " closed the connection or gave no valid answer: " + cause, SHORT_RETRY_DELAY));
     }
 
-    private static MailFault ofMail(DeliveryResult delivery) {
-        return new MailFault(delivery, Scope.MAIL);
+    private static MailFault ofSingleMail(DeliveryResult result) {
+        return new MailFault(result, FaultScope.MAIL);
     }
 
-    private static MailFault ofSender(String response, MailSettings settings) {
+    private static MailFault ofRefusedSender(String response, MailSettings settings) {
         if (BAD_GREETING.matcher(response).find()) {
             String problem = settings.server() + " refuses this node's name: " + response + ". Set it with --mail-ehlo";
-            return new MailFault(new TemporaryFailure(problem, SHORT_RETRY_DELAY), Scope.SETTINGS);
+            return new MailFault(new TemporaryFailure(problem, SHORT_RETRY_DELAY), FaultScope.SETTINGS);
         }
         String problem = settings.server() + " refuses the sender " + settings.from() + ": " + response + ". ";
         String advice = settings.server()
@@ -161,11 +163,11 @@ record MailFault(DeliveryResult delivery, Scope scope) {
                 .map(user -> "Name one with --mail-from that " + user + " may use")
                 .orElse("Name a user in --mail-server and a password with --mail-password-file, or let the server"
                         + " accept this machine's address");
-        return new MailFault(new TemporaryFailure(problem + advice, SHORT_RETRY_DELAY), Scope.SETTINGS);
+        return new MailFault(new TemporaryFailure(problem + advice, SHORT_RETRY_DELAY), FaultScope.SETTINGS);
     }
 
-    private static MailFault ofSignIn(String response, MailSettings settings) {
-        if (response.startsWith(Integer.toString(TEMPORARY))) {
+    private static MailFault ofFailedSignIn(String response, MailSettings settings) {
+        if (response.startsWith(Integer.toString(TEMPORARY_CODE_CLASS))) {
             return ofServer(settings.server() + " can't check passwords at the moment: " + response, SHORT_RETRY_DELAY);
         }
         String user = settings.server().user().orElse("");
@@ -235,6 +237,6 @@ record MailFault(DeliveryResult delivery, Scope scope) {
     }
 
     private static MailFault ofServer(String problem, Duration retryDelay) {
-        return new MailFault(new TemporaryFailure(problem, retryDelay), Scope.SERVER);
+        return new MailFault(new TemporaryFailure(problem, retryDelay), FaultScope.SERVER);
     }
 }

@@ -44,12 +44,12 @@ public final class MailSender implements MessageSender, AutoCloseable {
     /** How long to wait for the server's response. Must be below the 30-second limit of {@link MessageSender#send}. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(25);
 
-    /** How long {@link #check} waits. A call usually has a deadline of ten seconds. */
+    /** How long {@link #checkServer} waits. A call usually has a deadline of ten seconds. */
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(30);
 
-    /** How long {@link #check} reports a refused sender, unless an email is accepted first. */
+    /** How long {@link #checkServer} reports a refused sender, unless an email is accepted first. */
     private static final Duration REFUSAL_REPORT_DURATION = Duration.ofMinutes(10);
 
     /** The maximum number of timed-out attempts whose results are kept for the next retry. */
@@ -58,17 +58,17 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private final MailSettings settings;
     private final MailConnections connections;
     private final MailWriter writer;
-    private final Optional<BounceTokens> tokens;
-    private final HourlyLimit limit;
-    private final MailCircuitBreaker outage;
+    private final Optional<BounceTokens> bounceTokens;
+    private final HourlyLimit hourlyLimit;
+    private final MailCircuitBreaker circuitBreaker;
     // Tracks refusals of the sender for reporting only. It never delays emails.
-    private final MailCircuitBreaker refusedSender;
+    private final MailCircuitBreaker senderRefusals;
     private final Duration sendTimeout;
-    private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
+    private final Semaphore connectionPermits = new Semaphore(CONNECTIONS_MAX);
     private final AtomicInteger shortMailCount = new AtomicInteger();
     private volatile boolean hasSentMail;
     // The attempts that timed out, by message id. Guarded by itself.
-    private final SequencedMap<String, Attempt> timedOut = new LinkedHashMap<>();
+    private final SequencedMap<String, Attempt> timedOutAttempts = new LinkedHashMap<>();
     // Guarded by this.
     private CompletableFuture<Optional<String>> lastCheck = CompletableFuture.completedFuture(Optional.empty());
 
@@ -77,18 +77,19 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     /** Creates a sender that adds a token to each email, so that bounces can be recognized. */
-    public MailSender(MailSettings settings, BounceTokens tokens) {
-        this(settings, Optional.of(tokens), System::nanoTime, SEND_TIMEOUT);
+    public MailSender(MailSettings settings, BounceTokens bounceTokens) {
+        this(settings, Optional.of(bounceTokens), System::nanoTime, SEND_TIMEOUT);
     }
 
-    MailSender(MailSettings settings, Optional<BounceTokens> tokens, LongSupplier nanoClock, Duration sendTimeout) {
-        this.tokens = tokens;
+    MailSender(
+            MailSettings settings, Optional<BounceTokens> bounceTokens, LongSupplier nanoClock, Duration sendTimeout) {
+        this.bounceTokens = bounceTokens;
         this.settings = settings;
         this.connections = new MailConnections(settings);
         this.writer = new MailWriter(connections.session(), settings);
-        this.limit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
-        this.outage = new MailCircuitBreaker(nanoClock);
-        this.refusedSender = new MailCircuitBreaker(nanoClock);
+        this.hourlyLimit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
+        this.circuitBreaker = new MailCircuitBreaker(nanoClock);
+        this.senderRefusals = new MailCircuitBreaker(nanoClock);
         this.sendTimeout = sendTimeout;
     }
 
@@ -99,19 +100,20 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     @Override
     public boolean isDown() {
-        return outage.currentFailure().isPresent();
+        return circuitBreaker.currentFailure().isPresent();
     }
 
     @Override
     public DeliveryResult send(MessageContent content, String target) {
-        Attempt running;
-        synchronized (timedOut) {
-            running = timedOut.remove(content.id());
+        Attempt runningAttempt;
+        synchronized (timedOutAttempts) {
+            runningAttempt = timedOutAttempts.remove(content.id());
         }
-        if (running != null) {
-            return await(content.id(), running);
+        if (runningAttempt != null) {
+            return await(content.id(), runningAttempt);
         }
-        return outage.currentFailure()
+        return circuitBreaker
+                .currentFailure()
                 .<DeliveryResult>map(each -> each)
                 .orElseGet(() -> sendWithinLimit(content, target));
     }
@@ -120,14 +122,15 @@ public final class MailSender implements MessageSender, AutoCloseable {
      * Returns the problem that prevents sending, if any. If no problem is known, this signs in to the server as a test,
      * because a follower may not have sent an email for days. Concurrent callers share one connection.
      */
-    public synchronized CompletableFuture<Optional<String>> check() {
+    public synchronized CompletableFuture<Optional<String>> checkServer() {
         if (lastCheck.isDone()) {
             lastCheck = CompletableFuture.supplyAsync(
-                            () -> outage.currentFailure()
-                                    .or(refusedSender::currentFailure)
+                            () -> circuitBreaker
+                                    .currentFailure()
+                                    .or(senderRefusals::currentFailure)
                                     .or(this::signIn)
                                     .map(TemporaryFailure::problem),
-                            Threads.perTask("mail-check"))
+                            Threads.threadPerTaskExecutor("mail-check"))
                     .completeOnTimeout(
                             Optional.of(timeoutFailure().problem()), CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -136,11 +139,11 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     private Optional<TemporaryFailure> signIn() {
         try {
-            connections.check();
+            connections.testConnection();
             return Optional.empty();
         } catch (MessagingException e) {
             return Optional.of(
-                    beginOutage((TemporaryFailure) MailFault.of(e, settings).delivery()));
+                    beginOutage((TemporaryFailure) MailFault.of(e, settings).result()));
         }
     }
 
@@ -166,9 +169,10 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private DeliveryResult sendNow(String kind, MessageText text, String target) {
         String id = kind + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
         // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
-        return outage.currentFailure()
+        return circuitBreaker
+                .currentFailure()
                 .<DeliveryResult>map(each -> each)
-                .orElseGet(() -> start(id, target, () -> writer.writeShortMail(id, target, text)));
+                .orElseGet(() -> startAndAwaitAttempt(id, target, () -> writer.writeShortMail(id, target, text)));
     }
 
     /**
@@ -176,13 +180,13 @@ public final class MailSender implements MessageSender, AutoCloseable {
      * unauthenticated callers can trigger.
      */
     boolean tryAcquirePermit() {
-        return limit.tryAcquire(MessagePriority.USUAL).isZero();
+        return hourlyLimit.tryAcquire(MessagePriority.USUAL).isZero();
     }
 
     private DeliveryResult sendWithinLimit(MessageContent content, String target) {
-        Duration wait = limit.tryAcquire(content.notice().priority());
+        Duration wait = hourlyLimit.tryAcquire(content.notice().priority());
         return wait.isZero()
-                ? start(content.id(), target, () -> write(content, target))
+                ? startAndAwaitAttempt(content.id(), target, () -> write(content, target))
                 : new TemporaryFailure(
                         "This node has sent " + settings.mailsPerHour()
                                 + " mails in an hour, as many as --mail-per-hour" + " allows",
@@ -191,9 +195,10 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     private MimeMessage write(MessageContent content, String target) throws MessagingException {
         MimeMessage mail = writer.write(content, target);
-        if (tokens.isPresent()) {
+        if (bounceTokens.isPresent()) {
             mail.setHeader(
-                    BounceTokens.HEADER, tokens.get().create(content.recipient().id(), target));
+                    BounceTokens.HEADER,
+                    bounceTokens.get().create(content.recipient().id(), target));
         }
         return mail;
     }
@@ -204,9 +209,9 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<DeliveryResult> task) {}
 
-    private DeliveryResult start(String id, String target, Draft draft) {
+    private DeliveryResult startAndAwaitAttempt(String id, String target, Draft draft) {
         var hasConnected = new AtomicBoolean();
-        var task = new FutureTask<>(() -> attempt(draft, target, () -> hasConnected.set(true)));
+        var task = new FutureTask<>(() -> attemptDelivery(draft, target, () -> hasConnected.set(true)));
         Threads.named("sender").start(task);
         return await(id, new Attempt(target, hasConnected, task));
     }
@@ -219,10 +224,10 @@ public final class MailSender implements MessageSender, AutoCloseable {
         try {
             return attempt.task().get(sendTimeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            synchronized (timedOut) {
-                timedOut.put(id, attempt);
-                if (timedOut.size() > TIMED_OUT_ATTEMPTS_MAX) {
-                    timedOut.pollFirstEntry();
+            synchronized (timedOutAttempts) {
+                timedOutAttempts.put(id, attempt);
+                if (timedOutAttempts.size() > TIMED_OUT_ATTEMPTS_MAX) {
+                    timedOutAttempts.pollFirstEntry();
                 }
             }
             return attempt.hasConnected().get()
@@ -237,15 +242,16 @@ public final class MailSender implements MessageSender, AutoCloseable {
         }
     }
 
-    private DeliveryResult attempt(Draft draft, String target, Runnable onConnected) throws InterruptedException {
-        if (!permits.tryAcquire(sendTimeout.toMillis() / 2, TimeUnit.MILLISECONDS)) {
+    private DeliveryResult attemptDelivery(Draft draft, String target, Runnable onConnected)
+            throws InterruptedException {
+        if (!connectionPermits.tryAcquire(sendTimeout.toMillis() / 2, TimeUnit.MILLISECONDS)) {
             return new TemporaryFailure("All connections with " + settings.server() + " are in use", BUSY_RETRY_DELAY);
         }
         try {
             connections.send(draft.write(), onConnected);
             hasSentMail = true;
-            refusedSender.recordSuccess();
-            if (outage.recordSuccess()) {
+            senderRefusals.recordSuccess();
+            if (circuitBreaker.recordSuccess()) {
                 LOG.info("event=mail-works server={}", settings.server());
             }
             return new Sent();
@@ -255,18 +261,18 @@ public final class MailSender implements MessageSender, AutoCloseable {
         } catch (MessagingException e) {
             MailFault fault = MailFault.of(e, settings);
             return switch (fault.scope()) {
-                case MAIL -> fault.delivery();
-                case SETTINGS -> onSenderRefused((TemporaryFailure) fault.delivery(), target);
-                case UNCLEAR -> beginOutageIfWidespread((TemporaryFailure) fault.delivery(), target);
-                case SERVER -> beginOutage((TemporaryFailure) fault.delivery());
+                case MAIL -> fault.result();
+                case SETTINGS -> onSenderRefused((TemporaryFailure) fault.result(), target);
+                case UNCLEAR -> beginOutageIfWidespread((TemporaryFailure) fault.result(), target);
+                case SERVER -> beginOutage((TemporaryFailure) fault.result());
             };
         } finally {
-            permits.release();
+            connectionPermits.release();
         }
     }
 
     private TemporaryFailure onSenderRefused(TemporaryFailure fault, String target) {
-        refusedSender.recordFailure(new TemporaryFailure(fault.problem(), REFUSAL_REPORT_DURATION));
+        senderRefusals.recordFailure(new TemporaryFailure(fault.problem(), REFUSAL_REPORT_DURATION));
         return hasSentMail ? fault : beginOutageIfWidespread(fault, target);
     }
 
@@ -275,17 +281,17 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     private TemporaryFailure beginOutageIfWidespread(TemporaryFailure fault, String target) {
-        return outage.recordAmbiguousFailure(target) ? beginOutage(fault) : fault;
+        return circuitBreaker.recordAmbiguousFailure(target) ? beginOutage(fault) : fault;
     }
 
     private TemporaryFailure beginOutage(TemporaryFailure fault) {
         TemporaryFailure failure;
-        synchronized (outage) {
-            Optional<TemporaryFailure> known = outage.currentFailure();
-            if (known.isPresent()) {
-                return known.get(); // a concurrent failure already began the outage
+        synchronized (circuitBreaker) {
+            Optional<TemporaryFailure> currentFailure = circuitBreaker.currentFailure();
+            if (currentFailure.isPresent()) {
+                return currentFailure.get(); // a concurrent failure already began the outage
             }
-            failure = outage.recordFailure(fault);
+            failure = circuitBreaker.recordFailure(fault);
         }
         LOG.warn("event=mail-failed problem=\"{}\" again_in={}", failure.problem(), failure.retryDelay());
         return failure;

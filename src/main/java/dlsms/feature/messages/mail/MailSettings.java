@@ -15,21 +15,21 @@ import javax.net.ssl.SSLSocketFactory;
  * @param password the password of the server's user; empty if there is no user
  * @param from the sender's address, optionally with a name: {@code Library <seats@uni.example>}
  * @param replyTo the address for replies; empty to use {@code from}
- * @param trust the socket factory that validates the server's certificate; empty for Java's default
+ * @param sslSocketFactory the socket factory that validates the server's certificate; empty for Java's default
  * @param mailsPerHour the maximum number of emails sent in any hour
- * @param bounces the mailbox that receives emails to {@code from}; empty if bounces are not processed
- * @param operator the address that gets the findings of the health checks
+ * @param bounceMailbox the mailbox that receives emails to {@code from}; empty if bounces are not processed
+ * @param operatorAddress the address that gets the findings of the health checks
  */
 public record MailSettings(
         Server server,
         Optional<String> password,
         String from,
         Optional<String> replyTo,
-        Optional<SSLSocketFactory> trust,
+        Optional<SSLSocketFactory> sslSocketFactory,
         int mailsPerHour,
-        Optional<Mailbox> bounces,
+        Optional<Mailbox> bounceMailbox,
         EhloName ehlo,
-        Optional<String> operator) {
+        Optional<String> operatorAddress) {
 
     /** Creates settings without an operator's address. */
     public MailSettings(
@@ -37,11 +37,11 @@ public record MailSettings(
             Optional<String> password,
             String from,
             Optional<String> replyTo,
-            Optional<SSLSocketFactory> trust,
+            Optional<SSLSocketFactory> sslSocketFactory,
             int mailsPerHour,
-            Optional<Mailbox> bounces,
+            Optional<Mailbox> bounceMailbox,
             EhloName ehlo) {
-        this(server, password, from, replyTo, trust, mailsPerHour, bounces, ehlo, Optional.empty());
+        this(server, password, from, replyTo, sslSocketFactory, mailsPerHour, bounceMailbox, ehlo, Optional.empty());
     }
 
     /** Creates settings with the default EHLO name. */
@@ -50,17 +50,17 @@ public record MailSettings(
             Optional<String> password,
             String from,
             Optional<String> replyTo,
-            Optional<SSLSocketFactory> trust,
+            Optional<SSLSocketFactory> sslSocketFactory,
             int mailsPerHour,
-            Optional<Mailbox> bounces) {
+            Optional<Mailbox> bounceMailbox) {
         this(
                 server,
                 password,
                 from,
                 replyTo,
-                trust,
+                sslSocketFactory,
                 mailsPerHour,
-                bounces,
+                bounceMailbox,
                 new EhloName(Optional.empty(), Optional.empty()));
     }
 
@@ -177,7 +177,7 @@ public record MailSettings(
         }
         parseAddress(from);
         replyTo.ifPresent(MailSettings::parseAddress);
-        operator = operator.map(each -> parseAddress(each).getAddress());
+        operatorAddress = operatorAddress.map(each -> parseAddress(each).getAddress());
     }
 
     /** Parses one email address, with or without a name. */

@@ -47,11 +47,11 @@ final class MailWriter {
             mail.setHeader("List-Unsubscribe", "<" + settingsUrl(content.library()) + ">");
         }
         var parts = new MimeMultipart("alternative");
-        parts.addBodyPart(part(plainText(text, content.links(), footer), "text/plain"));
-        parts.addBodyPart(part(MailHtml.render(text, content.links(), footer), "text/html"));
+        parts.addBodyPart(textPart(plainText(text, content.links(), footer), "text/plain"));
+        parts.addBodyPart(textPart(MailHtml.render(text, content.links(), footer), "text/html"));
         Optional<CalendarUpdate> event = CalendarUpdate.of(content);
         if (event.isPresent()) {
-            parts.addBodyPart(calendar(event.get(), target));
+            parts.addBodyPart(calendarPart(event.get(), target));
         }
         mail.setContent(parts);
         mail.saveChanges();
@@ -112,7 +112,10 @@ final class MailWriter {
                 .map(each -> new MessageContent.Link(each, URI.create("")));
         Stream<MessageContent.Link> settingsLink = hasSettingsLink(content)
                 ? Stream.of(new MessageContent.Link(
-                        MessageText.words(content).format("choose", Map.of()).orElseThrow(), settingsUrl(library)))
+                        MessageText.formatterFor(content)
+                                .format("choose", Map.of())
+                                .orElseThrow(),
+                        settingsUrl(library)))
                 : Stream.empty();
         return Stream.concat(name, settingsLink).toList();
     }
@@ -147,16 +150,17 @@ final class MailWriter {
                 + (signature.isEmpty() ? "" : "\n-- \n" + signature + "\n");
     }
 
-    private static MimeBodyPart part(String text, String type) throws MessagingException {
+    private static MimeBodyPart textPart(String text, String type) throws MessagingException {
         var part = new MimeBodyPart();
         part.setText(text, UTF_8, type.substring("text/".length()));
         return part;
     }
 
-    private MimeBodyPart calendar(CalendarUpdate event, String target) throws MessagingException {
+    private MimeBodyPart calendarPart(CalendarUpdate event, String target) throws MessagingException {
         String type = "text/calendar; charset=UTF-8; method=" + event.method();
         var part = new MimeBodyPart();
-        part.setDataHandler(new DataHandler(new ByteArrayDataSource(event.file(from.getAddress(), target), type)));
+        part.setDataHandler(
+                new DataHandler(new ByteArrayDataSource(event.toCalendarFile(from.getAddress(), target), type)));
         part.setHeader("Content-Type", type);
         return part;
     }

@@ -81,10 +81,10 @@ final class CurveKeys {
     }
 
     /** Returns the ECDH shared secret, which is the x coordinate of the product of the two keys. */
-    static byte[] sharedSecret(PrivateKey own, PublicKey other) throws GeneralSecurityException {
+    static byte[] sharedSecret(PrivateKey privateKey, PublicKey peerKey) throws GeneralSecurityException {
         var agreement = KeyAgreement.getInstance("ECDH");
-        agreement.init(own);
-        agreement.doPhase(other, true); // rejects a point that is not on the curve
+        agreement.init(privateKey);
+        agreement.doPhase(peerKey, true); // rejects a point that is not on the curve
         return agreement.generateSecret();
     }
 }

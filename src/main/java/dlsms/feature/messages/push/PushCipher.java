@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
 final class PushCipher {
 
     /** The maximum size that every push service must accept, including header and tag (RFC 8030, section 7.2). */
-    static final int BYTES_MAX = 4_096;
+    static final int MESSAGE_BYTES_MAX = 4_096;
 
     private static final int SALT_BYTES = 16;
     private static final int SECRET_BYTES = 16;
@@ -28,50 +28,51 @@ final class PushCipher {
     private static final int TAG_BITS = 128;
 
     /** The delimiter after the plaintext of the last record. Messages here have one record (RFC 8188, section 2). */
-    private static final byte LAST_RECORD = 2;
+    private static final byte LAST_RECORD_DELIMITER = 2;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private PushCipher() {}
 
     /** @throws GeneralSecurityException if the browser's keys are invalid */
-    static byte[] encrypt(byte[] text, PushSubscription.Keys browser) throws GeneralSecurityException {
+    static byte[] encrypt(byte[] input, PushSubscription.Keys browserKeys) throws GeneralSecurityException {
         byte[] salt = new byte[SALT_BYTES];
         RANDOM.nextBytes(salt);
-        return encrypt(text, browser, CurveKeys.generate(), salt);
+        return encrypt(input, browserKeys, CurveKeys.generate(), salt);
     }
 
-    /** @param ephemeral an ephemeral key pair, used for this message only */
-    static byte[] encrypt(byte[] text, PushSubscription.Keys browser, KeyPair ephemeral, byte[] salt)
+    /** @param ephemeralKeys an ephemeral key pair, used for this message only */
+    static byte[] encrypt(byte[] input, PushSubscription.Keys browserKeys, KeyPair ephemeralKeys, byte[] salt)
             throws GeneralSecurityException {
-        byte[] browserKey = decode(browser.publicKey());
-        byte[] secret = decode(browser.authSecret());
+        byte[] browserKey = decode(browserKeys.publicKey());
+        byte[] secret = decode(browserKeys.authSecret());
         if (secret.length != SECRET_BYTES) {
             throw new GeneralSecurityException("a browser's secret has " + SECRET_BYTES + " bytes");
         }
-        byte[] serverKey = CurveKeys.encode(ephemeral.getPublic());
-        byte[] shared = CurveKeys.sharedSecret(ephemeral.getPrivate(), CurveKeys.decodePublic(browserKey));
+        byte[] serverKey = CurveKeys.encode(ephemeralKeys.getPublic());
+        byte[] sharedSecret = CurveKeys.sharedSecret(ephemeralKeys.getPrivate(), CurveKeys.decodePublic(browserKey));
         byte[] info = concat("WebPush: info\0".getBytes(US_ASCII), browserKey, serverKey);
-        byte[] inputKey = derive(shared, secret, info, INPUT_KEY_BYTES);
-        byte[] key = derive(inputKey, salt, "Content-Encoding: aes128gcm\0".getBytes(US_ASCII), KEY_BYTES);
-        byte[] nonce = derive(inputKey, salt, "Content-Encoding: nonce\0".getBytes(US_ASCII), NONCE_BYTES);
+        byte[] inputKey = deriveKey(sharedSecret, secret, info, INPUT_KEY_BYTES);
+        byte[] key = deriveKey(inputKey, salt, "Content-Encoding: aes128gcm\0".getBytes(US_ASCII), KEY_BYTES);
+        byte[] nonce = deriveKey(inputKey, salt, "Content-Encoding: nonce\0".getBytes(US_ASCII), NONCE_BYTES);
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-        byte[] encrypted = cipher.doFinal(concat(text, new byte[] {LAST_RECORD}));
-        byte[] recordSize = ByteBuffer.allocate(Integer.BYTES).putInt(BYTES_MAX).array();
+        byte[] encrypted = cipher.doFinal(concat(input, new byte[] {LAST_RECORD_DELIMITER}));
+        byte[] recordSize =
+                ByteBuffer.allocate(Integer.BYTES).putInt(MESSAGE_BYTES_MAX).array();
         return concat(salt, recordSize, new byte[] {(byte) serverKey.length}, serverKey, encrypted);
     }
 
     /** Derives a key with HKDF (RFC 5869) and SHA-256. */
-    static byte[] derive(byte[] from, byte[] salt, byte[] info, int bytes) throws GeneralSecurityException {
+    static byte[] deriveKey(byte[] from, byte[] salt, byte[] info, int bytes) throws GeneralSecurityException {
         return KDF.getInstance("HKDF-SHA256")
                 .deriveData(
                         HKDFParameterSpec.ofExtract().addIKM(from).addSalt(salt).thenExpand(info, bytes));
     }
 
-    private static byte[] decode(String text) throws GeneralSecurityException {
+    private static byte[] decode(String input) throws GeneralSecurityException {
         try {
-            return Base64.getUrlDecoder().decode(text);
+            return Base64.getUrlDecoder().decode(input);
         } catch (IllegalArgumentException e) {
             throw new GeneralSecurityException("not base64url", e);
         }

@@ -57,10 +57,10 @@ final class PushIdentity {
 
     static PushIdentity of(byte[] secret) {
         try {
-            byte[] random = PushCipher.derive(secret, new byte[0], "web push key".getBytes(US_ASCII), KEY_BYTES);
-            BigInteger last = CurveKeys.CURVE.getOrder().subtract(BigInteger.ONE);
-            PrivateKey key =
-                    CurveKeys.privateKey(new BigInteger(1, random).mod(last).add(BigInteger.ONE));
+            byte[] random = PushCipher.deriveKey(secret, new byte[0], "web push key".getBytes(US_ASCII), KEY_BYTES);
+            BigInteger maxScalar = CurveKeys.CURVE.getOrder().subtract(BigInteger.ONE);
+            PrivateKey key = CurveKeys.privateKey(
+                    new BigInteger(1, random).mod(maxScalar).add(BigInteger.ONE));
             return new PushIdentity(key, derivePublicKey(key));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every JDK knows the algorithms", e);
@@ -87,21 +87,21 @@ final class PushIdentity {
     }
 
     private static byte[] sign(PrivateKey key, byte[] text) throws GeneralSecurityException {
-        var signature = signature();
+        var signature = newSignature();
         signature.initSign(key);
         signature.update(text);
         return signature.sign();
     }
 
-    static boolean verify(PublicKey key, byte[] text, byte[] signed) throws GeneralSecurityException {
-        var signature = signature();
+    static boolean verify(PublicKey key, byte[] text, byte[] signatureValue) throws GeneralSecurityException {
+        var signature = newSignature();
         signature.initVerify(key);
         signature.update(text);
-        return signature.verify(signed);
+        return signature.verify(signatureValue);
     }
 
     /** Returns a signer for ES256 (RFC 7518, section 3.4). */
-    private static Signature signature() throws GeneralSecurityException {
+    private static Signature newSignature() throws GeneralSecurityException {
         return Signature.getInstance("SHA256withECDSAinP1363Format");
     }
 
@@ -135,8 +135,8 @@ final class PushIdentity {
         claims.addProperty("exp", now.plus(TOKEN_LIFETIME).getEpochSecond());
         contact.ifPresent(address -> claims.addProperty("sub", address.toString()));
         String token = base64Url("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64Url(claims.toString());
-        String signed = BASE64.encodeToString(sign(key, token.getBytes(US_ASCII)));
-        return "vapid t=" + token + "." + signed + ", k=" + publicKey();
+        String signatureValue = BASE64.encodeToString(sign(key, token.getBytes(US_ASCII)));
+        return "vapid t=" + token + "." + signatureValue + ", k=" + publicKey();
     }
 
     private static String base64Url(String json) {

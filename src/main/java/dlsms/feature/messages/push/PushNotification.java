@@ -21,9 +21,10 @@ import java.util.Map;
  * @param id stays the same when the message is resent
  * @param topic a newer notification with the same topic replaces this one, both in transit and on the screen; up to 24
  *     ASCII characters
- * @param page the path that opens when the user taps the notification
+ * @param pagePath the path that opens when the user taps the notification
  */
-public record PushNotification(String id, Text text, String topic, String page, Instant expiresAt, boolean isUrgent) {
+public record PushNotification(
+        String id, Text text, String topic, String pagePath, Instant expiresAt, boolean isUrgent) {
 
     /** @param body the notification's body; may be empty */
     record Text(Language language, String title, String body) {}
@@ -71,7 +72,7 @@ public record PushNotification(String id, Text text, String topic, String page, 
                 : "allocation-" + update.allocation();
     }
 
-    static PushNotification test(MessageFormatter formatter, Instant now) {
+    static PushNotification createTestNotification(MessageFormatter formatter, Instant now) {
         MessageText text = MessageText.of(formatter, "notification", Map.of());
         return new PushNotification(
                 "test-" + now,
@@ -95,7 +96,7 @@ public record PushNotification(String id, Text text, String topic, String page, 
         json.addProperty("title", truncate(text.title()));
         json.addProperty("body", truncate(text.body()));
         json.addProperty("tag", topic);
-        json.addProperty("page", page);
+        json.addProperty("page", pagePath);
         return json.toString();
     }
 

@@ -66,7 +66,7 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
 
     private final Gateway gateway;
     private final PushServices services;
-    private final Optional<URI> contact;
+    private final Optional<URI> contactUrl;
     private final HttpClient client;
 
     private volatile Optional<PushIdentity> identity = Optional.empty();
@@ -77,7 +77,8 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     public PushSender(Gateway gateway, PushServices services, URI site) {
         this.gateway = gateway;
         this.services = services;
-        this.contact = Optional.of(site).filter(address -> address.getScheme().equals("https")); // RFC 8292, 2.1
+        this.contactUrl =
+                Optional.of(site).filter(address -> address.getScheme().equals("https")); // RFC 8292, 2.1
         // Never follow redirects, because they could lead to any host.
         this.client = HttpClient.newBuilder()
                 .followRedirects(HttpClient.Redirect.NEVER)
@@ -100,17 +101,17 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     @Override
     public Optional<Failure> validate(String endpoint, PushSubscription.Keys keys) {
         if (parseEndpoint(endpoint).isEmpty()) {
-            return invalid("endpoint", "endpoint is at no push service that the library knows");
+            return invalidField("endpoint", "endpoint is at no push service that the library knows");
         }
         try {
             PushCipher.encrypt(new byte[0], keys);
             return Optional.empty();
         } catch (GeneralSecurityException e) {
-            return invalid("p256dh", "p256dh and auth are no keys of a browser");
+            return invalidField("p256dh", "p256dh and auth are no keys of a browser");
         }
     }
 
-    private static Optional<Failure> invalid(String field, String text) {
+    private static Optional<Failure> invalidField(String field, String text) {
         return Optional.of(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, text));
     }
 
@@ -128,7 +129,7 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
         return content.recipient().details().subscriptions().stream()
                 .filter(each -> each.id().equals(target))
                 .findFirst()
-                .map(browser -> send(content.recipient(), browser, PushNotification.of(content)))
+                .map(subscription -> send(content.recipient(), subscription, PushNotification.of(content)))
                 .orElseGet(() -> new DeliveryResult.PermanentFailure("the person has signed out in this browser"));
     }
 
@@ -136,16 +137,15 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     public CompletableFuture<Result<Inputs.Success>> sendTest(User recipient) {
         MessageFormatter formatter = MessageFormatter.of(gateway.translations(), recipient);
         List<CompletableFuture<DeliveryResult>> attempts = recipient.details().subscriptions().stream()
-                .map(browser ->
-                        gateway.runAsync(() -> send(recipient, browser, PushNotification.test(formatter,
-                                gateway.now()))))
+                .map(subscription -> gateway.runAsync(() -> send(
+                        recipient, subscription, PushNotification.createTestNotification(formatter, gateway.now()))))
                 .toList();
         return CompletableFuture.allOf(attempts.toArray(CompletableFuture[]::new))
-                .thenApply(done ->
-                        result(attempts.stream().map(CompletableFuture::join).toList()));
+                .thenApply(done -> summarizeDeliveries(
+                        attempts.stream().map(CompletableFuture::join).toList()));
     }
 
-    private static Result<Inputs.Success> result(List<DeliveryResult> deliveries) {
+    private static Result<Inputs.Success> summarizeDeliveries(List<DeliveryResult> deliveries) {
         if (deliveries.stream().anyMatch(DeliveryResult.Sent.class::isInstance)) {
             return Result.ok(new Inputs.Success());
         }
@@ -155,17 +155,18 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
         return Result.failed(new Failure.NotNow(problem));
     }
 
-    private DeliveryResult send(User recipient, PushSubscription browser, PushNotification notification) {
-        Optional<URI> address = parseEndpoint(browser.endpoint());
+    private DeliveryResult send(User recipient, PushSubscription subscription, PushNotification notification) {
+        Optional<URI> address = parseEndpoint(subscription.endpoint());
         if (address.isEmpty()) {
             return new DeliveryResult.PermanentFailure("--push-services doesn't name the push service of this browser");
         }
         try {
-            HttpRequest request = request(address.get(), browser, notification);
+            HttpRequest request = buildRequest(address.get(), subscription, notification);
             var response =
                     client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
             try {
-                return classifyResponse(response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), recipient.id(), browser);
+                return classifyResponse(
+                        response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS), recipient.id(), subscription);
             } finally {
                 response.cancel(true);
             }
@@ -189,32 +190,32 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
         return "push service " + address.getHost() + OutgoingProxy.describeRoute(address);
     }
 
-    private HttpRequest request(URI address, PushSubscription browser, PushNotification notification)
+    private HttpRequest buildRequest(URI address, PushSubscription subscription, PushNotification notification)
             throws GeneralSecurityException {
         Instant now = gateway.now();
-        long seconds =
+        long ttlSeconds =
                 Math.max(0, Duration.between(now, notification.expiresAt()).toSeconds());
         return OutgoingProxy.newRequestBuilder(address)
                 .timeout(TIMEOUT)
-                .header("TTL", Long.toString(seconds))
+                .header("TTL", Long.toString(ttlSeconds))
                 .header("Urgency", notification.isUrgent() ? "high" : "normal")
                 .header("Topic", notification.encodedTopic())
                 .header("Content-Encoding", "aes128gcm")
                 .header("Content-Type", "application/octet-stream")
-                .header("Authorization", identity().authorization(address, contact, now))
+                .header("Authorization", identity().authorization(address, contactUrl, now))
                 .POST(HttpRequest.BodyPublishers.ofByteArray(
-                        PushCipher.encrypt(notification.toJson().getBytes(UTF_8), browser.keys())))
+                        PushCipher.encrypt(notification.toJson().getBytes(UTF_8), subscription.keys())))
                 .build();
     }
 
-    private DeliveryResult classifyResponse(HttpResponse<String> response, UserId user, PushSubscription browser) {
+    private DeliveryResult classifyResponse(HttpResponse<String> response, UserId user, PushSubscription subscription) {
         int status = response.statusCode();
         String problem = describeService(response.uri()) + " answered " + status + " " + reason(response.body());
         if (status / 100 == 2) {
             return new DeliveryResult.Sent();
         }
         if (status == NOT_FOUND || status == GONE) {
-            unsubscribe(user, browser);
+            unsubscribe(user, subscription);
             return new DeliveryResult.PermanentFailure(problem + ": the browser wants no notifications any more");
         }
         return RETRYABLE_STATUSES.contains(status) || status >= SERVER_ERROR
@@ -227,9 +228,9 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
         return line.substring(0, Math.min(line.length(), REASON_CHARS_MAX));
     }
 
-    private void unsubscribe(UserId user, PushSubscription browser) {
-        LOG.info("event=browser-removed user={} subscription={}", user, browser.id());
-        var command = new LibraryCommand.Subscribe(user, browser.endpoint(), Optional.empty());
+    private void unsubscribe(UserId user, PushSubscription subscription) {
+        LOG.info("event=browser-removed user={} subscription={}", user, subscription.id());
+        var command = new LibraryCommand.Subscribe(user, subscription.endpoint(), Optional.empty());
         // If this proposal fails, the next notification to this browser triggers the removal again.
         gateway.propose(Call.bySystem("", TIMEOUT), command, response -> true);
     }

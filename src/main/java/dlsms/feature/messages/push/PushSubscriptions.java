@@ -22,12 +22,12 @@ public final class PushSubscriptions {
     private static final String TEST_LIMIT_NAME = "testNotificationsMax";
     private static final int BURST_TESTS_MAX = 5;
     private static final Duration TEST_REFILL_INTERVAL = Duration.ofMinutes(1);
-    private static final int ACCOUNTS_MAX = 50_000;
+    private static final int TRACKED_ACCOUNTS_MAX = 50_000;
 
     private final Gateway gateway;
     private final Optional<NotificationSender> sender;
     private final RateLimiter<UserId> testLimiter =
-            new RateLimiter<>(System::nanoTime, BURST_TESTS_MAX, TEST_REFILL_INTERVAL, ACCOUNTS_MAX);
+            new RateLimiter<>(System::nanoTime, BURST_TESTS_MAX, TEST_REFILL_INTERVAL, TRACKED_ACCOUNTS_MAX);
 
     /** @param sender empty if the library sends no push notifications */
     public PushSubscriptions(Gateway gateway, Optional<NotificationSender> sender) {
@@ -49,8 +49,8 @@ public final class PushSubscriptions {
                         requireEnabled(),
                         Inputs.required(TextRule.ENDPOINT, endpoint),
                         sender.flatMap(each -> each.validate(endpoint, keys)))
-                .then(valid -> user(call, user))
-                .thenCompose(result -> result.then(known -> isSubscribed(known, endpoint, keys)
+                .then(valid -> readUser(call, user))
+                .thenCompose(result -> result.then(account -> isSubscribed(account, endpoint, keys)
                         ? CompletableFuture.completedFuture(Result.ok(new Inputs.Success()))
                         : change(call, command)));
     }
@@ -74,14 +74,14 @@ public final class PushSubscriptions {
     /** Sends a test notification to the caller's browsers. */
     public CompletableFuture<Result<Inputs.Success>> sendTest(Call call, UserId user) {
         return Inputs.check(requireOwnAccount(call, user), requireEnabled(), checkTestRate(user))
-                .then(valid -> user(call, user))
+                .then(valid -> readUser(call, user))
                 .thenCompose(result -> result.then(recipient -> {
                     testLimiter.consume(user);
                     return sender.orElseThrow().sendTest(recipient);
                 }));
     }
 
-    private CompletableFuture<Result<User>> user(Call call, UserId user) {
+    private CompletableFuture<Result<User>> readUser(Call call, UserId user) {
         return gateway.read(call, state -> state.user(user))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }

@@ -31,7 +31,7 @@ final class LoanText {
         this.content = content;
         this.update = content.notice().loan().orElseThrow();
         this.data = content.loan().orElseThrow();
-        this.formatter = MessageText.words(content);
+        this.formatter = MessageText.formatterFor(content);
     }
 
     static MessageText of(MessageContent content) {
@@ -41,22 +41,22 @@ final class LoanText {
     private MessageText write() {
         put("reason", content.notice().reason());
         put("branch", data.branch());
-        content.notice().until().ifPresent(until -> put("until", deadline(until)));
+        content.notice().until().ifPresent(until -> put("until", formatDeadline(until)));
         data.place().ifPresent(place -> {
-            put("place", name(place));
+            put("place", formatPlaceName(place));
             put("area", place.area());
         });
-        data.allocation().ifPresent(this::add);
-        update.application().map(Application::ticket).ifPresent(this::add);
-        update.loan().ifPresent(this::add);
+        data.allocation().ifPresent(this::addValues);
+        update.application().map(Application::ticket).ifPresent(this::addValues);
+        update.loan().ifPresent(this::addValues);
         MessageText text = MessageText.of(formatter, update.step().name(), values);
-        List<String> details = Stream.concat(lines().stream().map(line -> "loan." + line), Stream.of("reason"))
+        List<String> details = Stream.concat(detailLineKeys().stream().map(line -> "loan." + line), Stream.of("reason"))
                 .flatMap(line -> formatter.format(line, values).stream())
                 .toList();
         return new MessageText(text.language(), text.subject(), text.advice(), details);
     }
 
-    private List<String> lines() {
+    private List<String> detailLineKeys() {
         return switch (update.step()) {
             case APPLIED, WISHES_CHANGED -> List.of("ticket", "wishes", "apply-until");
             case APPLICATION_WITHDRAWN, ALLOCATION_CANCELLED, TICKET_REMOVED, LINE_LEFT -> List.of("ticket");
@@ -74,15 +74,15 @@ final class LoanText {
         };
     }
 
-    private void add(Allocation allocation) {
+    private void addValues(Allocation allocation) {
         AllocationTerms terms = allocation.terms();
         put("title", terms.title());
-        put("closes", deadline(terms.applyUntil()));
-        put("days", days(terms.days()));
+        put("closes", formatDeadline(terms.applyUntil()));
+        put("days", formatDays(terms.days()));
         boolean isLate = allocation.isFrozenAfter(terms.number());
-        values.put("source", source(isLate ? terms.substitute() : terms.number()));
+        values.put("source", formatNumberSource(isLate ? terms.substitute() : terms.number()));
         if (!isLate) {
-            values.put("substitute", source(terms.substitute()));
+            values.put("substitute", formatNumberSource(terms.substitute()));
         }
         allocation.draw().freeze().ifPresent(freeze -> {
             put("hash", freeze.sha256());
@@ -102,19 +102,19 @@ final class LoanText {
         }
     }
 
-    private String source(PublicNumber number) {
+    private String formatNumberSource(PublicNumber number) {
         return format(
                 "loan.source",
                 Map.of(
                         "name",
                         SingleLine.of(number.name()),
                         "time",
-                        moment(number.time()),
+                        formatDateTime(number.time()),
                         "url",
                         SingleLine.of(number.url())));
     }
 
-    private void add(Ticket ticket) {
+    private void addValues(Ticket ticket) {
         put("ticket", ticket.code());
         put("weight", String.valueOf(ticket.weight()));
         // Bypass put(), whose length limit would truncate a list of twenty preferences.
@@ -125,17 +125,17 @@ final class LoanText {
                                 ticket.anyOther() ? Stream.of(format("loan.any", Map.of())) : Stream.empty())
                         .collect(Collectors.joining("; ")));
         Application.Award award = update.application().orElseThrow().award();
-        enableIf(
+        enableLinesIf(
                 "moves",
                 !award.kept()
                         && ticket.wishes().indexOf(award.place()) != 0
                         && !ticket.wishes().isEmpty());
     }
 
-    private void add(Loan loan) {
+    private void addValues(Loan loan) {
         Loan.Term term = loan.term();
         if (term.ended().isEmpty()) {
-            put("days", days(term.days()));
+            put("days", formatDays(term.days()));
         }
         put("last", formatter.formatDate(term.days().last()));
         put(
@@ -148,25 +148,26 @@ final class LoanText {
         if (term.canBeExtended()) {
             put("latest", formatter.formatDate(term.lastExtensionDay()));
         }
-        enableIf("bring", loan.key().mustBeReturned());
-        enableIf(
+        enableLinesIf("bring", loan.key().mustBeReturned());
+        enableLinesIf(
                 "returned",
                 loan.key().state() == LoanKey.State.RETURNED && !loan.key().isCode());
     }
 
-    private String name(LoanPlace place) {
+    private String formatPlaceName(LoanPlace place) {
         return format("loan." + place.kind(), Map.of("label", SingleLine.of(place.label())));
     }
 
-    private String days(RuleTerms.Days days) {
+    private String formatDays(RuleTerms.Days days) {
         return formatter.formatDate(days.first()) + " – " + formatter.formatDate(days.last());
     }
 
-    private String deadline(Instant moment) {
-        return moment(MessageText.displayDeadline(moment, content.library().zone()));
+    private String formatDeadline(Instant moment) {
+        return formatDateTime(
+                MessageText.displayDeadline(moment, content.library().zone()));
     }
 
-    private String moment(Instant moment) {
+    private String formatDateTime(Instant moment) {
         return MessageText.formatDateTime(moment, content.library().zone(), formatter);
     }
 
@@ -175,12 +176,12 @@ final class LoanText {
     }
 
     private void put(String name, String text) {
-        MessageText.put(values, name, text);
+        MessageText.putIfNotBlank(values, name, text);
     }
 
     /** If the condition holds, sets an empty value, which enables the template lines that refer to it. */
-    private void enableIf(String name, boolean isTrue) {
-        if (isTrue) {
+    private void enableLinesIf(String name, boolean condition) {
+        if (condition) {
             values.put(name, "");
         }
     }

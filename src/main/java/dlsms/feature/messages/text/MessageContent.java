@@ -13,7 +13,7 @@ import java.util.Optional;
  * A message with all the data that its text needs, read from the state at the time of sending.
  *
  * @param id stays the same when the message is resent, so that receivers can deduplicate it
- * @param place empty if the notice is not about a seat
+ * @param location empty if the notice is not about a seat
  * @param links the message's links; the first is shown as a button
  * @param loan present if the notice is about a loan or an application
  * @param roomAnswer the host's answer to the library's question about room reservations; empty except in emails to
@@ -23,7 +23,7 @@ public record MessageContent(
         String id,
         PersonalNotice notice,
         User recipient,
-        Optional<SeatLocation> place,
+        Optional<SeatLocation> location,
         Library library,
         List<Link> links,
         Optional<LoanMessageData> loan,
@@ -33,11 +33,11 @@ public record MessageContent(
             String id,
             PersonalNotice notice,
             User recipient,
-            Optional<SeatLocation> place,
+            Optional<SeatLocation> location,
             Library library,
             List<Link> links,
             Optional<LoanMessageData> loan) {
-        this(id, notice, recipient, place, library, links, loan, "");
+        this(id, notice, recipient, location, library, links, loan, "");
     }
 
     /** The display names of a seat and its location. A missing name is an empty string. */

@@ -20,13 +20,13 @@ import java.util.stream.Stream;
  */
 public final class MessageLinks implements BiFunction<User, PersonalNotice, List<MessageContent.Link>> {
 
-    private final String site;
+    private final String siteUrl;
     private final ActionLinks actions;
     private final Supplier<Translations> translations;
 
-    /** @param site the base URL of the web pages */
-    public MessageLinks(URI site, ActionLinks actions, Supplier<Translations> translations) {
-        this.site = site.toString().replaceFirst("/+$", "");
+    /** @param siteUrl the base URL of the web pages */
+    public MessageLinks(URI siteUrl, ActionLinks actions, Supplier<Translations> translations) {
+        this.siteUrl = siteUrl.toString().replaceFirst("/+$", "");
         this.actions = actions;
         this.translations = translations;
     }
@@ -34,16 +34,16 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
     @Override
     public List<MessageContent.Link> apply(User recipient, PersonalNotice notice) {
         MessageFormatter formatter = MessageFormatter.of(translations.get(), recipient);
-        List<ActionLink> possible = ActionLinks.linksFor(notice);
-        return possible.isEmpty()
+        List<ActionLink> actionLinks = ActionLinks.linksFor(notice);
+        return actionLinks.isEmpty()
                 ? Stream.concat(
                                 Stream.of(pageLink(formatter, notice.kind())),
                                 notice.loan().flatMap(update -> drawLink(formatter, update)).stream())
                         .toList()
                 : Stream.concat(
-                                possible.stream()
-                                        .map(link -> link(formatter, link.action().name(), actions.path(link,
-                                                recipient))),
+                                actionLinks.stream()
+                                        .map(link ->
+                                                link(formatter, link.action().name(), actions.path(link, recipient))),
                                 notice.isForSeries() ? Stream.of(pageLink(formatter, notice.kind())) : Stream.empty())
                         .toList();
     }
@@ -104,7 +104,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
     }
 
     private MessageContent.Link link(MessageFormatter formatter, String label, String path) {
-        return new MessageContent.Link(formatter.format("link." + label, Map.of()).orElseThrow(),
-                URI.create(site + path));
+        return new MessageContent.Link(
+                formatter.format("link." + label, Map.of()).orElseThrow(), URI.create(siteUrl + path));
     }
 }

@@ -33,20 +33,20 @@ public record MessageText(Language language, String subject, String advice, List
         if (content.loan().isPresent()) {
             return LoanText.of(content);
         }
-        MessageFormatter formatter = words(content);
-        Map<String, String> values = values(content, formatter);
+        MessageFormatter formatter = formatterFor(content);
+        Map<String, String> values = placeholderValues(content, formatter);
         String name = content.notice().kind().name();
-        MessageText standard = of(formatter, content.notice().isForSeries() ? name + "-series" : name, values);
+        MessageText standardText = of(formatter, content.notice().isForSeries() ? name + "-series" : name, values);
         MessageText text = content.notice()
                 .reservation()
                 .filter(Reservation::isPending)
-                .map(room -> standard.forPendingRoom(content.notice().kind(), room.party(), formatter, values))
-                .orElse(standard);
+                .map(room -> standardText.forPendingRoom(content.notice().kind(), room.party(), formatter, values))
+                .orElse(standardText);
         String advice = content.notice().isReminderWithoutCheckIn()
                 ? formatter.format("no-check-in", values).orElseThrow()
                 : text.advice();
-        return new MessageText(text.language(), text.subject(), advice, details(content, formatter, values,
-                text.subject()));
+        return new MessageText(
+                text.language(), text.subject(), advice, formatDetails(content, formatter, values, text.subject()));
     }
 
     /** Returns the lines of the paragraph that the library adds to every email, if any. */
@@ -63,19 +63,22 @@ public record MessageText(Language language, String subject, String advice, List
             PersonalNotice.Kind kind, Party party, MessageFormatter formatter, Map<String, String> values) {
         String awaited =
                 party.approveBy().isEmpty() ? "guests" : party.confirmBy().isEmpty() ? "approval" : "both";
-        String waiting = formatter.format("awaits." + awaited, values).orElseThrow();
-        String otherAdvice = switch (kind) {
+        String pendingText = formatter.format("awaits." + awaited, values).orElseThrow();
+        String pendingAdvice = switch (kind) {
             case APPROVAL_REQUESTED, MEETING_CANCELLED, OWN_DECLINED -> advice;
-            case CHECK_IN_SOON, MEETING_SOON -> waiting; // nobody can check in yet
-            default -> advice.isEmpty() ? waiting : joinSentences(advice, waiting, formatter);
+            case CHECK_IN_SOON, MEETING_SOON -> pendingText; // nobody can check in yet
+            default -> advice.isEmpty() ? pendingText : joinSentences(advice, pendingText, formatter);
         };
         return new MessageText(
-                language, formatter.format(kind.name() + ".subject-pending", values).orElse(subject), otherAdvice,
-                        details);
+                language,
+                formatter.format(kind.name() + ".subject-pending", values).orElse(subject),
+                pendingAdvice,
+                details);
     }
 
     private static String joinSentences(String first, String second, MessageFormatter formatter) {
-        return formatter.format("sentences", Map.of("first", first, "second", second))
+        return formatter
+                .format("sentences", Map.of("first", first, "second", second))
                 .orElseThrow();
     }
 
@@ -93,16 +96,16 @@ public record MessageText(Language language, String subject, String advice, List
         return formatter.format(text, values).or(() -> formatter.format(text + "-short", values));
     }
 
-    public static MessageFormatter words(MessageContent content) {
+    public static MessageFormatter formatterFor(MessageContent content) {
         return MessageFormatter.of(content.library().translations(), content.recipient())
-                .forRoom(content.place()
+                .forRoom(content.location()
                         .filter(MessageContent.SeatLocation::isRoom)
                         .isPresent());
     }
 
-    private static List<String> details(
+    private static List<String> formatDetails(
             MessageContent content, MessageFormatter formatter, Map<String, String> values, String subject) {
-        Optional<String> place = content.place().map(each -> place(each, formatter, values));
+        Optional<String> place = content.location().map(each -> formatLocation(each, formatter, values));
         Optional<String> time = Optional.ofNullable(values.get("when")).filter(when -> !subject.contains(when));
         return Stream.of(
                         place,
@@ -114,8 +117,8 @@ public record MessageText(Language language, String subject, String advice, List
                 .toList();
     }
 
-    private static String place(MessageContent.SeatLocation place, MessageFormatter formatter, Map<String,
-            String> values) {
+    private static String formatLocation(
+            MessageContent.SeatLocation place, MessageFormatter formatter, Map<String, String> values) {
         String floor = NUMBER.matcher(place.floor()).matches()
                 ? formatter.format("floor", Map.of("floor", place.floor())).orElseThrow()
                 : place.floor();
@@ -126,13 +129,15 @@ public record MessageText(Language language, String subject, String advice, List
                 .collect(Collectors.joining(" · "));
     }
 
-    private static Map<String, String> values(MessageContent content, MessageFormatter formatter) {
+    private static Map<String, String> placeholderValues(MessageContent content, MessageFormatter formatter) {
         Map<String, String> values = new HashMap<>();
         PersonalNotice notice = content.notice();
         ZoneId zone = content.library().zone();
-        content.place().map(MessageContent.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
+        content.location()
+                .map(MessageContent.SeatLocation::seat)
+                .ifPresent(seat -> putIfNotBlank(values, "seat", seat));
 
-        put(
+        putIfNotBlank(
                 values,
                 switch (notice.kind()) {
                     case SEAT_FREE -> "message";
@@ -141,21 +146,22 @@ public record MessageText(Language language, String subject, String advice, List
                     default -> "reason";
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
-        put(values, "answer", withoutLinks(content.roomAnswer()));
+        putIfNotBlank(values, "answer", withoutLinks(content.roomAnswer()));
         notice.until().ifPresent(until -> {
-            put(values, "until", formatRelative(displayDeadline(until, zone), notice.time(), zone, formatter));
-            put(values, "day", formatter.formatDay(until, zone));
+            putIfNotBlank(
+                    values, "until", formatRelative(displayDeadline(until, zone), notice.time(), zone, formatter));
+            putIfNotBlank(values, "day", formatter.formatDay(until, zone));
         });
         notice.reservation()
                 .flatMap(Reservation::checkInDeadline)
-                .ifPresent(deadline -> put(
+                .ifPresent(deadline -> putIfNotBlank(
                         values,
                         "deadline",
                         formatRelative(displayDeadline(deadline, zone), notice.time(), zone, formatter)));
         notice.reservation().map(Reservation::slot).or(notice::period).ifPresent(slot -> {
-            put(values, "when", formatSlot(slot, zone, formatter));
-            put(values, "start", formatRelative(slot.start(), notice.time(), zone, formatter));
-            put(values, "end", formatRelative(slot.end(), notice.time(), zone, formatter));
+            putIfNotBlank(values, "when", formatSlot(slot, zone, formatter));
+            putIfNotBlank(values, "start", formatRelative(slot.start(), notice.time(), zone, formatter));
+            putIfNotBlank(values, "end", formatRelative(slot.end(), notice.time(), zone, formatter));
         });
         return values;
     }
@@ -165,7 +171,7 @@ public record MessageText(Language language, String subject, String advice, List
         return LINK.matcher(text).replaceAll("…");
     }
 
-    static void put(Map<String, String> values, String name, String text) {
+    static void putIfNotBlank(Map<String, String> values, String name, String text) {
         String clean = SingleLine.of(text);
         if (!clean.isEmpty()) {
             values.put(name, clean);
@@ -201,9 +207,10 @@ public record MessageText(Language language, String subject, String advice, List
     }
 
     static String formatDateTime(Instant moment, ZoneId zone, MessageFormatter formatter) {
-        return formatter.format(
-                        "moment", Map.of("day", formatter.formatDay(moment, zone), "time",
-                                formatter.formatTime(moment, zone)))
+        return formatter
+                .format(
+                        "moment",
+                        Map.of("day", formatter.formatDay(moment, zone), "time", formatter.formatTime(moment, zone)))
                 .orElseThrow();
     }
 }

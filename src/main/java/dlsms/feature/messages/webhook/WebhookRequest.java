@@ -29,21 +29,21 @@ public record WebhookRequest(
     private static final Pattern TOKEN = Pattern.compile("[!-~]{0," + TOKEN_CHARS_MAX + "}");
 
     private static final List<PersonalNotice.Kind> OPTIONAL_KINDS = Stream.of(PersonalNotice.Kind.values())
-            .filter(PersonalNotice.Kind::isOptional)
+            .filter(PersonalNotice.Kind::isOptIn)
             .toList();
 
     /** @param sender empty if webhooks are disabled on this node */
     public Optional<Failure> validate(Optional<WebhookSender> sender) {
         if (!NAME.matcher(name).matches()) {
-            return Optional.of(invalid("name", "name must be 1 to 50 letters, digits and hyphens"));
+            return Optional.of(invalidField("name", "name must be 1 to 50 letters, digits and hyphens"));
         }
         if (!TOKEN.matcher(token.orElse("")).matches()) {
-            return Optional.of(
-                    invalid("token", "token must be at most " + TOKEN_CHARS_MAX + " ASCII characters without spaces"));
+            return Optional.of(invalidField(
+                    "token", "token must be at most " + TOKEN_CHARS_MAX + " ASCII characters without spaces"));
         }
         return sender.map(known -> known.validateUrl(url))
                 .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
-                .map(problem -> invalid("url", problem))
+                .map(problem -> invalidField("url", problem))
                 .or(this::validateKinds);
     }
 
@@ -51,15 +51,15 @@ public record WebhookRequest(
         return extraKinds.stream()
                 .filter(kind -> OPTIONAL_KINDS.stream().map(Enum::name).noneMatch(kind::equalsIgnoreCase))
                 .findFirst()
-                .map(kind -> invalid("extra_kinds", "'" + kind + "' is not one of " + OPTIONAL_KINDS));
+                .map(kind -> invalidField("extra_kinds", "'" + kind + "' is not one of " + OPTIONAL_KINDS));
     }
 
-    public static Failure invalid(String field, String problem) {
+    public static Failure invalidField(String field, String problem) {
         return Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, field, problem);
     }
 
     /** Creates the webhook, with a new secret. */
-    public Webhook toWebhook(Optional<Webhook> replaced, Level level, Instant now) {
+    public Webhook toWebhook(Optional<Webhook> previousWebhook, Level level, Instant now) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
         return new Webhook(
@@ -71,8 +71,12 @@ public record WebhookRequest(
                 OPTIONAL_KINDS.stream()
                         .filter(kind -> extraKinds.stream().anyMatch(kind.name()::equalsIgnoreCase))
                         .toList(),
-                ownActions.or(() -> replaced.map(Webhook::ownActions)).orElse(level.has(Behaviour.WEBHOOK_OPTIONS)),
-                token.or(() -> replaced.filter(old -> old.url().equals(url)).map(Webhook::token))
+                ownActions
+                        .or(() -> previousWebhook.map(Webhook::ownActions))
+                        .orElse(level.has(Behaviour.WEBHOOK_OPTIONS)),
+                token.or(() -> previousWebhook
+                                .filter(old -> old.url().equals(url))
+                                .map(Webhook::token))
                         .orElse(""));
     }
 

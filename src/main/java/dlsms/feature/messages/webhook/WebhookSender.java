@@ -43,7 +43,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
     private static final int FIRST_REDIRECT_STATUS = 300;
     private static final int GONE = 410;
 
-    private final Set<String> hosts;
+    private final Set<String> allowedHosts;
     private final Function<String, Optional<Webhook>> webhookLookup;
     private final InstantSource clock;
     private final HttpClient client;
@@ -51,7 +51,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
     /** @param webhookLookup finds a webhook by its name */
     public WebhookSender(
             WebhookSettings settings, Function<String, Optional<Webhook>> webhookLookup, InstantSource clock) {
-        this.hosts = settings.hosts();
+        this.allowedHosts = settings.hosts();
         this.webhookLookup = webhookLookup;
         this.clock = clock;
         // Never follow redirects, because they could lead to a host that is not allowed.
@@ -76,7 +76,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         if (address.getHost() == null || !Set.of("http", "https").contains(scheme) || address.getUserInfo() != null) {
             return Optional.of("'" + url + "' is no address, such as https://sms.uni.example/seats");
         }
-        return hosts.contains(address.getHost().toLowerCase(Locale.ROOT))
+        return allowedHosts.contains(address.getHost().toLowerCase(Locale.ROOT))
                 ? Optional.empty()
                 : Optional.of("the nodes' option --webhook-hosts doesn't name " + address.getHost());
     }
@@ -86,7 +86,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         Optional<Webhook> webhook = webhookLookup.apply(target).filter(Webhook::isEnabled);
         return webhook.isEmpty()
                 ? new DeliveryResult.PermanentFailure("webhook " + target + " was removed or switched off")
-                : send(webhook.get(), letter.id(), json(letter));
+                : send(webhook.get(), letter.id(), toJson(letter));
     }
 
     /** Sends a test message that contains no personal data. */
@@ -139,23 +139,23 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         return Base64.getEncoder().encodeToString(Hmac.of(key, content));
     }
 
-    private static String json(MessageContent letter) {
+    private static String toJson(MessageContent letter) {
         PersonalNotice notice = letter.notice();
         var data = new JsonObject();
-        data.add("user", user(letter.recipient()));
+        data.add("user", userJson(letter.recipient()));
         notice.seat().ifPresent(seat -> data.addProperty("seat_id", seat.value()));
-        letter.place().ifPresent(place -> {
+        letter.location().ifPresent(place -> {
             data.addProperty("seat", place.seat());
             data.addProperty("area", place.area());
             data.addProperty("branch", place.branch());
         });
-        notice.reservation().ifPresent(reservation -> data.add("reservation", reservation(reservation)));
+        notice.reservation().ifPresent(reservation -> data.add("reservation", reservationJson(reservation)));
         notice.replaces().ifPresent(old -> data.addProperty("replaces_reservation_id", old.value()));
         notice.loan().ifPresent(update -> addLoan(data, update, letter.loan().orElseThrow()));
         notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
-        notice.period().ifPresent(wanted -> {
-            data.addProperty("wanted_from", wanted.start().toString());
-            data.addProperty("wanted_until", wanted.end().toString());
+        notice.period().ifPresent(period -> {
+            data.addProperty("wanted_from", period.start().toString());
+            data.addProperty("wanted_until", period.end().toString());
         });
         if (!notice.reason().isEmpty()) {
             data.addProperty("reason", notice.reason());
@@ -186,18 +186,18 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         });
     }
 
-    private static JsonObject user(User user) {
+    private static JsonObject userJson(User user) {
         var json = new JsonObject();
         json.addProperty("id", user.number());
         json.addProperty("student_id", user.studentId());
         json.addProperty("name", user.name());
         for (ProfileField field : List.of(ProfileField.EMAIL, ProfileField.LANGUAGE)) {
-            json.addProperty(field.field(), user.details().profile().get(field));
+            json.addProperty(field.fieldName(), user.details().profile().get(field));
         }
         return json;
     }
 
-    private static JsonObject reservation(Reservation reservation) {
+    private static JsonObject reservationJson(Reservation reservation) {
         var json = new JsonObject();
         json.addProperty("id", reservation.number());
         json.addProperty("first_id", reservation.stayId().value());

@@ -36,9 +36,9 @@ class LibraryStateTest {
         Reservation first = library.reserved(2, 1, hours(2, 3));
         library.reserved(2, 2, hours(2, 5));
 
-        assertThat(library.state.overlapping(new SeatId(1), hours(0, 9))).contains(first);
-        assertThat(library.state.overlapping(new SeatId(1), hours(3, 4))).isEmpty();
-        assertThat(library.state.overlapping(new SeatId(3), hours(0, 9))).isEmpty();
+        assertThat(library.state.findOverlapping(new SeatId(1), hours(0, 9))).contains(first);
+        assertThat(library.state.findOverlapping(new SeatId(1), hours(3, 4))).isEmpty();
+        assertThat(library.state.findOverlapping(new SeatId(3), hours(0, 9))).isEmpty();
     }
 
     @Test
@@ -98,9 +98,9 @@ class LibraryStateTest {
         Reservation longer = reservation.checkedInAt(hour(1)).withEnd(hour(5));
         library.state.apply(LibraryEvent.Changed.updated(Cause.CHECKED_IN, reservation, longer));
 
-        assertThat(library.state.overlapping(new SeatId(1), hours(4, 6))).contains(longer);
+        assertThat(library.state.findOverlapping(new SeatId(1), hours(4, 6))).contains(longer);
         assertThat(library.state.reservationsOf(new UserId(1))).containsExactly(longer);
-        assertThat(library.state.nextDue()).contains(hour(5));
+        assertThat(library.state.nextDeadline()).contains(hour(5));
     }
 
     @Test

@@ -202,7 +202,7 @@ public final class PinnedState {
                 Optional.empty(),
                 Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
                 new Party(4, guests, 2, some(3), some(4), true),
-                Stay.WHOLE,
+                Stay.SINGLE_RESERVATION,
                 Optional.empty(),
                 false,
                 0,

@@ -73,7 +73,7 @@ class SeatReservationsProperties {
         Optional<LiveReservation> first = all.stream()
                 .filter(each -> each.overlaps(start, end))
                 .min(Comparator.comparingLong(each -> each.start));
-        assertThat(found.overlapping(start, end)).isEqualTo(first);
+        assertThat(found.findOverlapping(start, end)).isEqualTo(first);
         Optional<Reservation> holder = all.stream()
                 .filter(each -> each.start <= start && start < each.end)
                 .map(LiveReservation::toReservation)

@@ -14,9 +14,9 @@ class TextRuleTest {
     void textAtTheLengthLimitIsAcceptedAndLongerTextIsRefused(TextRule rule) {
         String unit = rule == TextRule.PASSWORD ? "bytes" : "characters";
 
-        assertThat(rule.problem("a".repeat(rule.max()))).isEmpty();
-        assertThat(rule.problem("a".repeat(rule.max() + 1)))
-                .contains(rule.field() + " is longer than " + rule.max() + " " + unit);
+        assertThat(rule.problem("a".repeat(rule.maxLength()))).isEmpty();
+        assertThat(rule.problem("a".repeat(rule.maxLength() + 1)))
+                .contains(rule.field() + " is longer than " + rule.maxLength() + " " + unit);
         assertThat(rule.problem("a".repeat(1_000_000))).isPresent();
     }
 
@@ -24,9 +24,9 @@ class TextRuleTest {
     @EnumSource
     void blankTextIsRefusedOnlyIfRequired(TextRule rule) {
         assertThat(rule.problem("")).isEmpty();
-        assertThat(rule.problemIfRequired("")).contains(rule.field() + " must not be empty");
-        assertThat(rule.problemIfRequired(" \u2003")).contains(rule.field() + " must not be empty");
-        assertThat(rule.problemIfRequired("Ælfwynn 漢字 😀")).isEmpty();
+        assertThat(rule.validateRequired("")).contains(rule.field() + " must not be empty");
+        assertThat(rule.validateRequired(" \u2003")).contains(rule.field() + " must not be empty");
+        assertThat(rule.validateRequired("Ælfwynn 漢字 😀")).isEmpty();
     }
 
     @ParameterizedTest
@@ -54,9 +54,9 @@ class TextRuleTest {
 
     @Test
     void passwordLengthHasAMinimumInCharactersAndAMaximumInBytes() {
-        assertThat(TextRule.PASSWORD.problemIfRequired("1234567")).contains("password must have at least 8 characters");
-        assertThat(TextRule.PASSWORD.problemIfRequired("12345678")).isEmpty();
-        assertThat(TextRule.PASSWORD.problemIfRequired("é".repeat(36))).isEmpty();
-        assertThat(TextRule.PASSWORD.problemIfRequired("é".repeat(37))).contains("password is longer than 72 bytes");
+        assertThat(TextRule.PASSWORD.validateRequired("1234567")).contains("password must have at least 8 characters");
+        assertThat(TextRule.PASSWORD.validateRequired("12345678")).isEmpty();
+        assertThat(TextRule.PASSWORD.validateRequired("é".repeat(36))).isEmpty();
+        assertThat(TextRule.PASSWORD.validateRequired("é".repeat(37))).contains("password is longer than 72 bytes");
     }
 }

@@ -38,7 +38,7 @@ class TypedTextTest {
     @Test
     void keyNormalizationIsIdempotent() {
         for (String name : new String[] {"Stra\u00dfe", "\u01c5", "\u0130I\u0131", "\u1e9e", "\u03c2\u03c3"}) {
-            assertThat(TypedText.key(TypedText.key(name))).isEqualTo(TypedText.key(name));
+            assertThat(TypedText.comparisonKey(TypedText.comparisonKey(name))).isEqualTo(TypedText.comparisonKey(name));
         }
         assertThat(TypedText.areEquivalent("Stra\u00dfe", "STRASSE")).isTrue();
     }

@@ -140,7 +140,7 @@ class HoursImportsTest {
                         "Thu 00:00-24:00, Fri 00:00-20:00, Sat closed, Sun 12:00-22:00");
         var here = ok(one.useCases
                 .openingSettings()
-                .effectiveAt(call(), "Main Library", "")
+                .readEffectiveHours(call(), "Main Library", "")
                 .join());
         assertThat(here.calendar()
                         .openUntil(Instant.parse("2027-03-03T09:00:00Z"), Instant.parse("2027-03-09T00:00:00Z")))
@@ -182,7 +182,7 @@ class HoursImportsTest {
     private String open(String date) {
         var here = ok(one.useCases
                 .openingSettings()
-                .effectiveAt(call(), "Main Library", "")
+                .readEffectiveHours(call(), "Main Library", "")
                 .join());
         return here.calendar().openSpans(LocalDate.parse(date)).toString();
     }

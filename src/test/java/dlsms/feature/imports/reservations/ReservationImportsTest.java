@@ -174,10 +174,12 @@ class ReservationImportsTest extends ReservationImportFixture {
     void retentionDeletesImportedReservationsAndReimportSkipsThem() {
         String table = TITLES + row(1, 5_000, 5_060, "completed") + row(2, 5_000, 5_060, "cancelled");
         take(table, false);
-        assertThat(one.gateway.machine().past(new ReservationId(2))).isPresent();
+        assertThat(one.gateway.machine().readPastReservation(new ReservationId(2)))
+                .isPresent();
 
         ok(propose(STAFF, new LibraryCommand.SetRetention(2)));
-        await().until(() -> one.gateway.machine().pastOf(ALICE.user(), 10).isEmpty());
+        await().until(() ->
+                one.gateway.machine().readPastReservationsOf(ALICE.user(), 10).isEmpty());
         ImportReport again = take(table, false);
         assertThat(again.counts().added()).isZero();
         assertThat(again.format()).endsWith("without 2 rows that are older than the 2 days for which history is kept");
@@ -197,7 +199,8 @@ class ReservationImportsTest extends ReservationImportFixture {
 
     @Test
     void importIsRefusedIfItWouldReadTooManyReservationsFromDisk() {
-        assertThat(propose(STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_MAX - 1)))
+        assertThat(propose(
+                        STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_RESERVATIONS_MAX - 1)))
                 .isInstanceOfSatisfying(
                         Result.Failed.class,
                         failed -> assertThat(failed.failure())

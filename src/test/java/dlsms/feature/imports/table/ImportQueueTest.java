@@ -201,7 +201,7 @@ class ImportQueueTest {
             giveAlice(Role.STUDENT);
             job.write(
                     new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))), "first");
-            return ImportReport.unreadable("the write was accepted");
+            return ImportReport.ofUnreadableFile("the write was accepted");
         });
 
         assertThat(report.join()).asString().contains("NOT_ALLOWED");

@@ -88,7 +88,7 @@ class MessageAccuracyTest extends MessageProducerFixture {
     @Test
     void offerEndedByStaffSendsNoExpiryMessage() {
         offerToBen();
-        does(Actor.SYSTEM, new LibraryCommand.ChangeUser(BEN, UserChange.NONE.blocked(Optional.of(true))));
+        does(Actor.SYSTEM, new LibraryCommand.ChangeUser(BEN, UserChange.NONE.withBlocked(Optional.of(true))));
         assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.BLOCKED);
     }
 
@@ -118,7 +118,7 @@ class MessageAccuracyTest extends MessageProducerFixture {
             courier.createAndSend();
             return read(MessageQueue::progress).isPresent();
         });
-        await().until(() -> node.gateway.machine().nextDue().isEmpty());
+        await().until(() -> node.gateway.machine().nextTickAt().isEmpty());
         assertThat(kindsFor(ANN)).isEmpty();
     }
 

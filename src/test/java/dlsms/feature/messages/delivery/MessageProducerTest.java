@@ -54,7 +54,7 @@ class MessageProducerTest extends MessageProducerFixture {
         awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.SEAT_FREE);
         MessageContent letter = mail.letters.getLast();
         assertThat(letter.recipient().id()).isEqualTo(BEN);
-        assertThat(letter.place().orElseThrow().branch()).isNotEmpty();
+        assertThat(letter.location().orElseThrow().branch()).isNotEmpty();
         awaitAllSent();
         assertThat(mail.letters).hasSize(2);
     }

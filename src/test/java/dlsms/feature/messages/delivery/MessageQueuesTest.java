@@ -254,7 +254,7 @@ class MessageQueuesTest {
         assertThat(levelNeeded(Optional.of(true), Optional.empty())).isEqualTo(Level.THREE);
         assertThat(levelNeeded(Optional.empty(), Optional.of("token"))).isEqualTo(Level.THREE);
         var moved = SampleMessages.notice(PersonalNotice.Kind.MOVED, 1, "");
-        assertThat(MessageFactory.forLevel(moved.replacing(Optional.of(new ReservationId(9))), Level.TWO))
+        assertThat(MessageFactory.downgradeToLevel(moved.withReplaced(Optional.of(new ReservationId(9))), Level.TWO))
                 .isEqualTo(moved);
     }
 
@@ -337,8 +337,8 @@ class MessageQueuesTest {
         PersonalNotice old = SampleMessages.notice(PersonalNotice.Kind.BLOCKED, 1, "");
         for (int from = 0; from < MessageFactory.WEBHOOK_MESSAGES_MAX; from += 2_000) {
             List<QueuedMessage> waiting = IntStream.range(from, from + 2_000)
-                    .mapToObj(i -> MessageFactory.toWebhook("away", old, "old" + i, later)
-                            .postponed(later, "away"))
+                    .mapToObj(i -> MessageFactory.createWebhookMessage("away", old, "old" + i, later)
+                            .withFailedAttempt(later, "away"))
                     .toList();
             MessageDispatcher.valueOrThrow(node.gateway
                     .propose(CALL, new MessagingCommand.QueueMessages(waiting), answer -> true)

@@ -96,7 +96,8 @@ class RoomMessagesTest extends MessageProducerFixture {
 
     private static String calendarFile(MessageContent letter) {
         return new String(
-                CalendarUpdate.of(letter).orElseThrow().file("a@uni.example", "b@uni.example"), StandardCharsets.UTF_8);
+                CalendarUpdate.of(letter).orElseThrow().toCalendarFile("a@uni.example", "b@uni.example"),
+                StandardCharsets.UTF_8);
     }
 
     @Test

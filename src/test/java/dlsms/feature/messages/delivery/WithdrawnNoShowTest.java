@@ -81,7 +81,7 @@ class WithdrawnNoShowTest extends MessageProducerFixture {
         assertThat(feed.value())
                 .asString(StandardCharsets.UTF_8)
                 .contains("UID:" + update.event().id());
-        assertThat(node.gateway.machine().past(missed.id()))
+        assertThat(node.gateway.machine().readPastReservation(missed.id()))
                 .map(Reservation::status)
                 .contains(Reservation.Status.CANCELLED);
     }

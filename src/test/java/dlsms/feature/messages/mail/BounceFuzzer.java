@@ -14,7 +14,7 @@ public final class BounceFuzzer {
 
     public static void fuzzerTestOneInput(byte[] input) {
         DeliveryReport.parse(input).ifPresent(report -> {
-            BounceTokens.user(report.token());
+            BounceTokens.parseUserId(report.token());
             report.isAddressUnknown();
         });
     }

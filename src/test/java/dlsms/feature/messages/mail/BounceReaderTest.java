@@ -146,11 +146,13 @@ class BounceReaderTest {
     @Test
     void wrongMailboxSettingsProduceAHelpfulError() {
         assertThat(pollMailbox("wrong")).isEqualTo(MailFault.PASSWORD_RETRY_DELAY);
-        assertThat(mailbox(plain(), "wrong").test().orElseThrow()).contains("--mail-bounces-password-file");
-        assertThat(mailbox(plain().replace("?tls=off", ""), "secret").test().orElseThrow())
+        assertThat(mailbox(plain(), "wrong").testConnection().orElseThrow()).contains("--mail-bounces-password-file");
+        assertThat(mailbox(plain().replace("?tls=off", ""), "secret")
+                        .testConnection()
+                        .orElseThrow())
                 .contains("STARTTLS required");
         assertThat(mailbox("imaps://seats@127.0.0.1:" + server.getImaps().getPort(), "secret")
-                        .test()
+                        .testConnection()
                         .orElseThrow())
                 .contains("--mail-ca");
     }

@@ -42,7 +42,7 @@ class MailCalendarTest {
                 Optional.empty());
         return CalendarUpdate.of(SampleMessages.of(then, "en", SampleMessages.PLACE))
                 .orElseThrow()
-                .file("seats@uni.example", "ann@uni.example");
+                .toCalendarFile("seats@uni.example", "ann@uni.example");
     }
 
     private static final List<byte[]> FILES = List.of(

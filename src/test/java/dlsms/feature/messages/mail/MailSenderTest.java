@@ -208,10 +208,10 @@ class MailSenderTest {
     @Test
     void checkSendsNoEmailAndDoesNotRepeatAWrongPassword() {
         try (MailSender sender = sender()) {
-            assertThat(sender.check().join()).isEmpty();
+            assertThat(sender.checkServer().join()).isEmpty();
             server.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 authentication failed" : null);
-            assertThat(sender.check().join().orElseThrow()).contains("535");
-            assertThat(sender.check().join().orElseThrow()).contains("535");
+            assertThat(sender.checkServer().join().orElseThrow()).contains("535");
+            assertThat(sender.checkServer().join().orElseThrow()).contains("535");
         }
         assertThat(server.connections()).isEqualTo(2);
         assertThat(server.mails()).isEmpty();
@@ -222,10 +222,10 @@ class MailSenderTest {
         try (MailSender sender = sender()) {
             server.answer(line -> line.startsWith("RCPT") ? "553 5.7.1 Sender address rejected: not owned" : null);
             sender.sendTest("ann@uni.example");
-            assertThat(sender.check().join().orElseThrow()).contains("refuses the sender");
+            assertThat(sender.checkServer().join().orElseThrow()).contains("refuses the sender");
             server.answer(line -> null);
             assertThat(sender.sendTest("ann@uni.example").failure()).isEmpty();
-            assertThat(sender.check().join()).isEmpty();
+            assertThat(sender.checkServer().join()).isEmpty();
         }
     }
 

@@ -192,7 +192,7 @@ class MailWriterTest {
 
         assertThat(Stream.concat(ofSeats, ofLoans)).allSatisfy(usual -> {
             var text = MessageText.of(new MessageContent(
-                    "1", usual.notice(), usual.recipient(), usual.place(), library, List.of(), usual.loan()));
+                    "1", usual.notice(), usual.recipient(), usual.location(), library, List.of(), usual.loan()));
             assertThat((text.subject() + text.advice() + text.details()).replaceAll(data, ""))
                     .contains("⟦")
                     .doesNotContainPattern("[a-z]{2}");
@@ -214,7 +214,7 @@ class MailWriterTest {
         var library = new MessageContent.Library(
                 "", "", usual.library().zone(), usual.library().calendarIds(), own);
         var letter = new MessageContent(
-                "1", usual.notice(), usual.recipient(), usual.place(), library, List.of(), Optional.empty());
+                "1", usual.notice(), usual.recipient(), usual.location(), library, List.of(), Optional.empty());
         MimeMessage mail = arrived(letter);
         assertThat(mail.getContentLanguage()).containsExactly("ar");
         assertThat(mail.getSubject()).startsWith("\u200f").contains("ديسمبر");

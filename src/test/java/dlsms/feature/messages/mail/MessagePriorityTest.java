@@ -36,7 +36,7 @@ class MessagePriorityTest {
                 .map(message -> MessageCodec.decode(MessageCodec.encode(message)))
                 .forEach(queue::restore);
 
-        List<QueuedMessage> due = queue.due(MessageChannel.MAIL, SampleMessages.NOW, 903);
+        List<QueuedMessage> due = queue.findDue(MessageChannel.MAIL, SampleMessages.NOW, 903);
         assertThat(due.stream().map(message -> message.notice().name()).distinct())
                 .containsExactly("SEAT_FREE", "PLACE_OFFERED", "CANCELLED", "APPLICATION_LISTED");
         assertThat(due.get(1).notice()).isEqualTo(SampleLoanMessages.notice(Step.PLACE_OFFERED, 7_000));

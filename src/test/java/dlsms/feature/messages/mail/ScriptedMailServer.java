@@ -44,7 +44,14 @@ public final class ScriptedMailServer implements AutoCloseable {
     /** @param keys a node's TLS folder, which contains the certificate */
     public static ScriptedMailServer secured(Path keys) throws IOException, GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
-        context.init(new TlsFolder(keys).current().node().keyManagerFactory().getKeyManagers(), null, null);
+        context.init(
+                new TlsFolder(keys)
+                        .currentMaterial()
+                        .node()
+                        .createKeyManagerFactory()
+                        .getKeyManagers(),
+                null,
+                null);
         return new ScriptedMailServer(Optional.of(context));
     }
 

@@ -56,7 +56,7 @@ class MessageTextTest {
     @Test
     void periodUntilTheNextMorningNamesItsLastDay() {
         var day = new Slot(SampleMessages.NOW, SampleMessages.NOW.plus(Duration.ofHours(24)));
-        var notice = SampleMessages.notice(PersonalNotice.Kind.SEAT_FREE, 1, "").period(day);
+        var notice = SampleMessages.notice(PersonalNotice.Kind.SEAT_FREE, 1, "").withPeriod(day);
 
         MessageText text = MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE));
 
@@ -76,8 +76,9 @@ class MessageTextTest {
                 .as("%s in %s", letter.notice().name(), language)
                 .doesNotContain("{")
                 .hasSizeLessThan(90)
-                .isNotEqualTo(
-                        MessageText.words(letter).format("other", Map.of()).orElseThrow());
+                .isNotEqualTo(MessageText.formatterFor(letter)
+                        .format("other", Map.of())
+                        .orElseThrow());
         return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
     }
 
@@ -94,7 +95,7 @@ class MessageTextTest {
     void offerShowsTheSeatAndTimesInTheLibrarysTimeZone() {
         PersonalNotice notice = SampleMessages.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
         MessageText text =
-                MessageText.of(SampleMessages.of(notice.period(SampleMessages.TIME), "en", SampleMessages.PLACE));
+                MessageText.of(SampleMessages.of(notice.withPeriod(SampleMessages.TIME), "en", SampleMessages.PLACE));
 
         assertThat(text.subject()).isEqualTo("Seat A5 is available: accept by 14:10");
         assertThat(text.advice()).isEqualTo("Accept by 14:10. After that, it goes to the next person.");

@@ -188,7 +188,7 @@ class WebhookSenderTest {
 
     @Test
     void disabledWebhookReceivesNothing() {
-        webhook = webhook.disabled("gone");
+        webhook = webhook.asDisabled("gone");
         assertThat(send()).isInstanceOf(DeliveryResult.PermanentFailure.class);
         assertThat(received).isEmpty();
     }

@@ -19,11 +19,11 @@ import org.flywaydb.core.api.callback.Event;
  * <p>A repeatable migration would not work. An older node would apply its own version again, and release 0.1 refuses a
  * database with a repeatable migration that it doesn't know.
  */
-final class Views implements Callback {
+final class ViewUpdateCallback implements Callback {
 
     private final MigrationVersion newestMigration;
 
-    Views(MigrationVersion newestMigration) {
+    ViewUpdateCallback(MigrationVersion newestMigration) {
         this.newestMigration = newestMigration;
     }
 
@@ -43,8 +43,8 @@ final class Views implements Callback {
             return;
         }
         try (Statement statement = context.getConnection().createStatement()) {
-            statement.execute(script("views.sql"));
-            statement.execute(script("grants.sql"));
+            statement.execute(readScript("views.sql"));
+            statement.execute(readScript("grants.sql"));
         } catch (SQLException e) {
             throw new FlywayException("the views can't be updated: " + e.getMessage(), e);
         }
@@ -55,8 +55,8 @@ final class Views implements Callback {
         return "views";
     }
 
-    private static String script(String name) {
-        try (InputStream text = Views.class.getResourceAsStream(name)) {
+    private static String readScript(String name) {
+        try (InputStream text = ViewUpdateCallback.class.getResourceAsStream(name)) {
             return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(name + " can't be read", e);
