@@ -24,7 +24,7 @@ final class ExpectedMails {
     enum Topic {
         RESERVED("is reserved for you"),
         CANCELLED("is cancelled"),
-        MOVED("You have been moved to seat"),
+        MOVED("Your reservation has changed: seat"),
         TAKEN_OFF_WAITLIST("has removed you from the waitlist"),
         SEAT_FREE("is available"),
         LENT("is yours until"),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the email checker accepts duplicates and detects each kind of wrong delivery. */
 class ExpectedMailsTest {
-    private static final Mail MOVED = new Mail("ann@uni.example", "You have been moved to seat 7", "<1>");
+    private static final Mail MOVED = new Mail("ann@uni.example", "Your reservation has changed: seat 7", "<1>");
     private static final Mail OFFER = new Mail("bob@uni.example", "Seat 5 is available", "<2>");
 
     private final ExpectedMails due = new ExpectedMails();

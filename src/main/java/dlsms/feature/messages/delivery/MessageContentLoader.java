@@ -63,20 +63,28 @@ final class MessageContentLoader {
             return Optional.empty();
         }
         var factory = new MessageFactory(state, Set.of(message.channel()));
-        return factory.refresh(message.notice()).map(notice -> buildMessage(message, user.get(), notice));
+        return factory.refreshForUser(message.notice()).map(notice -> buildMessage(message, user.get(), notice));
     }
 
     /**
      * Returns whether the reservation was cancelled or changed after the notice, making a confirmation email
-     * misleading.
+     * misleading. No later message replaces a request, or the last message to a former guest.
      */
     private boolean isSuperseded(PersonalNotice notice) {
+        if (OpenRequests.isRequest(notice) || isForFormerGuest(notice)) {
+            return false;
+        }
         return notice.reservation()
                 .filter(original -> original.status().isOpen())
                 .filter(original -> state.reservation(original.id())
                         .filter(current -> current.slot().equals(original.slot()))
                         .isEmpty())
                 .isPresent();
+    }
+
+    private static boolean isForFormerGuest(PersonalNotice notice) {
+        return notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED
+                || notice.kind() == PersonalNotice.Kind.OWN_DECLINED;
     }
 
     private AddressedMessage buildMessage(QueuedMessage message, User user, PersonalNotice notice) {

@@ -88,15 +88,15 @@ public final class MessageFactory {
             return Stream.empty();
         }
         String id = withClusterPrefix(state.cluster(), localId);
-        if (notice.isForStaff()) {
-            return refresh(notice).stream()
-                    .flatMap(current ->
-                            Stream.concat(createStaffMessages(current, id), createWebhookMessages(current, id)));
+        Optional<User> user = state.user(notice.user()).filter(recipient -> !recipient.isErased());
+        if (user.isEmpty() && !notice.isForStaff()) {
+            return Stream.empty();
         }
-        return state.user(notice.user()).filter(user -> !user.isErased()).stream()
-                .flatMap(user -> refresh(notice).stream()
-                        .flatMap(current ->
-                                Stream.concat(create(user, current, id), createWebhookMessages(current, id))));
+        Stream<QueuedMessage> personal = refreshForUser(notice).stream()
+                .flatMap(current -> notice.isForStaff()
+                        ? createStaffMessages(current, id)
+                        : create(user.orElseThrow(), current, id));
+        return Stream.concat(personal, refresh(notice).stream().flatMap(current -> createWebhookMessages(current, id)));
     }
 
     /** Returns the notice without the fields that the given cluster level does not support. */
@@ -181,6 +181,11 @@ public final class MessageFactory {
                         .filter(end -> end.isAfter(notice.time()))
                         .orElse(notice.time().plus(DEFAULT_LIFETIME));
         };
+    }
+
+    /** Like {@link #refresh}, but a request follows later changes. Webhooks get the reservation as it was. */
+    Optional<PersonalNotice> refreshForUser(PersonalNotice notice) {
+        return OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
     }
 
     /**

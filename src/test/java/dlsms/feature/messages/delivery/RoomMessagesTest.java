@@ -32,6 +32,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the messages to hosts, guests and approving staff. Ann is the host and Ben her guest. */
 class RoomMessagesTest extends MessageProducerFixture {
@@ -68,6 +70,14 @@ class RoomMessagesTest extends MessageProducerFixture {
 
     private void change(UserId user, UserChange change) {
         does(Actor.SYSTEM, new LibraryCommand.ChangeUser(user, change));
+    }
+
+    private void addApprover() {
+        change(
+                LIBRARIAN,
+                UserChange.NONE
+                        .role(Optional.of(Role.STAFF))
+                        .with(ProfileField.EMAIL, Optional.of("desk@uni.example")));
     }
 
     private Reservation request() {
@@ -133,6 +143,71 @@ class RoomMessagesTest extends MessageProducerFixture {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void requestsForASeriesNameTheNextDateIfTheFirstIsCancelled(boolean isQueued) {
+        addApprover();
+        var next = new Slot(inHours(27), inHours(29));
+        var dates = List.of(new LibraryCommand.SeatTime(SEAT, time), new LibraryCommand.SeatTime(SEAT, next));
+        var reserve = new LibraryCommand.ReserveSeveral(ANN, dates, WITH_BEN);
+        List<Reservation> series = ((Outcome.ReservedSeveral) does(student(ANN), reserve)).reservations();
+        if (isQueued) {
+            mail.staysAway = true;
+            await().until(() -> {
+                courier.createAndSend();
+                return waiting() > 0;
+            });
+        }
+
+        does(student(ANN), new LibraryCommand.Cancel(series.getFirst().id()));
+        mail.staysAway = false;
+
+        assertRequestsAreFor(next);
+    }
+
+    @Test
+    void requestsNameTheNewEndOfAShortenedReservation() {
+        addApprover();
+        var shorter = new Slot(time.start(), time.end().minus(Duration.ofHours(1)));
+
+        does(student(ANN), new LibraryCommand.ChangeEnd(request().id(), shorter.end()));
+
+        assertRequestsAreFor(shorter);
+    }
+
+    @Test
+    void newTimeIsRequestedOnceAndNotCalledANewRoom() {
+        addApprover();
+        Reservation room = request();
+        var later = new Slot(inHours(6), inHours(8));
+        node.clock.advance(Duration.ofSeconds(1));
+
+        does(student(ANN), new LibraryCommand.Move(room.id(), SEAT, Optional.empty(), Optional.of(later)));
+
+        assertRequestsAreFor(later);
+        assertThat(MessageText.of(letter(BEN, Kind.MEETING_MOVED)).subject()).doesNotContain("moved to");
+    }
+
+    private void assertRequestsAreFor(Slot slot) {
+        letter(BEN, Kind.INVITED);
+        letter(LIBRARIAN, Kind.APPROVAL_REQUESTED);
+        awaitAllSent();
+        assertThat(mail.letters)
+                .filteredOn(each -> OpenRequests.isRequest(each.notice()))
+                .extracting(each -> each.notice().reservation().orElseThrow().slot())
+                .containsExactly(slot, slot);
+    }
+
+    @Test
+    void formerGuestsCalendarIsClearedEvenIfTheMeetingThenChanges() {
+        Reservation room = requestWithConfirmedGuest();
+        does(student(BEN), new PartyCommand.AnswerInvitation(room.id(), BEN, false));
+
+        does(student(ANN), new LibraryCommand.Cancel(room.id()));
+
+        assertThat(calendarFile(letter(BEN, Kind.OWN_DECLINED))).contains("METHOD:CANCEL");
+    }
+
     @Test
     void invitationMadeByStaffNamesTheHost() {
         does(Actor.SYSTEM, new LibraryCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
@@ -154,11 +229,7 @@ class RoomMessagesTest extends MessageProducerFixture {
 
     @Test
     void onlyStaffGetTheRoomAnswerInTheEmailAboutARequest() {
-        change(
-                LIBRARIAN,
-                UserChange.NONE
-                        .role(Optional.of(Role.STAFF))
-                        .with(ProfileField.EMAIL, Optional.of("desk@uni.example")));
+        addApprover();
         var question =
                 new RuleTerms(new TreeMap<>(Map.of(BookingRule.ROOM_QUESTION, "Purpose?")), Optional.empty(), "");
         does(
