@@ -82,6 +82,24 @@ test('an extension is the next slot, or whole steps', () => {
   assert.deepEqual([{}, { length_step_minutes: 20 }, { slots: '08:00-12:00, 12:00-16:00' }].map(more), [30, 40, 240]);
 });
 
+for (const [start, end] of [
+  ['2026-03-28T21:00Z', '2026-03-29T04:00Z'],
+  ['2026-10-24T20:00Z', '2026-10-25T05:00Z'],
+]) {
+  test(`a night slot is offered although clocks change after ${start}`, () => {
+    useZone('Europe/Berlin');
+    Object.assign(page, {
+      rules: { slots: '06:00-14:00, 22:00-06:00', minutes_min: 480, minutes_max: 480 },
+      start: new Date(start),
+      open: [{ start_time: start, end_time: end }],
+    });
+    const [wish, now] = [requestedPeriod(), { kind: 'free' }];
+    assert.deepEqual(wish.until, new Date(end));
+    assert.ok(canReserve({ now }, wish));
+    assert.deepEqual(possibleDurations(wish, now).pop().end, new Date(end));
+  });
+}
+
 function wantedWith(settings) {
   Object.assign(page, settings);
   const { from, until } = requestedPeriod();

@@ -17,7 +17,6 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -115,25 +114,27 @@ public final class BookingRuleChecks {
                 attempt.user(),
                 startedStay.get().seat(),
                 attempt.seat().id())) {
-            return checkMaxLength(attempt.rules(), stay);
+            return checkMaxLength(context.state(), attempt.rules(), attempt.calendar(), stay, 0);
         }
         int extraMinutes = attempt.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
         return context.has(Behaviour.CONTINUATION_CHECKS)
-                ? checkMaxLength(
-                        attempt.rules(), new Slot(stay.start().plus(Duration.ofMinutes(extraMinutes)), stay.end()))
+                ? checkMaxLength(context.state(), attempt.rules(), attempt.calendar(), stay, extraMinutes)
                 : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> checkMaxLength(BookingRules rules, Slot slot) {
+    private static Optional<Outcome.Rejected> checkMaxLength(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot, int extraMinutes) {
         return rules.has(BookingRule.MINUTES_MAX)
-                        && slot.lengthMicros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))
+                        && SlotRules.isLongerThan(
+                                state, rules, calendar, slot, rules.get(BookingRule.MINUTES_MAX) + extraMinutes)
                 ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)))
                 : Optional.empty();
     }
 
     private static Optional<Outcome.Rejected> checkLengthAndStart(
             BookingRules rules, LibraryState state, Calendar calendar, Slot slot, Instant now) {
-        Optional<Outcome.Rejected> lengthRefusal = checkMinLength(rules, slot).or(() -> checkMaxLength(rules, slot));
+        Optional<Outcome.Rejected> lengthRefusal =
+                checkMinLength(state, rules, calendar, slot).or(() -> checkMaxLength(state, rules, calendar, slot, 0));
         if (lengthRefusal.isPresent()) {
             return lengthRefusal;
         }
@@ -150,9 +151,10 @@ public final class BookingRuleChecks {
                 : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(nextValidStart));
     }
 
-    static Optional<Outcome.Rejected> checkMinLength(BookingRules rules, Slot slot) {
+    static Optional<Outcome.Rejected> checkMinLength(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot) {
         return rules.has(BookingRule.MINUTES_MIN)
-                        && slot.lengthMicros() < Micros.ofMinutes(rules.get(BookingRule.MINUTES_MIN))
+                        && SlotRules.isShorterThan(state, rules, calendar, slot, rules.get(BookingRule.MINUTES_MIN))
                 ? Optional.of(Refusal.TOO_SHORT.rejected(rules.get(BookingRule.MINUTES_MIN)))
                 : Optional.empty();
     }

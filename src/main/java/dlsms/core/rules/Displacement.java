@@ -178,14 +178,13 @@ final class Displacement {
         return reservation.status() == Reservation.Status.CHECKED_IN;
     }
 
-    /** Shortens the reservation to the given part. If it then starts later, it gets a new check-in deadline. */
+    /** Shortens the reservation to the given part. If it then starts later, its deadlines follow the start. */
     private Reservation shorten(AffectedReservation each, Slot part) {
         Reservation reservation = each.reservation();
         if (part.start().equals(context.notBeforeNow(reservation.slot().start()))) {
             return reservation.withEnd(part.end());
         }
-        return reservation
-                .withSlot(part)
+        return PartyRules.withDeadlineForNewStart(context, reservation.withSlot(part))
                 .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
                         context.forSlot(part), each.seat(), reservation.user(), part));
     }

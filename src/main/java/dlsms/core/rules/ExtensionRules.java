@@ -25,11 +25,10 @@ final class ExtensionRules {
         int extraMinutes = reservation.status() == Status.CHECKED_IN
                 ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
                 : 0;
-        Duration length = extendedStay(attempt).length();
         return rules.value(BookingRule.MINUTES_MAX)
-                .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
+                .filter(max -> isLongerThan(attempt, max))
                 .flatMap(max -> {
-                    if (length.compareTo(Duration.ofMinutes(max + extraMinutes)) > 0) {
+                    if (isLongerThan(attempt, max + extraMinutes)) {
                         return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extraMinutes));
                     }
                     return areOthersWaiting(attempt)
@@ -107,9 +106,15 @@ final class ExtensionRules {
         }
         return attempt.rules()
                 .value(BookingRule.MINUTES_MAX)
+                .filter(max -> isLongerThan(attempt, max))
                 .map(max -> requestedStay.start().plus(Duration.ofMinutes(max)))
-                .filter(regularEnd -> regularEnd.isAfter(end) && regularEnd.isBefore(requestedStay.end()))
+                .filter(end::isBefore)
                 .orElse(end);
+    }
+
+    private static boolean isLongerThan(BookingAttempt attempt, int minutes) {
+        return SlotRules.isLongerThan(
+                attempt.context().state(), attempt.rules(), attempt.calendar(), extendedStay(attempt), minutes);
     }
 
     private static Slot extendedStay(BookingAttempt attempt) {

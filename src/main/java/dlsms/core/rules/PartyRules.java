@@ -154,7 +154,7 @@ final class PartyRules {
     /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
     static Reservation applyRulesOfNewSeat(RuleContext context, Reservation target, boolean isRescheduled) {
         if (context.actor().isStaff()) {
-            return target;
+            return isRescheduled ? withDeadlineForNewStart(context, target) : target;
         }
         Party old = target.party();
         // A move keeps the confirmation deadline. The deadline is recomputed only if it depends on the start time and
@@ -169,6 +169,28 @@ final class PartyRules {
         return newParty.equals(moved.party())
                 ? moved
                 : moved.with(moved.details().with(newParty));
+    }
+
+    /** Recomputes a pending confirmation deadline that depends on the start. The rest of the party is unchanged. */
+    static Reservation withDeadlineForNewStart(RuleContext context, Reservation room) {
+        Party old = room.party();
+        if (old.confirmBy().isEmpty()
+                || !context.has(Behaviour.CONFIRM_DEADLINE_FOLLOWS_START)
+                || context.rules(room).has(BookingRule.CONFIRM_MINUTES)) {
+            return room;
+        }
+        var party = new Party(
+                old.people(),
+                old.guests(),
+                old.confirmationsNeeded(),
+                Optional.of(confirmDeadline(context, room)),
+                old.approveBy(),
+                old.approved(),
+                old.confirmedLate(),
+                old.present(),
+                old.guestLeftLast(),
+                old.guestRemoval());
+        return room.with(room.details().with(party));
     }
 
     private static Instant confirmDeadline(RuleContext context, Reservation reservation) {

@@ -79,7 +79,9 @@ final class ReservationChangeRules {
                                 shortenedReservation.slot(),
                                 context.now()))
                         .or(() -> BookingRuleChecks.checkMinLength(
+                                context.state(),
                                 context.enforcedRules(reservation),
+                                context.calendar(context.seatOf(reservation)),
                                 context.truncatedIfStarted(shortenedReservation.slot())))
                 : Optional.empty();
         if (tooShort.isPresent()) {

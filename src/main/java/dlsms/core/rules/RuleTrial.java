@@ -172,17 +172,24 @@ public final class RuleTrial {
      * Returns the slot that the user would have had to reserve, excluding extra time that an extension could have
      * added.
      */
-    private static Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
+    private Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
         Slot slot = reservation.slot();
         int extraMinutes = reservation.details().extensions() > 0
                 ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
                 : 0;
         return rules.value(BookingRule.MINUTES_MAX)
+                .filter(max -> extraMinutes > 0 && isLongerThan(reservation, rules, max))
                 .map(max -> slot.start().plus(Duration.ofMinutes(max)))
-                .filter(end -> end.isBefore(slot.end())
-                        && !end.plus(Duration.ofMinutes(extraMinutes)).isBefore(slot.end()))
+                .filter(end -> !end.plus(Duration.ofMinutes(extraMinutes)).isBefore(slot.end()))
                 .map(end -> new Slot(slot.start(), end))
                 .orElse(slot);
+    }
+
+    private boolean isLongerThan(Reservation reservation, BookingRules rules, int minutes) {
+        return state.seat(reservation.seat())
+                .map(seat -> state.calendars().at(seat))
+                .filter(calendar -> SlotRules.isLongerThan(state, rules, calendar, reservation.slot(), minutes))
+                .isPresent();
     }
 
     private static Optional<Outcome.Rejected> checkPartySize(Party party, BookingRules rules) {

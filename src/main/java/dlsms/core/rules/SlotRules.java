@@ -17,6 +17,7 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -46,7 +47,7 @@ public final class SlotRules {
     static Optional<Outcome.Rejected> check(
             LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         Optional<Outcome.Rejected> slotRefusal = checkFixedSlots(state, rules, calendar, slot, now);
-        return slotRefusal.isPresent() ? slotRefusal : checkLengthStep(rules, calendar, slot, now);
+        return slotRefusal.isPresent() ? slotRefusal : checkLengthStep(state, rules, calendar, slot, now);
     }
 
     private static Optional<Outcome.Rejected> checkFixedSlots(
@@ -111,20 +112,39 @@ public final class SlotRules {
 
     /** Checks the length step. A reservation that starts now may instead end on a step counted from midnight. */
     private static Optional<Outcome.Rejected> checkLengthStep(
-            BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.LENGTH_STEP_MINUTES);
-        boolean isValid = slot.start().isAfter(now)
-                ? isMultiple(slot, step)
-                : isMultiple(slot.truncatedToMinutes(), step)
-                        || calendar.nextStep(slot.end(), step).equals(slot.end());
+        boolean hasBegun = !slot.start().isAfter(now);
+        Slot measuredSlot = hasBegun ? slot.truncatedToMinutes() : slot;
+        boolean isValid = measuredSlot.lengthMicros() % Micros.ofMinutes(step) == 0
+                || nominalLengthMicros(state, rules, calendar, measuredSlot) % Micros.ofMinutes(step) == 0
+                || hasBegun && calendar.nextStep(slot.end(), step).equals(slot.end());
         return isValid ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
     }
 
-    private static boolean isMultiple(Slot slot, int minutes) {
-        return slot.lengthMicros() % Micros.ofMinutes(minutes) == 0;
+    /** Returns whether both the elapsed and the {@linkplain #nominalLengthMicros nominal} length exceed a limit. */
+    static boolean isLongerThan(LibraryState state, BookingRules rules, Calendar calendar, Slot slot, int minutes) {
+        long limitMicros = Micros.ofMinutes(minutes);
+        return slot.lengthMicros() > limitMicros && nominalLengthMicros(state, rules, calendar, slot) > limitMicros;
+    }
+
+    /** Returns whether both the elapsed and the {@linkplain #nominalLengthMicros nominal} length are below a limit. */
+    static boolean isShorterThan(LibraryState state, BookingRules rules, Calendar calendar, Slot slot, int minutes) {
+        long limitMicros = Micros.ofMinutes(minutes);
+        return slot.lengthMicros() < limitMicros && nominalLengthMicros(state, rules, calendar, slot) < limitMicros;
+    }
+
+    /**
+     * Returns the wall-clock length where fixed slots apply, and otherwise the elapsed length. Users can't adjust a
+     * fixed slot to make up for a clock change.
+     */
+    private static long nominalLengthMicros(LibraryState state, BookingRules rules, Calendar calendar, Slot slot) {
+        return state.has(Behaviour.WALL_CLOCK_SLOT_LENGTHS) && rules.textValue(BookingRule.SLOTS).isPresent()
+                ? calendar.wallClockDuration(slot.start(), slot.end()).dividedBy(ChronoUnit.MICROS.getDuration())
+                : slot.lengthMicros();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dlsms.core.rules;
 
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +17,7 @@ import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.settings.RuleFiles;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -26,6 +29,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that start steps and days follow the library's local time. */
 class LocalTimesTest {
@@ -133,6 +138,54 @@ class LocalTimesTest {
                 .isEqualTo(Refusal.START_BETWEEN_STEPS
                         .rejected(40)
                         .retryableFrom(at("Europe/Berlin", "2026-03-29T03:20:00")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2026-03-28, 2026-03-29, minutes_min, TOO_SHORT",
+        "2026-10-24, 2026-10-25, minutes_max, LONGER_THAN_ALLOWED",
+        "2026-10-24, 2026-10-25, length_step_minutes, LENGTH_BETWEEN_STEPS"
+    })
+    void onlyFixedSlotsMayUseTheirWallClockLength(String evening, String morning, String rule, Refusal refusal) {
+        Instant start = at("Europe/Berlin", evening + "T22:00");
+        Instant end = at("Europe/Berlin", morning + "T06:00");
+        openInBerlin(Level.FOUR, "{%s: 480}".formatted(rule));
+        refused(refusal, reserve(start, end));
+
+        String withSlots = "{slots: '22:00-06:00', %s: 480}".formatted(rule);
+        openInBerlin(Level.THREE, withSlots);
+        refused(refusal, reserve(start, end));
+        openInBerlin(Level.FOUR, withSlots);
+        accepted(reserve(start, end));
+    }
+
+    @Test
+    void nightSlotsCanBeExtendedAndMovedWhenClocksGoBack() {
+        Student ann = openInBerlin(Level.FOUR, "{slots: '06:00-07:00, 22:00-23:00, 23:00-06:00', minutes_max: 480}");
+        Instant start = at("Europe/Berlin", "2026-10-24T22:00");
+        Reservation night = accepted(reserve(start, start.plusSeconds(3_600)));
+
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.changesEnd(night, at("Europe/Berlin", "2026-10-25T07:00")));
+        accepted(ann.changesEnd(night, at("Europe/Berlin", "2026-10-25T06:00")));
+        library.waitUntil(start.plusSeconds(60));
+        accepted(ann.checksIn(night));
+        accepted(ann.moves(night, new SeatId(2)));
+    }
+
+    @Test
+    void reservationCanBeShortenedToTheNightSlotWhenClocksGoForward() {
+        Student ann = openInBerlin(Level.FOUR, "{slots: '06:00-07:00, 22:00-06:00', minutes_min: 480}");
+        Instant end = at("Europe/Berlin", "2026-03-29T06:00");
+        Reservation night = accepted(reserve(at("Europe/Berlin", "2026-03-28T22:00"), end.plusSeconds(3_600)));
+
+        accepted(ann.changesEnd(night, end));
+    }
+
+    private Student openInBerlin(Level level, String rules) {
+        library = Library.openAt(level);
+        setZone("Europe/Berlin");
+        RuleFiles.commands(rules).forEach(library::does);
+        return new Student(library, ANN);
     }
 
     @Test

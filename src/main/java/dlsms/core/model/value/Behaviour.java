@@ -277,6 +277,10 @@ public enum Behaviour {
     CONTINUATION_CHECKS(Level.FOUR),
     /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
     PER_DAY_RULE_CHECKS(Level.FOUR),
+    /** A confirmation deadline that depends on the start follows it when staff or a closure change the start. */
+    CONFIRM_DEADLINE_FOLLOWS_START(Level.FOUR),
+    /** Where fixed slots apply, a length rule is met by either the elapsed or the wall-clock length. */
+    WALL_CLOCK_SLOT_LENGTHS(Level.FOUR),
     /** Any session can be revoked individually, and a revoked session never becomes valid again. */
     SESSION_REVOCATION(Level.FOUR),
     /** Keys are recorded, and a credential is revoked when its account gains rights that its issuer lacked. */

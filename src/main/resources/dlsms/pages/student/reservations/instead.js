@@ -6,7 +6,8 @@ import { overlaps } from '../../standing.js';
 import { dayMillis, time } from '../../times.js';
 import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
-import { endsToChoose, laterStart } from './wish.js';
+import { elapsedMillisMax } from './slots.js';
+import { endsToChoose, laterStart, rulesFrom } from './wish.js';
 
 /** @typedef {import('../page.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
@@ -111,7 +112,7 @@ function mayChange(oldReservation, requestedStay, { reason, details }) {
       end
       <= (details.start_time
         ? +time(details.start_time) - Number(details.gap_minutes ?? 0) * minute
-        : start + Number(details.minutes_max ?? 0) * minute)
+        : start + elapsedMillisMax(rulesFrom(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
     );
   }
   // Only the end of the quota's period is known. Any period other than a day is taken to be at least a week long.

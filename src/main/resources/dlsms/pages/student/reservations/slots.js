@@ -1,6 +1,6 @@
 /** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
-import { date, moment, weekdayOf } from '../../times.js';
+import { date, moment, timeOfDay, weekdayOf } from '../../times.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
@@ -76,6 +76,24 @@ export function possibleEnds(rules, from) {
     ? undefined
     : Array.from({ length: Math.floor(dayMinutes / step) }, (_, at) => from.getTime() + (at + 1) * step * minute);
 }
+
+/** Returns the UTC offset at a time, in milliseconds. @param {Date} at */
+const offsetMillis = (at) => Date.parse(`${date(at)}T${timeOfDay(at)}Z`) - Math.floor(+at / minute) * minute;
+
+/**
+ * Returns how far clocks go forward within `millis` of `from`. It is 0 without fixed slots, because only they may meet
+ * a length rule by their wall-clock length.
+ * @param {BookingRules} rules @param {Date} from @param {number} millis
+ */
+export const clockShiftMillis = (rules, from, millis) =>
+  rules.slots ? offsetMillis(new Date(+from + millis)) - offsetMillis(from) : 0;
+
+/**
+ * Returns the elapsed time that a maximum length allows, which is more for fixed slots while clocks go back.
+ * @param {BookingRules} rules @param {Date} from @param {number} minutesMax
+ */
+export const elapsedMillisMax = (rules, from, minutesMax) =>
+  minutesMax * minute - Math.min(clockShiftMillis(rules, from, minutesMax * minute), 0);
 
 /**
  * Returns the minutes by which a reservation can be extended: the next slot, or whole steps.

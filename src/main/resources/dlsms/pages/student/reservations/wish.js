@@ -4,7 +4,7 @@ import { nextClosing } from '../../standing.js';
 import { clock, date, formatEnd, libraryNow, moment, shortDay, formatMinutes, time } from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
-import { daysAfter, isWalkInOnly, possibleEnds } from './slots.js';
+import { clockShiftMillis, daysAfter, elapsedMillisMax, isWalkInOnly, possibleEnds } from './slots.js';
 import { daysMax, timesOfDay, startsByDate, stepOf } from './starts.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -64,13 +64,19 @@ export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(
 const shortestMillis = (rules = rulesAtRequestedStart()) =>
   Math.max(rules.minutes_min ?? 0, durationMinutesMin) * minute;
 
+/** Whether a period has the minimum length, in elapsed time or, with fixed slots, in wall-clock time. */
+function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules = rulesAtRequestedStart()) {
+  const [millis, millisMin] = [end - from.getTime(), shortestMillis(rules)];
+  return millis >= millisMin || millis + clockShiftMillis(rules, from, millis) >= millisMin;
+}
+
 /** Returns the longest duration. The daily limit counts each calendar day separately. */
 function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const dailyLimitMillis =
     (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
   const millisToMidnight = dailyLimitMillis < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
   return Math.min(
-    (rules.minutes_max ?? dayMinutes) * minute,
+    elapsedMillisMax(rules, from, rules.minutes_max ?? dayMinutes),
     millisToMidnight <= dailyLimitMillis ? millisToMidnight + dailyLimitMillis : dailyLimitMillis,
   );
 }
@@ -80,11 +86,11 @@ function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()
  * @param {Date} from
  */
 function allowedEnds(from, rules = rulesAtRequestedStart()) {
-  const [first, last] = [from.getTime() + shortestMillis(rules), from.getTime() + longestMillis(from, rules)];
+  const last = from.getTime() + longestMillis(from, rules);
   // A slot ends early if the area closes during it.
   const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
   const ends = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
-  return ends && [...new Set(ends)].filter((end) => end >= first && end <= last);
+  return ends && [...new Set(ends)].filter((end) => isLongEnough(from, end, rules) && end <= last);
 }
 
 /**
@@ -339,5 +345,4 @@ export function possibleDurations(wish, seatState) {
  * @param {{now: Standing}} shown @param {Wish} wish
  */
 export const canReserve = ({ now }, wish) =>
-  (now.kind === 'free' || now.kind === 'short')
-  && latestPossibleEnd(wish, now).getTime() - wish.from.getTime() >= shortestMillis();
+  (now.kind === 'free' || now.kind === 'short') && isLongEnough(wish.from, latestPossibleEnd(wish, now).getTime());
