@@ -39,6 +39,7 @@ test('a local name falls back to the base language', () => {
 test('names are sorted naturally and searched without accents', () => {
   assert.deepEqual(['Floor 10', 'floor 2', 'Étage'].sort(byName), ['Étage', 'floor 2', 'Floor 10']);
   assert.equal(toSearchText(' Zoë Großkreutz-Łøkke '), 'zoe grosskreutz-lokke');
+  assert.equal(toSearchText('D’Angelo'), "d'angelo");
 });
 
 test('rules use the singular for every number', () => {

@@ -113,6 +113,9 @@ final class BranchCommand {
         try (LibraryClient client = cluster.open()) {
             Message changed =
                     details.area == null ? updateBranch(client, details, branch) : updateArea(client, details, branch);
+            if (details.area == null && details.floor != null) {
+                output.printNote("--floor was ignored, because only an area has a floor. Add --area AREA.");
+            }
             output.print(() -> "changed", () -> Json.of(changed));
             return ExitCode.OK.number();
         }

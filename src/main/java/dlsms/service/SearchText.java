@@ -19,6 +19,7 @@ public final class SearchText {
             Comparator.comparing(SearchText::sortKey).thenComparing(Comparator.naturalOrder());
 
     private static final Pattern COMBINING_MARKS = Pattern.compile("[\\x{300}-\\x{36f}]+");
+    private static final Pattern APOSTROPHES = Pattern.compile("[‘’ʻʼ]");
     private static final Pattern DIGITS = Pattern.compile("0*(\\d+)");
 
     /** Replacements for letters that have no Unicode decomposition. */
@@ -36,14 +37,16 @@ public final class SearchText {
 
     private SearchText() {}
 
-    /** Returns the text in lower case and without accents. */
+    /** Returns the text in lower case, without accents, and with straight apostrophes. */
     public static String normalize(String text) {
         // Clean the text first, to handle full-width letters and invisible characters.
         String lowerCase = TypedText.clean(text).toLowerCase(Locale.ROOT);
         String withoutAccents = COMBINING_MARKS
                 .matcher(Normalizer.normalize(lowerCase, Normalizer.Form.NFKD))
                 .replaceAll("");
-        return withoutAccents
+        return APOSTROPHES
+                .matcher(withoutAccents)
+                .replaceAll("'")
                 .codePoints()
                 .mapToObj(letter -> TRANSLITERATIONS.getOrDefault(letter, Character.toString(letter)))
                 .collect(Collectors.joining());

@@ -129,7 +129,7 @@ export const byName = new Intl.Collator(locale, { numeric: true, sensitivity: 'b
 const letterReplacements = { ß: 'ss', ı: 'i', ø: 'o', đ: 'd', ð: 'd', ł: 'l', ħ: 'h', þ: 'th', æ: 'ae', œ: 'oe' };
 
 /**
- * Normalises a string for searching: lower case, without accents.
+ * Normalises a string for searching: lower case, without accents, with straight apostrophes.
  * @param {string} text
  */
 export const toSearchText = (text) =>
@@ -137,5 +137,6 @@ export const toSearchText = (text) =>
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[\u0300-\u036f]+/g, '')
+    .replace(/[‘’ʻʼ]/g, "'")
     .replace(/[ßıøđðłħþæœ]/g, (letter) => letterReplacements[letter])
     .trim();

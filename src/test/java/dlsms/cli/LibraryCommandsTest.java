@@ -177,6 +177,13 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void floorWithoutAnAreaIsIgnoredWithANote() {
+        CliTestNode.Said said = node.type("branch", "change", "Main Library", "--floor", "2");
+        assertThat(said.code()).isZero();
+        assertThat(said.err()).contains("--floor was ignored");
+    }
+
+    @Test
     void reservationCanBeCreatedAndExtended() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(3, ChronoUnit.DAYS);
         String[] times = {"--from", Times.format(start), "--to", Times.format(start.plusSeconds(3_600))};

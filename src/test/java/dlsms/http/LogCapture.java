@@ -30,6 +30,14 @@ public final class LogCapture implements AutoCloseable {
                         .anyMatch(line -> line.startsWith(begin) && line.contains(part)));
     }
 
+    public long countContaining(String part) {
+        synchronized (lines) {
+            return lines.list.stream()
+                    .filter(line -> line.getFormattedMessage().contains(part))
+                    .count();
+        }
+    }
+
     @Override
     public void close() {
         appLogger().detachAppender(lines);

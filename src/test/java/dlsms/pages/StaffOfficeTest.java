@@ -268,6 +268,32 @@ class StaffOfficeTest {
     }
 
     @Test
+    void failedRoleAssignmentKeepsTheSignInCodeAndCanBeRetried() {
+        open("people");
+        browser.pressText("Add a person");
+        browser.fill("dialog [name=name]", "Rita Retry");
+        browser.fill("dialog [name=student_id]", "R77");
+        browser.set("dialog [name=role]", "DESK");
+        browser.run("""
+                const send = window.fetch;
+                window.isFailing = true;
+                window.fetch = async (address, how) =>
+                  isFailing && how?.method === 'PATCH' ? new Response('{}', { status: 400 }) : send(address, how);""");
+        browser.pressText("Add");
+        browser.await(".codes", "Rita Retry");
+        browser.awaitResponses();
+        browser.find("dialog .alert");
+        List<String> codes = browser.texts(".codes strong");
+
+        browser.run("window.isFailing = false");
+        browser.pressText("Add");
+        browser.awaitNo("dialog form");
+        assertThat(browser.texts(".codes strong")).hasSize(1).isEqualTo(codes);
+        assertThat(node.send(node.byStaff("/v1/users?query=R77")).body()).contains("\"staff_role\":\"DESK\"");
+        browser.pressText("Done");
+    }
+
+    @Test
     void staffCreateBlockAndEraseAnAccount() {
         open("people");
         browser.pressText("Add a person");

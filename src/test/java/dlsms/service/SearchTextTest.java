@@ -18,6 +18,7 @@ class SearchTextTest {
         "İstanbul, istanbul",
         "Ｌｉｂｒａｒｙ １２, library 12",
         "Søren Ærø, soren aero",
+        "D’Angelo, d'angelo",
         "Łódź, lodz",
         "李娜, 李娜",
         "が, が"

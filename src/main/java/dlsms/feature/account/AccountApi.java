@@ -277,17 +277,20 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
             return CompletableFuture.completedFuture(Result.ok(Optional.empty()));
         }
         return accounts.get(incoming.read(), user)
-                .thenApply(result -> result.map(known -> {
+                .thenApply(result -> result.flatMap(known -> {
                     StaffRole before = known.assignment().role();
-                    return Optional.of(toAssignment(
-                            request.getStaffOf(), before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before));
+                    StaffRole defaultRole = before == StaffRole.ADMINISTRATOR ? StaffRole.MANAGER : before;
+                    return toAssignment(request.getStaffOf(), defaultRole).map(Optional::of);
                 }));
     }
 
-    private static Assignment toAssignment(Branches given, StaffRole defaultRole) {
+    private static Result<Assignment> toAssignment(Branches given, StaffRole defaultRole) {
+        if (given.getRole() == dlsms.wire.v1.StaffRole.UNRECOGNIZED) {
+            return Convert.badValue("staff_of", "staff_of has an unknown role");
+        }
         StaffRole role = StaffRole.fromExternalName(given.getRole().name().toLowerCase(Locale.ROOT))
                 .orElse(defaultRole);
-        return new Assignment(role, given.getBranchesList(), given.getAllBranches());
+        return Result.ok(new Assignment(role, given.getBranchesList(), given.getAllBranches()));
     }
 
     private static UserChange toUserChange(UpdateUserRequest request, Optional<Assignment> assignment) {
@@ -358,13 +361,14 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     @Override
     public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
         Role role = convertRole(request.getRole()).orElse(Role.STUDENT);
-        Optional<Assignment> assignment = request.hasStaffOf()
-                ? Optional.of(toAssignment(request.getStaffOf(), StaffRole.MANAGER))
-                : Optional.empty();
+        Result<Optional<Assignment>> requested = request.hasStaffOf()
+                ? toAssignment(request.getStaffOf(), StaffRole.MANAGER).map(Optional::of)
+                : Result.ok(Optional.empty());
         Replies.send(
                 to,
                 incoming -> incoming.requireRecentSignIn()
-                        .then(recentSignIn -> keys.create(
+                        .flatMap(recentSignIn -> requested)
+                        .then(assignment -> keys.create(
                                 incoming.call(""),
                                 incoming.responsibleUser(),
                                 request.getName(),

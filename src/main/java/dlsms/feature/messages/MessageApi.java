@@ -91,7 +91,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         Map<MessagePreferences.Group, Set<MessageChannel>> channelsByTopic =
                 new EnumMap<>(MessagePreferences.Group.class);
         for (MessageChoice choice : choices) {
-            if (choice.getTopic().getNumber() <= 0) {
+            if (choice.getTopic() == MessageChoice.Topic.UNRECOGNIZED || choice.getTopicValue() == 0) {
                 return invalidChoices("a choice needs a topic");
             }
             Set<MessageChannel> channels = EnumSet.noneOf(MessageChannel.class);

@@ -134,7 +134,8 @@ public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBa
             case DOOR -> Result.ok(DeviceKeys.Kind.DOOR);
             case CALENDAR -> Result.ok(DeviceKeys.Kind.CALENDAR);
             case CALENDAR_WITH_NAMES -> Result.ok(DeviceKeys.Kind.CALENDAR_WITH_NAMES);
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind must be SCREEN or GATE");
+            case KIND_UNSPECIFIED, UNRECOGNIZED ->
+                Convert.badValue("kind", "kind must be SCREEN or GATE, or one of DOOR, CALENDAR, CALENDAR_WITH_NAMES");
         };
     }
 

@@ -227,15 +227,17 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
 
     @Override
     public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
-        var requested = new Reservations.Filter(parseStatuses(request.getStatusesList()), request.getUpcomingOnly());
+        Result<Reservations.Filter> requested = parseStatuses(request.getStatusesList())
+                .map(statuses -> new Reservations.Filter(statuses, request.getUpcomingOnly()));
         Instant now = gateway.now();
         Replies.send(
                 to,
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_SIZE_DEFAULT, PAGE_SIZE_MAX)
-                        .then(page -> accounts.withUser(
+                        .then(page -> requested
+                                .then(filter -> accounts.withUser(
                                         incoming.read(),
                                         request.getUser(),
-                                        user -> reservations.agenda(incoming.read(), user, requested, now))
+                                        user -> reservations.agenda(incoming.read(), user, filter, now)))
                                 .thenApply(result -> result.flatMap(all -> toAgendaPage(page, all, now)))),
                 response -> response);
     }
@@ -261,11 +263,14 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         return AgendaSortKey.of(detail.reservation(), now);
     }
 
-    private static Set<dlsms.core.model.Reservation.Status> parseStatuses(List<Reservation.Status> requested) {
-        return requested.stream()
+    private static Result<Set<dlsms.core.model.Reservation.Status>> parseStatuses(List<Reservation.Status> requested) {
+        if (requested.contains(Reservation.Status.UNRECOGNIZED)) {
+            return Convert.badValue("statuses", "statuses contains an unknown status");
+        }
+        return Result.ok(requested.stream()
                 .filter(status -> status.getNumber() > 0)
                 .map(status -> dlsms.core.model.Reservation.Status.valueOf(status.name()))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toSet()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dlsms.feature.seats;
 
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.AreaPlan;
 import dlsms.wire.v1.PlanShape;
 import java.util.List;
@@ -22,8 +24,11 @@ final class FloorPlanProtos {
     }
 
     /** Converts a floor plan from its message. A shape without a kind becomes a wall. */
-    static List<dlsms.core.model.PlanShape> fromProto(AreaPlan message) {
-        return message.getShapesList().stream()
+    static Result<List<dlsms.core.model.PlanShape>> fromProto(AreaPlan message) {
+        if (message.getShapesList().stream().anyMatch(shape -> shape.getKind() == PlanShape.Kind.UNRECOGNIZED)) {
+            return Convert.badValue("plan", "plan contains a shape of an unknown kind");
+        }
+        return Result.ok(message.getShapesList().stream()
                 .map(shape -> new dlsms.core.model.PlanShape(
                         shape.getKind().getNumber() > 0
                                 ? dlsms.core.model.PlanShape.Kind.valueOf(
@@ -34,6 +39,6 @@ final class FloorPlanProtos {
                         shape.getWidth(),
                         shape.getHeight(),
                         shape.getText()))
-                .toList();
+                .toList());
     }
 }

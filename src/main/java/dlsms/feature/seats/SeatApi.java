@@ -159,7 +159,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.change(incoming.call(""), scope, SeatChangeProtos.toChange(changed)))
+                        .flatMap(SeatChangeProtos::toChange)
+                        .then(change -> places.change(incoming.call(""), scope, change))
                         .thenCompose(result -> result.thenRead(savedDetails -> buildAreas(
                                         incoming.read(), request.getBranch())
                                 .thenApply(all -> all.map(found -> found.stream()

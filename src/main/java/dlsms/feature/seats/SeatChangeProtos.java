@@ -37,15 +37,14 @@ final class SeatChangeProtos {
                 .with(parseTranslatedNames(request, request.getNamesMap()));
     }
 
-    static PlaceDetails.Change toChange(UpdateAreaRequest request) {
-        return new PlaceDetails.Change(
-                        request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
-                        request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
-                        request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
-                        request.hasPlan()
-                                ? Optional.of(FloorPlanProtos.fromProto(request.getPlan()))
-                                : Optional.empty())
-                .with(parseTranslatedNames(request, request.getNamesMap()));
+    static Result<PlaceDetails.Change> toChange(UpdateAreaRequest request) {
+        return FloorPlanProtos.fromProto(request.getPlan())
+                .map(plan -> new PlaceDetails.Change(
+                                request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
+                                request.hasFloor() ? Optional.of(request.getFloor()) : Optional.empty(),
+                                request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
+                                request.hasPlan() ? Optional.of(plan) : Optional.empty())
+                        .with(parseTranslatedNames(request, request.getNamesMap())));
     }
 
     /** Reads and trims the translated names, so that a blank name counts as empty. */

@@ -115,7 +115,11 @@ final class Projector implements AutoCloseable {
 
     private void runOnceOrBackOff() throws InterruptedException {
         try {
-            if (!runOnce() && !isClosing()) {
+            boolean hasMoreWork = runOnce();
+            // Only a complete run ends a failure, because a read-only or full database still answers reads.
+            backoff = BACKOFF_MIN;
+            failingSinceNanos = Optional.empty();
+            if (!hasMoreWork && !isClosing()) {
                 wakeSignal.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
             }
             wakeSignal.drainPermits();
@@ -137,13 +141,10 @@ final class Projector implements AutoCloseable {
         Optional<String> cluster = context.source().clusterId().get();
         if (cluster.isEmpty() || !context.source().isLeader().getAsBoolean()) {
             cachedPosition = Optional.empty();
-            failingSinceNanos = Optional.empty();
             setState(ProjectionState.STANDBY, "");
             return false;
         }
         ProjectionPosition position = loadPosition(cluster.get());
-        backoff = BACKOFF_MIN;
-        failingSinceNanos = Optional.empty();
         if (!position.clusterId().equals(cluster.get())) {
             refuseForeignDatabase(position, cluster.get());
             return false;
@@ -311,6 +312,7 @@ final class Projector implements AutoCloseable {
 
     private void onFailure(Throwable error) {
         cachedPosition = Optional.empty();
+        boolean isFirstFailure = failingSinceNanos.isEmpty();
         failingSinceNanos = failingSinceNanos.or(() -> Optional.of(System.nanoTime()));
         context.counters().failureCount.incrementAndGet();
         if (error instanceof Error) {
@@ -320,7 +322,7 @@ final class Projector implements AutoCloseable {
             return;
         }
         String problem = SqlError.of(error).map(SqlError::toString).orElseGet(error::toString);
-        if (status.state() != ProjectionState.AWAY || isLogDue()) {
+        if (isFirstFailure || isLogDue()) {
             lastLoggedNanos = System.nanoTime();
             LOG.warn("event=projection-failed {}", problem);
             LOG.debug("event=projection-failed", error);

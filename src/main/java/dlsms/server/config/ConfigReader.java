@@ -109,7 +109,7 @@ public final class ConfigReader {
                 parse(NodeOption.WEBHOOK_CA, file -> ServerTrust.fromFile(parsePath(NodeOption.WEBHOOK_CA, file)));
         return value(NodeOption.WEBHOOK_HOSTS)
                 .map(hosts -> new WebhookSettings(
-                        Set.of(hosts.toLowerCase(Locale.ROOT).split(" *, *")), authority));
+                        Set.copyOf(List.of(hosts.toLowerCase(Locale.ROOT).split(" *, *"))), authority));
     }
 
     /** Reads the listen addresses. With TLS, other machines can reach plain HTTP only if {@code --http-bind} is set. */

@@ -21,6 +21,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.Outbox;
+import dlsms.http.LogCapture;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -331,6 +332,24 @@ class ProjectorTest {
 
         assertThat(60 * 11_000L).isLessThan(LibraryStore.OUTBOX_ENTRIES_MAX);
         assertThat(60 * 11_000 * bytes).isPositive().isLessThan(LibraryStore.OUTBOX_BYTES_MAX);
+    }
+
+    @Test
+    void failingWritesAreRetriedWithBackoffAndLoggedOnce() {
+        site.library.furnished(1, 1);
+        Projection projection = site.start("n1");
+        site.caughtUp();
+        site.database.run("ALTER TABLE projection.position ADD CONSTRAINT no_writes CHECK (false) NOT VALID");
+        try (var log = new LogCapture()) {
+            long startNanos = System.nanoTime();
+            site.library.reserve(1, 1, 0, 2);
+            site.until(() -> projection.statistics().failureCount() >= 5);
+
+            assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofSeconds(1));
+            assertThat(log.countContaining("no_writes")).isOne();
+        }
+        site.database.run("ALTER TABLE projection.position DROP CONSTRAINT no_writes");
+        site.caughtUp();
     }
 
     @Test

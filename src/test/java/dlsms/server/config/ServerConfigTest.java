@@ -46,6 +46,13 @@ class ServerConfigTest {
     }
 
     @Test
+    void webhookHostMayBeRepeated() {
+        var options = Map.of(NodeOption.ID, "n1", NodeOption.WEBHOOK_HOSTS, "a.example, A.example");
+        ServerConfig config = ServerConfig.read(options, Map.of());
+        assertThat(config.externalServices().webhooks().orElseThrow().hosts()).containsExactly("a.example");
+    }
+
+    @Test
     void stayingSignedInCanBeTurnedOffAndHasAMaximum() {
         var off = ServerConfig.read(Map.of(NodeOption.ID, "n1", NodeOption.STAY_SIGNED_IN_DAYS, "0"), Map.of());
         assertThat(off.access().staySignedInMax()).isZero();

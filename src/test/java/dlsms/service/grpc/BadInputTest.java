@@ -13,6 +13,17 @@ import dlsms.wire.library.NotifyUsersRequest;
 import dlsms.wire.library.OperationRequest;
 import dlsms.wire.library.RegisterRequest;
 import dlsms.wire.library.RemoveFromWaitlistRequest;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.CreateApiKeyRequest;
+import dlsms.wire.v1.CreateDeviceKeyRequest;
+import dlsms.wire.v1.ListReservationsRequest;
+import dlsms.wire.v1.MessageServiceGrpc;
+import dlsms.wire.v1.PresenceServiceGrpc;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.UpdateAreaRequest;
+import dlsms.wire.v1.UpdateMessageSettingsRequest;
+import dlsms.wire.v1.UpdateUserRequest;
 import io.grpc.Status.Code;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,6 +90,40 @@ class BadInputTest {
         RefusedCall id = refused(register("s".repeat(65), "correct horse", "Eve"));
         assertThat(id.code()).isEqualTo(Code.INVALID_ARGUMENT);
         assertThat(id.text()).contains("student_id").contains("64");
+    }
+
+    @Test
+    void unknownEnumValuesAreRefused() {
+        var messages = MessageServiceGrpc.newBlockingStub(alice.channel());
+        var settings = UpdateMessageSettingsRequest.newBuilder().setUser("me");
+        settings.addChoicesBuilder().setTopicValue(999);
+        assertBadValue("needs a topic", () -> messages.updateMessageSettings(settings.build()));
+
+        var reservations = ReservationServiceGrpc.newBlockingStub(alice.channel());
+        var filter = ListReservationsRequest.newBuilder().setUser("me").addStatusesValue(999);
+        assertBadValue("unknown status", () -> reservations.listReservations(filter.build()));
+
+        var seats = SeatServiceGrpc.newBlockingStub(staff.channel());
+        var area = UpdateAreaRequest.newBuilder().setBranch("Main Library").setArea("Silent Study Zone");
+        area.getPlanBuilder().addShapesBuilder().setKindValue(999);
+        assertBadValue("unknown kind", () -> seats.updateArea(area.build()));
+
+        var accounts = AccountServiceGrpc.newBlockingStub(staff.channel());
+        var user = UpdateUserRequest.newBuilder().setUser("2");
+        user.getStaffOfBuilder().addBranches("Main Library").setRoleValue(999);
+        assertBadValue("unknown role", () -> accounts.updateUser(user.build()));
+        var key = CreateApiKeyRequest.newBuilder().setName("kiosk").setStaffOf(user.getStaffOf());
+        assertBadValue("unknown role", () -> accounts.createApiKey(key.build()));
+
+        var presence = PresenceServiceGrpc.newBlockingStub(staff.channel());
+        var device = CreateDeviceKeyRequest.newBuilder().setBranch("Main Library").setKindValue(999);
+        assertBadValue("DOOR, CALENDAR, CALENDAR_WITH_NAMES", () -> presence.createDeviceKey(device.build()));
+    }
+
+    private static void assertBadValue(String text, Runnable call) {
+        RefusedCall refusal = RefusedCall.of(call::run);
+        assertThat(refusal.code()).isEqualTo(Code.INVALID_ARGUMENT);
+        assertThat(refusal.text()).contains(text);
     }
 
     @Test

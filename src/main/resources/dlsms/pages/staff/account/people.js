@@ -155,41 +155,64 @@ const accountStatus = (each) =>
     .filter(Boolean)
     .join(', ');
 
-// Opens the form that adds a user via a one-row import. The user gets a sign-in code, so staff never see a password.
-const openAddUserDialog = (roles = roleFields()) =>
+function openAddUserDialog() {
+  const roles = roleFields();
+  /**
+   * Set once the account exists, so that a retry only assigns the role.
+   * @type {NewAccount | undefined}
+   */
+  let account;
+  /** @param {Record<string, string>} values */
+  async function send(values) {
+    const isRetry = Boolean(account);
+    account ??= await createAccount(values);
+    if (!account) {
+      return;
+    }
+    try {
+      if (isRetry || values.role !== 'STUDENT') {
+        const user = encodeURIComponent(`student:${account.student_id}`);
+        await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
+      }
+      close();
+    } finally {
+      // The server sends the code only once, so it is shown even if the role could not be assigned.
+      onImported({ new_accounts: [account] });
+    }
+  }
   open(() =>
     form(
       say('staff.add-person'),
-      html`
+      html`${account ? html`<p><b>${account.name}</b> ${account.student_id}</p>` : accountFields()}${roles.view()}`,
+      { text: say('staff.add'), send },
+    ),
+  );
+}
+
+const accountFields = () => html`
   <p>${say('staff.add-person-how')}</p>
   ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
   <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
     ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
   ${field(say('staff.email'), 'email', '', { type: 'email' })}
-  ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
-  ${roles.view()}`,
-      {
-        text: say('staff.add'),
-        send: async (values) => {
-          const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
-          const body = importOf([columns, columns.map((each) => values[each])]);
-          // An import would overwrite the account of somebody who already has this ID.
-          const dryRunReport = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
-          const report = dryRunReport.added ? await ask('/v1/users:import', { verb: 'POST', body }) : dryRunReport;
-          if (!report.new_accounts?.length) {
-            desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
-            return;
-          }
-          if (values.role !== 'STUDENT') {
-            const user = encodeURIComponent(`student:${values.student_id}`);
-            await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
-          }
-          close();
-          onImported(report);
-        },
-      },
-    ),
-  );
+  ${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}`;
+
+/**
+ * Adds a user via a one-row import, or shows why not. The user gets a sign-in code, so staff never see a password.
+ * @param {Record<string, string>} values
+ * @returns {Promise<NewAccount | undefined>}
+ */
+async function createAccount(values) {
+  const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
+  const body = importOf([columns, columns.map((each) => values[each])]);
+  // An import would overwrite the account of somebody who already has this ID.
+  const dryRunReport = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
+  const report = dryRunReport.added ? await ask('/v1/users:import', { verb: 'POST', body }) : dryRunReport;
+  if (!report.new_accounts?.length) {
+    desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
+  }
+  return report.new_accounts?.[0];
+}
 
 /** @param {{new_accounts?: NewAccount[]}} report */
 function onImported(report) {
