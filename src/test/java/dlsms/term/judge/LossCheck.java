@@ -80,6 +80,7 @@ final class LossCheck {
         int gained = observations.accountDetails(stay.user()).history().drawLosses() - before;
         if (step.command() instanceof LibraryCommand.Cancel || step.command() instanceof LibraryCommand.End) {
             returnedPriority.put(stay.stayId(), gained);
+            deductFromOwedPriority(stay, gained);
             if (gained > 0
                     && stay.checkedIn().isPresent()
                     && step.time().isAfter(stay.staySlot().start().plus(Duration.ofHours(1)))) {
@@ -88,6 +89,7 @@ final class LossCheck {
             }
         } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
             lostStays.remove(stay.stayId()); // its user has taken the seat again
+            deductFromOwedPriority(stay, gained);
             int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
             if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {
                 observations.report(
@@ -97,6 +99,11 @@ final class LossCheck {
                         "reservation " + stay.id());
             }
         }
+    }
+
+    /** Returned priority is owed again only to the extent that an undo takes it back, which is a negative gain. */
+    private void deductFromOwedPriority(Reservation stay, int gained) {
+        priorityOfWin.computeIfPresent(stay.stayId(), (id, owed) -> owed - gained);
     }
 
     private void checkPriority(Reservation lost) {
