@@ -172,14 +172,73 @@ class StaffRulesTest {
         assertThat(get("/v1/users/2/notices").toString()).contains("The room is needed for a course.");
     }
 
+    @Test
+    void editingSeveralSeatsChangesExactlyTheFieldsThatStaffSet() {
+        int small = addRoom("East", 4, "window");
+        int large = addRoom("West", 6, "quiet");
+        open("seats");
+        editRooms("East", "West");
+        saveSeats();
+        assertThat(get("/v1/seats/" + small).toString()).contains("\"people\":4", "\"area\":\"East\"", "window");
+        assertThat(get("/v1/seats/" + large).toString())
+                .contains("\"people\":6", "\"area\":\"West\"")
+                .doesNotContain("window");
+
+        editRooms("East", "West");
+        browser.fill("dialog [name=people]", "4");
+        browser.fill("dialog [name=area]", "East");
+        browser.press("dialog [name=window]:indeterminate");
+        browser.press("dialog [name=window]:checked");
+        failFirstPreview();
+        browser.press("dialog button.main");
+        browser.find("dialog .alert");
+        saveSeats();
+        assertThat(browser.run("return String(window.previewCount)"))
+                .as("the failed preview, then one for each room")
+                .isEqualTo("3");
+        for (int room : List.of(small, large)) {
+            assertThat(get("/v1/seats/" + room).toString())
+                    .contains("\"people\":4", "\"area\":\"East\"")
+                    .doesNotContain("window");
+        }
+    }
+
+    /** Adds a room to a new area of the same name. */
+    private static int addRoom(String name, int people, String feature) {
+        String body = "{'area':'%s','label':'%s','people':%d,'features':['%s']}"
+                .formatted(name, name, people, feature);
+        return call(node.byStaff(MAIN + "/seats"), body).get("id").getAsInt();
+    }
+
+    private static void editRooms(String... labels) {
+        for (String label : labels) {
+            browser.press(".seat-chip[aria-label*='" + label + "']");
+        }
+        browser.pressText("Edit");
+    }
+
+    private static void failFirstPreview() {
+        browser.run("""
+                const send = window.fetch;
+                window.previewCount = 0;
+                window.fetch = async (path, how) => String(path).endsWith(':preview') && ++window.previewCount === 1
+                  ? Response.json({ detail: 'The preview failed.' }, { status: 400 })
+                  : send(path, how);""");
+    }
+
+    private static void saveSeats() {
+        browser.press("dialog button.main");
+        browser.await(".said", "Seats updated.");
+        browser.awaitNo("dialog [name=people]");
+    }
+
     private static void makeGroupRoom(int seat) {
         browser.press(".seat-chip[aria-label^='Seat " + seat + ",']");
         browser.pressText("Edit");
         browser.press("dialog [name=group_room]");
         browser.fill("dialog [name=people]", "4");
         checkLayout("seat-group-room");
-        browser.press("dialog button.main");
-        browser.await(".said", "Seats updated.");
+        saveSeats();
         assertThat(get("/v1/seats/" + seat).toString()).contains("group_room");
     }
 

@@ -23,7 +23,7 @@ import {
 } from '../desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
-import { checkbox, field, form, reasonField } from '../parts.js';
+import { field, form, reasonField } from '../parts.js';
 import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
@@ -43,20 +43,27 @@ const seatsAtOnceMax = 500;
 const namesMax = 5;
 const hour = 3_600_000;
 
-/** @param {string[]} [checkedFeatures] @param {readonly typeof features[number][]} [offeredFeatures] */
-export const featureBoxes = (checkedFeatures = [], offeredFeatures = features) => html`
+/**
+ * @param {string[]} [checkedFeatures]
+ * @param {readonly typeof features[number][]} [offeredFeatures]
+ * @param {Set<string>} [mixedFeatures] shown as indeterminate. Clicking a feature's box removes it from this set.
+ */
+export const featureBoxes = (checkedFeatures = [], offeredFeatures = features, mixedFeatures = new Set()) => html`
   <fieldset class="features"><legend>${say('staff.features')}</legend>
-    ${offeredFeatures.map((each) =>
-      checkbox(say(`staff.has-${each}`), each, checkedFeatures.includes(each)),
+    ${offeredFeatures.map(
+      (each) => html`
+      <label class="box"><input type="checkbox" name=${each} .checked=${checkedFeatures.includes(each)}
+        .indeterminate=${mixedFeatures.has(each)} @change=${() => mixedFeatures.delete(each)}>
+        ${say(`staff.has-${each}`)}</label>`,
     )}</fieldset>`;
 
 /** @param {{id?: number}} seat @param {object} body */
 export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
 
-const areaField = (/** @type {string} */ area) => html`
+const areaField = (/** @type {string} */ area, isRequired = true) => html`
   <label class="field">${say('staff.area')}
-    <input name="area" required maxlength="100" list="areas" autocomplete="off" .value=${area}
-      placeholder=${say('staff.area-hint')}></label>
+    <input name="area" ?required=${isRequired} maxlength="100" list="areas" autocomplete="off" .value=${area}
+      placeholder=${isRequired ? say('staff.area-hint') : nothing}></label>
   <datalist id="areas">${desk.areas.map((each) => html`<option value=${each.name || each.id}></option>`)}</datalist>`;
 
 /**
@@ -175,32 +182,45 @@ export function addSeats(areRooms) {
   );
 }
 
-/** @param {Seat[]} seatList @param {() => void} onDone */
+/** Returns the value that all elements have, or '' if they differ. @param {(string | undefined)[]} values */
+const commonValue = (values) => (new Set(values).size === 1 ? (values[0] ?? '') : '');
+
+/**
+ * Opens the form that edits seats. A field in which they differ starts blank, and is saved only if staff set it.
+ * @param {Seat[]} seatList
+ * @param {() => void} onDone
+ */
 export function editSeats(seatList, onDone) {
   const singleSeat = seatList.length === 1 ? seatList[0] : undefined;
   const commonFeatures = features.filter((each) => seatList.every((seat) => seat.features?.includes(each)));
-  const people = String(seatList[0].people ?? 1);
-  const area = areaName(seatList[0].area);
-  let previewedArea = area;
-  const preview = changePreview(seatList, () => ({ area: areaId(previewedArea) }));
+  const presentFeatures = features.filter((each) => seatList.some((seat) => seat.features?.includes(each)));
+  const mixedFeatures = new Set(presentFeatures.filter((each) => !commonFeatures.includes(each)));
+  const people = commonValue(seatList.map((seat) => String(seat.people ?? 1)));
+  const area = areaName(commonValue(seatList.map((seat) => seat.area)));
+  let targetArea = area;
+  let isTargetPreviewed = false;
+  const preview = changePreview(seatList, () => ({ area: areaId(targetArea) }));
   open(() =>
     form(
       titleOf(seatList),
       html`
     ${singleSeat ? field(say('staff.label'), 'label', singleSeat.label, { max: labelCharsMax, focus: true }) : nothing}
-    ${featureBoxes(commonFeatures)}
+    ${featureBoxes(commonFeatures, features, mixedFeatures)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
     ${singleSeat ? field(say('staff.note'), 'note', singleSeat.note) : nothing}
-    ${areaField(area)}
+    ${areaField(area, area !== '')}
     ${reasonField()}
     ${preview.affected() ? preview.view() : nothing}`,
       {
         text: say('staff.save'),
         send: async (values) => {
           // Another area may have other opening hours. If that affects reservations, staff must save again.
-          if (values.area !== previewedArea) {
-            previewedArea = values.area;
+          const isAreaChanged = values.area !== area;
+          isTargetPreviewed = isTargetPreviewed && values.area === targetArea;
+          if (isAreaChanged && !isTargetPreviewed) {
+            targetArea = values.area;
             await preview.refresh();
+            isTargetPreviewed = true;
             if (preview.affected()) {
               return;
             }
@@ -211,7 +231,8 @@ export function editSeats(seatList, onDone) {
            */
           const body = Object.fromEntries(
             features
-              .filter((each) => Boolean(values[each]) !== commonFeatures.includes(each))
+              .filter((each) => !mixedFeatures.has(each))
+              .filter((each) => (values[each] ? !commonFeatures.includes(each) : presentFeatures.includes(each)))
               .map((each) => [each, Boolean(values[each])]),
           );
           Object.assign(
@@ -219,9 +240,8 @@ export function editSeats(seatList, onDone) {
             singleSeat && { label: values.label },
             singleSeat && values.note !== (singleSeat.note ?? '') && { note: values.note },
             values.people !== people && { people: Number(values.people) },
-            values.area !== area && { area: areaId(values.area) },
+            isAreaChanged && { area: areaId(values.area), ...preview.reservationOptions() },
             { reason: values.reason },
-            preview.fate(),
           );
           for (const seat of seatList) {
             await change(seat, body);
@@ -263,7 +283,7 @@ function changePreview(seatList, body) {
     previews = requestNumber === requestCount ? newPreviews : previews;
   };
   const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
-    <label class="box"><input type="radio" name="fate" value=${
+    <label class="box"><input type="radio" name="reservations" value=${
       value ? 'move' : 'cancel'
     } .checked=${shouldMove === value}
       @change=${() => {
@@ -277,7 +297,7 @@ function changePreview(seatList, body) {
       ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
     </fieldset>`
       : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`;
-  return { affected: countAffected, fate: reservationOptions, refresh, view };
+  return { affected: countAffected, reservationOptions, refresh, view };
 }
 
 /**
@@ -294,7 +314,7 @@ export const closeSeats = (seatList, onDone) =>
       from: timeOfDay(now),
       lastDay: date(defaultEnd),
       until: timeOfDay(defaultEnd),
-      isForGood: false,
+      isUntilReopened: false,
     };
     const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
       times[name] = /** @type {HTMLInputElement} */ (event.target).value;
@@ -305,7 +325,7 @@ export const closeSeats = (seatList, onDone) =>
     <label class="field">${label} <input name=${name} required value=${times[name]} @change=${fieldSetter(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
     const closureRequest = (reason = '') =>
-      times.isForGood
+      times.isUntilReopened
         ? { closed: true }
         : {
             closing: {
@@ -317,14 +337,14 @@ export const closeSeats = (seatList, onDone) =>
     const preview = changePreview(seatList, closureRequest);
     // A period is incomplete or reversed while it is being typed.
     const update = () =>
-      times.isForGood
+      times.isUntilReopened
       || (Object.values(times).every((each) => each !== '')
         && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}`
         && times.day > '2000')
         ? refreshInBackground(preview.refresh)
         : undefined;
     const replacedClosures = () =>
-      times.isForGood || times.day < '2000' || !times.from
+      times.isUntilReopened || times.day < '2000' || !times.from
         ? []
         : closuresOf(seatList).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
     await preview.refresh();
@@ -333,15 +353,15 @@ export const closeSeats = (seatList, onDone) =>
         `${say('staff.close-seats')} · ${titleOf(seatList)}`,
         html`
     ${
-      times.isForGood
+      times.isUntilReopened
         ? nothing
         : html`
       <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
       <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`
     }
-    <label class="box"><input type="checkbox" .checked=${times.isForGood}
+    <label class="box"><input type="checkbox" .checked=${times.isUntilReopened}
       @change=${() => {
-        times.isForGood = !times.isForGood;
+        times.isUntilReopened = !times.isUntilReopened;
         show();
         return update();
       }}>
@@ -358,7 +378,11 @@ export const closeSeats = (seatList, onDone) =>
           said: say('staff.said-closed'),
           send: async (values) => {
             for (const seat of seatList) {
-              await change(seat, { ...closureRequest(values.reason), reason: values.reason, ...preview.fate() });
+              await change(seat, {
+                ...closureRequest(values.reason),
+                reason: values.reason,
+                ...preview.reservationOptions(),
+              });
             }
             onDone();
             close();
@@ -460,7 +484,7 @@ export const retireSeats = (seatList, onDone) =>
           said: say('staff.said-retired'),
           send: async (values) => {
             for (const seat of seatList) {
-              await change(seat, { retired: true, reason: values.reason, ...preview.fate() });
+              await change(seat, { retired: true, reason: values.reason, ...preview.reservationOptions() });
             }
             await refreshAreas();
             onDone();
