@@ -249,7 +249,7 @@ final class TableFiles {
         accounts.forEach(each -> rows.add(List.of(each.getStudentId(), each.getName(), each.getCode())));
         if (!accounts.isEmpty()) {
             try {
-                Files.write(path, SheetWriter.write(rows, isExcel(path)), StandardOpenOption.TRUNCATE_EXISTING);
+                OutputFiles.write(path, SheetWriter.write(rows, isExcel(path)), StandardOpenOption.TRUNCATE_EXISTING);
             } catch (IOException e) {
                 throw new FatalCondition(
                         ExitCode.UNEXPECTED, "the accounts are made, but " + path + " could not be written: " + e);
@@ -259,7 +259,7 @@ final class TableFiles {
 
     private void writeSkipped(Path path, ImportReport report) {
         try {
-            Files.write(path, report.getSkippedRowsFile().toByteArray());
+            OutputFiles.write(path, report.getSkippedRowsFile().toByteArray());
         } catch (IOException e) {
             throw new FatalCondition(
                     ExitCode.UNEXPECTED, "the valid rows are imported, but " + path + " could not be written: " + e);
@@ -405,7 +405,7 @@ final class TableFiles {
 
     private static void write(Output output, Path file, byte[] table) {
         try {
-            Files.write(file, table, StandardOpenOption.CREATE_NEW);
+            OutputFiles.write(file, table, StandardOpenOption.CREATE_NEW);
         } catch (IOException e) {
             throw new FatalCondition(ExitCode.USAGE, "can't write " + file + ": " + e);
         }

@@ -215,14 +215,14 @@ final class UserCommand {
 
     @Command(name = "data", description = "Exports all data stored about a user to a new JSON file.")
     int data(
-            @Mixin PersonalDataFile file,
+            @Mixin PersonalDataCommand command,
             @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.USER_HELP) String user,
             @Parameters(
                             index = "1",
                             paramLabel = "FILE",
                             description = "the file to create, readable only by its owner")
                     Path path) {
-        return file.save(user, path);
+        return command.save(user, path);
     }
 
     @Command(name = "code", description = "Creates a code with which a user can set a new password.")

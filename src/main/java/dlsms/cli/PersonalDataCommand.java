@@ -8,13 +8,14 @@ import dlsms.wire.v1.GetPersonalDataRequest;
 import dlsms.wire.v1.PersonalData;
 import dlsms.wire.v1.PrivacyServiceGrpc;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 
 /** The {@code user data} command: exports all data stored about a person, to answer a data access request. */
-final class PersonalDataFile {
+final class PersonalDataCommand {
 
     @Mixin
     private ClusterOptions cluster;
@@ -39,7 +40,7 @@ final class PersonalDataFile {
     private static void write(Path file, String json) {
         try {
             Files.createFile(file, FilePermissions.OWNER_ONLY);
-            Files.writeString(file, json);
+            OutputFiles.write(file, json.getBytes(StandardCharsets.UTF_8));
         } catch (FileAlreadyExistsException e) {
             throw new FatalCondition(ExitCode.ALREADY_THERE, file + " is there already");
         } catch (IOException e) {
