@@ -74,12 +74,12 @@ public final class MethodCaller {
      */
     static MethodCaller of(DirectCalls calls, OldClients clients) {
         Function<Message, Optional<ResponseBody>> encode =
-                message -> clients.print(message).map(ResponseBody::of);
+                message -> clients.restrictedJsonOf(message).map(ResponseBody::of);
         return new MethodCaller(
                 calls,
                 encode,
                 encode,
-                message -> clients.print(message)
+                message -> clients.restrictedJsonOf(message)
                         .map(json -> StreamEvent.of(message, json))
                         .orElse(StreamEvent.KEEPALIVE));
     }

@@ -18,11 +18,10 @@ final class CertificateChecks {
 
     private static final String ISSUER_RENEWAL_ADVICE = "Renew it with its issuer; no restart is needed.";
     private static final String PROXY_RENEWAL_ADVICE =
-            "Renew it with 'certbot renew', or replace the file and its key with"
-                    + " new ones from its issuer."
-                    + " With compose, then copy both to compose/private/front as front.crt and"
-                    + " front.key, and run 'docker compose -f"
-                    + " compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload'; Apache needs a reload too.";
+            "Renew it with 'certbot renew', or replace the file and its key with new ones from its issuer."
+                    + " With compose, then copy both to compose/private/front as front.crt and front.key, and run"
+                    + " 'docker compose -f compose/compose.yaml exec nginx nginx -e stderr -p /tmp -s reload';"
+                    + " Apache needs a reload too.";
     private static final String AUTHORITY_RENEWAL_ADVICE = "Replace it with the authority's new certificate.";
     private static final String CLUSTER_RENEWAL_ADVICE = "On the machine where 'dlsms certs' made the folder tls, run"
             + " '/usr/lib/dlsms/bin/renew-certificates tls'. It renews the certificates of all servers.";

@@ -72,7 +72,7 @@ class OldClientsTest {
     @Test
     void responseOfALaterMethodIsUnchanged() {
         Branch branch = Branch.newBuilder().setId("main").build();
-        assertThat(SAMPLE.print(branch))
+        assertThat(SAMPLE.restrictedJsonOf(branch))
                 .contains(ResponseBody.of(branch).plain().toString());
     }
 
@@ -83,10 +83,11 @@ class OldClientsTest {
             notices.addNoticesBuilder().setKind(kind).getCreateTimeBuilder().setSeconds(1);
         }
 
-        assertThat(OldClients.of("0.3").print(notices.build()).orElseThrow())
+        assertThat(OldClients.of("0.3").restrictedJsonOf(notices.build()).orElseThrow())
                 .contains("SEAT_FREE")
                 .doesNotContain("DRAW_WON");
-        assertThat(OldClients.of("0.4").print(notices.build()).orElseThrow()).contains("SEAT_FREE", "DRAW_WON");
+        assertThat(OldClients.of("0.4").restrictedJsonOf(notices.build()).orElseThrow())
+                .contains("SEAT_FREE", "DRAW_WON");
     }
 
     /** If a field that old clients require became optional, the objects without it would be hidden from them. */

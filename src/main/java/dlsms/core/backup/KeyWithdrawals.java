@@ -131,12 +131,13 @@ final class KeyWithdrawals {
                                 .mapToInt(number -> number)
                                 .max()
                                 .orElse(0));
-        return hasLostRights
-                || MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer)
-                || !backupSupports(Behaviour.SESSION_REVOCATION)
-                        && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE))
-                || !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)
-                        && newer.details().access().calendarRenewals() > 0;
+        boolean hasUnsafeApiKeys = MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer);
+        // A backup at an older level can't store these revocations individually.
+        boolean losesSessionRevocations = !backupSupports(Behaviour.SESSION_REVOCATION)
+                && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE));
+        boolean losesCalendarRevocations = !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)
+                && newer.details().access().calendarRenewals() > 0;
+        return hasLostRights || hasUnsafeApiKeys || losesSessionRevocations || losesCalendarRevocations;
     }
 
     // Copies the exact time of the newer sign-out. Keys are bound to that time, so keys issued before the sign-out

@@ -108,7 +108,13 @@ final class QuotaExemptions {
         return keepsDetails ? old.details() : old.details().withUncounted(false).withCountedFrom(exemptUntil(old));
     }
 
-    /** Returns the reservation that continues {@code from} after a move, with the exemption that it keeps. */
+    /**
+     * Decides whether a quota exemption still applies after a move to another seat.
+     *
+     * @param from the reservation before the move
+     * @param target its continuation at the new seat
+     * @return {@code target}, with the exemption kept or removed
+     */
     static Reservation carryOverExemption(RuleContext context, Reservation from, Reservation target) {
         ReservationDetails old = from.details();
         if (!context.has(Behaviour.CONTINUATION_CHECKS)) {

@@ -13,7 +13,7 @@ public final class FolderRebuild {
     private FolderRebuild() {}
 
     /**
-     * Empties the folder. The databases are renamed first, so no partial state can remain.
+     * Deletes the databases. They are renamed first, so no partial state can remain.
      *
      * @return the names of the deleted databases
      * @throws DataFolderLockedException if a node is running there

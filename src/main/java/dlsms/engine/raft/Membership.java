@@ -43,7 +43,7 @@ public final class Membership {
         this.voters = Collections.unmodifiableSortedSet(voterIds);
     }
 
-    /** Creates a membership of voters without addresses, which may answer from any disk. */
+    /** Creates a membership of voters that have no address and are not bound to a disk id. */
     public static Membership ofVoters(SortedSet<NodeId> ids) {
         List<Member> members = new ArrayList<>();
         for (NodeId id : ids) {

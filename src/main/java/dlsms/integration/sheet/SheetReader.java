@@ -143,7 +143,7 @@ public final class SheetReader {
                 : readTable(bestCandidates.getFirst(), "", budget);
     }
 
-    /** Reads the sheet with the most recognized columns. Fails on a tie, as between the lists for two years. */
+    /** Reads the sheet with the most recognized columns. Fails if several sheets with data match equally well. */
     private SheetFile readWorkbook(ZipParts parts, ReadBudget budget) throws IOException {
         Optional<String> other =
                 UNSUPPORTED_WORKBOOKS.keySet().stream().filter(parts::has).findAny();

@@ -90,11 +90,11 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
         if (timeout == null) {
             return Optional.of(deadlineAfter(CallTimeouts.DEFAULT));
         }
-        return isWithinMax(timeout) ? Optional.empty() : Optional.of(deadlineAfter(CallTimeouts.MAX));
+        return isAllowedTimeout(timeout) ? Optional.empty() : Optional.of(deadlineAfter(CallTimeouts.MAX));
     }
 
     /** Returns whether the string is a valid timeout that doesn't exceed the maximum. */
-    private static boolean isWithinMax(String timeout) {
+    private static boolean isAllowedTimeout(String timeout) {
         if (!TIMEOUT_PATTERN.matcher(timeout).matches()) {
             return false;
         }

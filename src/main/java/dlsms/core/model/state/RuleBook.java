@@ -50,9 +50,9 @@ public final class RuleBook {
     private Optional<EffectiveRules> lastLookup = Optional.empty();
 
     /**
-     * The effective rules of a scope.
+     * The rules that apply to a scope on a day, including inherited values.
      *
-     * @param from see {@link #firstEquivalentDay}
+     * @param from the day's cache key, shared by days with the same rules; see {@link #firstEquivalentDay}
      * @param sources for each rule, the record that supplies its value
      */
     public record EffectiveRules(LocalDate from, BookingRules rules, Map<BookingRule, BookingRules> sources) {}

@@ -77,7 +77,7 @@ public final class Timetable {
     }
 
     /**
-     * Returns the next snapshot.
+     * Returns a copy with the given seats added or replaced. It shares unchanged pages with this timetable.
      *
      * @param changedSeats the added and changed seats, ordered by id
      */

@@ -3,8 +3,9 @@ package dlsms.core.model.value;
 import java.util.Optional;
 
 /**
- * A feature level, which lets two releases run in one cluster. A cluster has the highest level that all its members
- * support. Commands, fields and rules of a level are used only once the cluster has that level.
+ * A feature level, which lets two releases run in one cluster. The leader raises the cluster to the highest level that
+ * all members support, unless an operator holds the upgrade. Commands, fields and rules of a level are used only once
+ * the cluster has that level.
  *
  * <p>A new command, a new field of a command, and a changed rule for an existing command all need a {@link Behaviour}.
  */

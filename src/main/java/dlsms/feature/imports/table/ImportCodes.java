@@ -16,17 +16,18 @@ import java.util.stream.Stream;
 public final class ImportCodes {
 
     private final OneTimeCodes codes;
-    private final String seed;
+    private final String derivationInput;
 
     public ImportCodes(Gateway gateway, UserId importer, String importId) {
         this.codes = new OneTimeCodes(gateway.clusterSecret());
         // Older releases use only the id, and an import that began on such a node may be retried on this one.
-        this.seed = gateway.has(Behaviour.IMPORT_CODES_PER_IMPORTER) ? importer.value() + "\n" + importId : importId;
+        this.derivationInput =
+                gateway.has(Behaviour.IMPORT_CODES_PER_IMPORTER) ? importer.value() + "\n" + importId : importId;
     }
 
     /** Returns the hash to store in a new account. */
     public String hash(String studentId) {
-        return codes.hash(codes.create(seed, studentId), studentId);
+        return codes.hash(codes.create(derivationInput, studentId), studentId);
     }
 
     /**
@@ -42,7 +43,7 @@ public final class ImportCodes {
     private Optional<ImportReport.AccountCode> codesFor(User user) {
         return user.details()
                 .signInCode()
-                .flatMap(stored -> Optional.of(codes.create(seed, user.studentId()))
+                .flatMap(stored -> Optional.of(codes.create(derivationInput, user.studentId()))
                         .filter(code -> codes.matches(code, user.studentId(), stored.hash()))
                         .map(code -> new ImportReport.AccountCode(user.studentId(), user.name(), code)));
     }

@@ -23,7 +23,7 @@ public final class Placeholders {
         return NAME_PLACEHOLDER.matcher(cells).matches();
     }
 
-    /** Returns whether a group or card is a placeholder. "None" and "NA" are not, because they can be group names. */
+    /** Returns whether a group or card cell holds a placeholder. "None" and "NA" are treated as real group names. */
     static boolean isMissingLabel(String cell) {
         return LABEL_PLACEHOLDER.matcher(cell).matches();
     }

@@ -23,7 +23,10 @@ const pollMillis = 15_000;
 /** The library counts as being in use if it has users and a reservation within this many days of now. */
 const inUseWithinDays = 3;
 
-/** The storage key for the list of manually checked steps. The list contains `away` once the checklist is dismissed. */
+/**
+ * The storage key of the steps that staff checked off by hand. Dismissing the checklist adds the marker 'away' to the
+ * same list.
+ */
 const checkedStepsKey = 'first-steps';
 
 /**
@@ -38,8 +41,8 @@ let methods = {};
 let isMailOff = false;
 
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
-let lastRequest = 0;
-let lastResponse = 0;
+let requestCount = 0;
+let lastAppliedRequestNumber = 0;
 
 const isKnown = () => detectedSteps !== undefined && detectedBranch === desk.branch;
 const isDismissed = () => storedList(checkedStepsKey).includes('away');
@@ -73,7 +76,7 @@ const isStudent = (user) =>
 
 async function read() {
   const { branch } = desk;
-  const requestNumber = ++lastRequest;
+  const requestNumber = ++requestCount;
   const daysFromNow = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
   const [recentStart, recentEnd] = [daysFromNow(-inUseWithinDays), daysFromNow(inUseWithinDays)];
   const recentQuery = `start_time=${recentStart}&end_time=${recentEnd}&over=true&page_size=1`;
@@ -86,10 +89,10 @@ async function read() {
     branch ? ask(`${branchPath(branch)}/reservations?${recentQuery}`) : { reservations: [] },
     ask('/v1/announcements'),
   ]);
-  if (requestNumber < lastResponse) {
+  if (requestNumber < lastAppliedRequestNumber) {
     return;
   }
-  lastResponse = requestNumber;
+  lastAppliedRequestNumber = requestNumber;
   const appliesToBranch = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
   methods = signIn;
   isMailOff = announcements.mail_off;
