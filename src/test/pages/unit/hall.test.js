@@ -3,8 +3,9 @@ import { test } from 'node:test';
 import { addressField, printedAddress } from '/hall/address.js';
 import { Hours, mergedPeriods } from '/hall/hours.js';
 import { Visit } from '/hall/visit.js';
+import { useZone } from '/times.js';
 import { say } from '/words.js';
-import { markupOf } from './environment.js';
+import { markupOf, setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-${time}Z`);
 const day = (from, until) => ({ open_periods: [{ start_time: at(from).toJSON(), end_time: at(until).toJSON() }] });
@@ -80,4 +81,23 @@ test('the kiosk offers a check-in only to somebody who is not at their seat', ()
   assert.doesNotMatch(card({}), /CHECK_IN/);
   assert.match(card({ away: true }), /CHECK_IN/);
   assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);
+});
+
+test('with fixed slots, the kiosk seats somebody until the nearest allowed end of a slot', async () => {
+  setNow('2026-03-04T09:40:00Z');
+  useZone('UTC');
+  const endWith = async (rules, seat) => {
+    let sent;
+    const visit = Object.assign(new Visit(undefined, 'Main'), {
+      ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules }),
+      change: async (path, body) => (sent = body),
+      look: async () => {},
+    });
+    await visit.sitDown({ id: 1, ...seat });
+    return sent.end_time.slice(11, 16);
+  };
+  assert.equal(await endWith({}), '12:00');
+  assert.equal(await endWith({ minutes_max: 120 }), '10:00');
+  assert.equal(await endWith({ minutes_min: 180 }), '14:00');
+  assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), '10:00');
 });

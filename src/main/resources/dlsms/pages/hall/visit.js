@@ -6,6 +6,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
 import { widthOf } from '../room.js';
 import { contextOf, isRoom, nameOf } from '../standing.js';
+import { elapsedMillisMax, possibleEnds } from '../student/reservations/slots.js';
 import { clock, formatEnd, libraryNow, time, useZone } from '../times.js';
 import { byName, say } from '../words.js';
 import { mergedPeriods } from './hours.js';
@@ -36,6 +37,22 @@ function roundEnd(now, millis, rules) {
   const isAllowed =
     (rules.length_step_minutes ?? 1) === 1 && roundedEnd - now > (rules.minutes_min ?? 0) * minuteMillis;
   return isAllowed ? roundedEnd : Math.min(now + millis, latestEnd);
+}
+
+/**
+ * Returns the end of a fixed slot that is nearest to the desired end, or the current slot's if no end is allowed.
+ * @param {number} now
+ * @param {number} millis the desired length
+ * @param {import('dlsms/api').components['schemas']['BookingRules']} rules
+ * @param {number} freeUntil when the seat's next reservation starts
+ */
+function nearestSlotEnd(now, millis, rules, freeUntil) {
+  const ends = possibleEnds(rules, new Date(now)) ?? [];
+  const earliest = now + (rules.minutes_min ?? 0) * minuteMillis;
+  const latest = Math.min(freeUntil, now + elapsedMillisMax(rules, new Date(now), rules.minutes_max ?? 24 * 60));
+  const distance = (/** @type {number} */ end) => Math.abs(end - now - millis);
+  const allowedEnds = ends.filter((end) => end >= earliest && end <= latest);
+  return allowedEnds.sort((one, other) => distance(one) - distance(other))[0] ?? ends[0] ?? now + millis;
 }
 
 /** Maps each kiosk action to its API method. */
@@ -236,9 +253,11 @@ export class Visit {
     const now = libraryNow().getTime();
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
+    const millis = this.hours * hourMillis;
+    const freeUntil = seat.available_until ? time(seat.available_until).getTime() : Infinity;
     const end = Math.min(
-      roundEnd(now, this.hours * hourMillis, rules),
-      seat.available_until ? time(seat.available_until).getTime() : Infinity,
+      rules.slots ? nearestSlotEnd(now, millis, rules, freeUntil) : roundEnd(now, millis, rules),
+      freeUntil,
       this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
     );
     const newReservation = await this.change(`/v1/seats/${seat.id}:sitDown`, {

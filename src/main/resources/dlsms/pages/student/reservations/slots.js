@@ -96,7 +96,7 @@ export const elapsedMillisMax = (rules, from, minutesMax) =>
   minutesMax * minute - Math.min(clockShiftMillis(rules, from, minutesMax * minute), 0);
 
 /**
- * Returns the minutes by which a reservation can be extended: the next slot, or whole steps.
+ * Returns the length of an extension in minutes. It covers the next fixed slot, or is a multiple of the length step.
  * @param {BookingRules} rules
  * @param {Date} end
  * @param {number} defaultMinutes the default if neither slots nor steps are set
