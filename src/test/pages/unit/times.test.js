@@ -18,6 +18,14 @@ test('a local time becomes an instant on both sides of a daylight saving change'
   assert.equal(moment('2026-10-25', '04:00').toJSON(), '2026-10-25T03:00:00.000Z');
 });
 
+test('repeated and skipped local times resolve as on the server, east and west of UTC', () => {
+  assert.equal(moment('2026-10-25', '02:30').toJSON(), '2026-10-25T00:30:00.000Z');
+  assert.equal(moment('2026-03-29', '02:30').toJSON(), '2026-03-29T01:30:00.000Z');
+  times.useZone('America/New_York');
+  assert.equal(moment('2026-11-01', '01:30').toJSON(), '2026-11-01T05:30:00.000Z');
+  assert.equal(moment('2026-03-08', '02:30').toJSON(), '2026-03-08T07:30:00.000Z');
+});
+
 test('dates and times follow a change of the time zone, but calendar days do not', () => {
   const instant = new Date('2026-12-31T23:30:00Z');
   assert.deepEqual([date(instant), timeOfDay(instant)], ['2027-01-01', '00:30']);

@@ -120,7 +120,8 @@ export const date = (moment) => format(moment, { year: 'numeric', month: '2-digi
 export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '2-digit' }, 'sv-SE');
 
 /**
- * Converts a local date and time in the branch's time zone to an instant.
+ * Converts a local date and time in the branch's time zone to an instant. As on the server, an ambiguous time resolves
+ * to the earlier instant, and a skipped time moves forward by the length of the gap.
  * @param {string} date such as `2026-12-24`
  * @param {string} time such as `08:30`
  */
@@ -140,8 +141,9 @@ export function moment(date, time) {
         'sv-SE',
       ).replace(' ', 'T')}Z`,
     );
-  const estimate = wallTime - (wallTimeAt(wallTime) - wallTime);
-  return new Date(estimate - (wallTimeAt(estimate) - wallTime)); // repeat in case of a DST change
+  const withOffsetAt = (/** @type {number} */ at) => wallTime - (wallTimeAt(at) - at);
+  const candidates = [-1, 1].map((days) => withOffsetAt(wallTime + days * 86_400_000));
+  return new Date(candidates.find((each) => wallTimeAt(each) === wallTime) ?? candidates[0]);
 }
 
 /** Clock offsets up to this value are ignored, because nodes report the time only to the second. */
