@@ -142,7 +142,8 @@ public final class SlotRules {
      * fixed slot to make up for a clock change.
      */
     private static long nominalLengthMicros(LibraryState state, BookingRules rules, Calendar calendar, Slot slot) {
-        return state.has(Behaviour.WALL_CLOCK_SLOT_LENGTHS) && rules.textValue(BookingRule.SLOTS).isPresent()
+        return state.has(Behaviour.WALL_CLOCK_SLOT_LENGTHS)
+                        && rules.textValue(BookingRule.SLOTS).isPresent()
                 ? calendar.wallClockDuration(slot.start(), slot.end()).dividedBy(ChronoUnit.MICROS.getDuration())
                 : slot.lengthMicros();
     }

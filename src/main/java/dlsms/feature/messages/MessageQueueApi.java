@@ -175,8 +175,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
         Replies.send(
                 to,
                 incoming -> Convert.instant("from_time", request.getFromTime())
-                        .then(from ->
-                                queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
+                        .then(from -> queues.replay(incoming.callWithInputHash(request), request.getWebhook(), from)),
                 replayResult -> {
                     var response = ReplayWebhookResponse.newBuilder().setMessages(replayResult.messages());
                     replayResult.next().map(Convert::timestamp).ifPresent(response::setNextTime);

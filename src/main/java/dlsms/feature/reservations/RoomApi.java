@@ -34,10 +34,7 @@ public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         Replies.send(
                 to,
                 incoming -> rooms.changeParty(
-                                incoming.callWithInputHash(request),
-                                id,
-                                request.getPeople(),
-                                request.getGuestsList())
+                                incoming.callWithInputHash(request), id, request.getPeople(), request.getGuestsList())
                         .thenCompose(written -> reservations.withDetails(incoming.read(), written)),
                 ReservationProtos::of);
     }

@@ -205,8 +205,7 @@ class StaffRulesTest {
 
     /** Adds a room to a new area of the same name. */
     private static int addRoom(String name, int people, String feature) {
-        String body = "{'area':'%s','label':'%s','people':%d,'features':['%s']}"
-                .formatted(name, name, people, feature);
+        String body = "{'area':'%s','label':'%s','people':%d,'features':['%s']}".formatted(name, name, people, feature);
         return call(node.byStaff(MAIN + "/seats"), body).get("id").getAsInt();
     }
 

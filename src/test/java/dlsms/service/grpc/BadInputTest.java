@@ -116,7 +116,8 @@ class BadInputTest {
         assertBadValue("unknown role", () -> accounts.createApiKey(key.build()));
 
         var presence = PresenceServiceGrpc.newBlockingStub(staff.channel());
-        var device = CreateDeviceKeyRequest.newBuilder().setBranch("Main Library").setKindValue(999);
+        var device =
+                CreateDeviceKeyRequest.newBuilder().setBranch("Main Library").setKindValue(999);
         assertBadValue("DOOR, CALENDAR, CALENDAR_WITH_NAMES", () -> presence.createDeviceKey(device.build()));
     }
 
