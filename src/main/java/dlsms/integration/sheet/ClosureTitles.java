@@ -21,7 +21,8 @@ final class ClosureTitles {
             + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
             + "|(?:early |late )?(?:may|june|august|october) bank holiday|fourth of july|mlk jr|dr|indigenous"
             + "|substitute|national(?= independence)|international(?= workers| labou?r)|st(?=\\.? stephen)"
-            + "|(?:lundi|jeudi|dimanche|jour|día) de(?: l)?"
+            + "|(?:lundi|jeudi|dimanche|jour|día) de(?: l)?|(?:first|second|1st|2nd)(?= (?:christmas|easter) day)"
+            + "|mariä himmelfahrt"
             + "|day (?:after|before)|(?<=easter |day |thanksgiving |christmas )weekend"
             + "|university (?:holiday|closure day)|(?:staff )?in-service|(?:erster|zweiter)(?= weihnachts)"
             + "|zwischen den jahren|weihnachtspause|jour férié|vacaciones"
@@ -81,9 +82,9 @@ final class ClosureTitles {
 
     private static final Pattern UNRECOGNIZED_TEXT = compilePattern("[\\w?]");
 
-    /** Matches titles such as "Library Thanksgiving", which may be a party. */
-    private static final Pattern LIBRARY_EVENT =
-            compilePattern("(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
+    /** Matches titles such as "Library Thanksgiving", which may be a party, and "Day before Thanksgiving". */
+    private static final Pattern NAMED_AFTER_HOLIDAY =
+            compilePattern("(?:librar\\w*|bibliot\\w*|before|eve of) (?:" + HolidayWords.HOLIDAY_NAMES + ")");
 
     private final Pattern branch;
 
@@ -101,7 +102,7 @@ final class ClosureTitles {
     /** Returns whether the title is a public holiday, and not an event that is named after one. */
     boolean isHoliday(String title) {
         return HolidayWords.HOLIDAY_TITLES.matcher(title).find()
-                && !LIBRARY_EVENT.matcher(title).find()
+                && !NAMED_AFTER_HOLIDAY.matcher(title).find()
                 && appliesToPlace(title);
     }
 

@@ -174,6 +174,8 @@ class ClosureTitlesTest {
         "Thanksgiving, true",
         "Early May bank holiday, true",
         "May Day, true",
+        "Second Christmas Day, true",
+        "Day before Thanksgiving, false",
         "Christmas and New Year, true",
         "Juneteenth National Independence Day, true",
         "Christi Himmelfahrt, true",
