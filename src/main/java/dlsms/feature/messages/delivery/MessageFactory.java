@@ -159,11 +159,12 @@ public final class MessageFactory {
     }
 
     private Stream<QueuedMessage> create(User user, PersonalNotice notice, String id) {
+        Instant expiry = OpenRequests.lastEnd(state, notice).orElseGet(() -> expiresAt(notice));
         return MessagePreferences.channelsFor(user, notice).stream()
                 .filter(channels::contains)
                 .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
                         .map(target -> new QueuedMessage(
-                                messageId(id, channel, target), channel, target, notice, expiresAt(notice))));
+                                messageId(id, channel, target), channel, target, notice, expiry)));
     }
 
     private static String messageId(String id, MessageChannel channel, String target) {

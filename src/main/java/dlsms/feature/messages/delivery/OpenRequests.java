@@ -3,6 +3,7 @@ package dlsms.feature.messages.delivery;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -29,6 +30,18 @@ final class OpenRequests {
                 .map(room -> PersonalNotice.of(request.id(), request.user(), request.kind(), request.time(), room)
                         .withReason(request.reason())
                         .withHostName(state::user));
+    }
+
+    /** Returns the end of the last date that awaits an answer, or empty if the notice is not an open request. */
+    static Optional<Instant> lastEnd(LibraryState state, PersonalNotice notice) {
+        if (!isRequest(notice)) {
+            return Optional.empty();
+        }
+        Reservation original = notice.reservation().orElseThrow();
+        return state.reservationsOf(original.user()).stream()
+                .filter(room -> awaitsAnswer(notice, original, room))
+                .map(room -> room.slot().end())
+                .max(Comparator.naturalOrder());
     }
 
     private static boolean awaitsAnswer(PersonalNotice request, Reservation original, Reservation room) {

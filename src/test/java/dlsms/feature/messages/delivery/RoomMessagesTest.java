@@ -26,6 +26,7 @@ import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,6 +158,11 @@ class RoomMessagesTest extends MessageProducerFixture {
                 courier.createAndSend();
                 return waiting() > 0;
             });
+            List<Instant> expiries = read(queue -> queue.all().stream()
+                    .filter(message -> OpenRequests.isRequest(message.notice()))
+                    .map(message -> message.usefulUntil())
+                    .toList());
+            assertThat(expiries).containsOnly(next.end());
         }
 
         does(student(ANN), new LibraryCommand.Cancel(series.getFirst().id()));
