@@ -5,7 +5,6 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.value.ReservationId;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,14 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks one part of {@link Promise#LIMITS_HOLD}: guests who never came don't spare their host a penalty. The exception
- * is a room that was checked in because a gate had not yet reported a guest's exit, since its host was told that it was
- * in use.
+ * Checks one part of {@link Promise#LIMITS_HOLD}: guests who never came don't spare their host a penalty. The host gets
+ * the benefit of the doubt if the stay changed while a gate had not yet reported a guest's passage.
  */
 final class EvasionCheck {
 
     private final Observations observations;
-    private final Set<ReservationId> wronglyCheckedIn = new TreeSet<>();
+    private final Set<ReservationId> doubtfulStays = new TreeSet<>();
 
     EvasionCheck(Observations seen) {
         this.observations = seen;
@@ -30,15 +28,13 @@ final class EvasionCheck {
     void check(Step step) {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation room = change.record();
-            if (change.cause() == Cause.WENT_AWAY
-                    && step.command() instanceof PresenceCommand.PassGate exit
-                    && !exit.user().equals(room.user())
-                    && exit.passage().time().isBefore(room.staySlot().start())
-                    && room.staySlot().contains(step.time())) {
-                wronglyCheckedIn.add(room.stayId());
+            if ((room.checkedIn().isPresent() || room.slot().contains(step.time()))
+                    && room.party().guests().stream()
+                            .anyMatch(guest -> observations.groundTruth.hasUnreportedPassage(guest.user()))) {
+                doubtfulStays.add(room.stayId());
             }
             if (change.cause() == Cause.STAYED_AWAY
-                    && !wronglyCheckedIn.contains(room.stayId())
+                    && !doubtfulStays.contains(room.stayId())
                     && hadNoGuests(room)
                     && isPenaltyDue(room, step)) {
                 observations.report(
@@ -56,8 +52,7 @@ final class EvasionCheck {
         return !guests.isEmpty()
                 && guests.stream()
                         .allMatch(guest -> guest.hasDeclined()
-                                && !observations.groundTruth.hasVisitedSince(guest.user(), earliest)
-                                && !observations.groundTruth.hasUnreportedPassage(guest.user()));
+                                && !observations.groundTruth.hasVisitedSince(guest.user(), earliest));
     }
 
     private boolean isPenaltyDue(Reservation room, Step step) {
