@@ -10,9 +10,9 @@ import picocli.CommandLine.Model.CommandSpec;
 /**
  * All commands by name, in the order in which the help lists them.
  *
- * <p>Commands use the current API, except for status, upgrade, submit, transfer, member, backup and projection status.
- * An operator needs those commands during an upgrade from commit 9b81a0e, whose nodes offer only the original system's
- * OperatorService.
+ * <p>Most commands use the current API. The exceptions are status, upgrade, submit, transfer, member, backup and
+ * projection status, which use the original system's OperatorService. These commands must work during an upgrade from
+ * commit 9b81a0e, and nodes of that version don't offer the current API.
  */
 final class CommandList {
 

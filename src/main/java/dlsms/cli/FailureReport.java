@@ -43,7 +43,10 @@ final class FailureReport {
                 .orElse("");
     }
 
-    /** Sorts a word's letters to detect transpositions; picocli misses those near a word's start. */
+    /**
+     * Sorts a word's letters, so that a mistyped word with swapped letters matches the intended word. Picocli's own
+     * suggestions miss letters that are swapped near the start of a word.
+     */
     private static String sortLetters(String word) {
         return word.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
     }

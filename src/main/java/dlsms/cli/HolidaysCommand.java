@@ -88,8 +88,8 @@ final class HolidaysCommand implements Callable<Integer> {
     }
 
     /**
-     * Asks for confirmation. Skips the prompt if no day is preselected, so that the server's error can explain what to
-     * do.
+     * Asks the operator to confirm the closures. If no day would be closed, returns true without asking: the server
+     * then refuses the request with an error that explains what to do.
      */
     private boolean isConfirmed(FindHolidaysResponse response) {
         long closedDayCount =

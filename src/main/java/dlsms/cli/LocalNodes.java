@@ -23,7 +23,8 @@ record LocalNodes(List<Path> roots) {
 
     /**
      * Creates an instance that searches the data folders of the installed node, the source checkout and
-     * {@code dlsms-cluster}. The start scripts pass the last two locations.
+     * {@code dlsms-cluster}. The start scripts tell this process where the checkout and the folder of
+     * {@code dlsms-cluster} are.
      */
     static LocalNodes ofThisProcess() {
         Stream<Path> folders = Stream.of(

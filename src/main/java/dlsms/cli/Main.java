@@ -56,8 +56,9 @@ public final class Main {
      * Disables the JVM's DNS cache, because a restarted server or container may have a new address. By default the JVM
      * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL.
      *
-     * <p>Call this before the first lookup. The start scripts already set the properties, because setting them here
-     * makes the JVM scan the whole class path.
+     * <p>Call this before the first lookup. Setting {@link #DNS_CACHE_PROPERTIES} at run time makes the JVM scan the
+     * whole class path. To avoid this cost, the start scripts set the properties in advance, in which case this method
+     * does nothing.
      */
     static void disableDnsCache() {
         for (String property : DNS_CACHE_PROPERTIES) {

@@ -306,7 +306,10 @@ final class ReservationCommand {
         return ExitCode.OK.number();
     }
 
-    /** Formats a table, with a last column for room answers if there are any. */
+    /**
+     * Formats reservations as a table. Adds the column ROOM ANSWER if any of them includes an answer to the room's
+     * question.
+     */
     private static String formatTable(
             List<String> header, List<Reservation> all, Function<Reservation, List<String>> row) {
         return all.stream().allMatch(each -> each.getRoomAnswer().isEmpty())

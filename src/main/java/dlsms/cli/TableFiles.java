@@ -45,7 +45,10 @@ final class TableFiles {
 
     private static final int PRINTED_ROWS_MAX = 50;
 
-    /** No import id is printed in advance for files up to this size: they usually finish too fast to be interrupted. */
+    /**
+     * The largest file that is imported without first printing the import's id. The id is needed to look up an
+     * interrupted import, but small imports usually finish too quickly to be interrupted.
+     */
     private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
 
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);

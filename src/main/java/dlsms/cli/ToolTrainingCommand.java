@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Runs typical commands once per build, so that the JVM records which classes {@code bin/dlsms} needs. {@link
- * TrainingCommand} starts this command while the training nodes are running.
+ * Runs typical commands once per build, so that the JVM records which classes {@code bin/dlsms} needs.
+ * {@link TrainingCommand} starts a temporary cluster and runs this command against it.
  */
 @Command(hidden = true, description = "Runs typical commands against a few nodes, as a training run for the build.")
 final class ToolTrainingCommand implements Callable<Integer> {

@@ -32,7 +32,10 @@ final class TrainingLoad {
 
     private static final int BROWSERS_PER_NODE = 3; // per node
 
-    /** Every nth visit uses separate reads and reserves a specific seat, as an app or an older page does. */
+    /**
+     * One in this many visits behaves like an app or an older page: it fetches its data with separate requests and
+     * reserves a specific seat.
+     */
     private static final int LEGACY_VISIT_INTERVAL = 8;
 
     private final int roundsMin;

@@ -23,8 +23,8 @@ import picocli.CommandLine.Mixin;
 final class UpgradeCommand {
 
     /**
-     * The prefix of the text operation that holds or releases an upgrade; {@code seat.UpgradeHold} parses it. A text
-     * operation is used for compatibility with first-release nodes.
+     * The prefix of the text operation that puts an upgrade on hold or releases the hold. {@code seat.UpgradeHold}
+     * parses the text. Plain text is used instead of a dedicated command, so that nodes of the first release accept it.
      */
     private static final String OPERATION_PREFIX = "upgrade ";
 

@@ -418,8 +418,8 @@ final class UserCommand {
                     ? staffRoleName
                     : user.getRole().name().toLowerCase(Locale.ROOT);
         }
-        // Managers are shown as "staff of", because scripts expect that text. The same text is used if an older node
-        // sends no staff role.
+        // Show a manager as "staff of <branches>", because scripts expect that text. Do the same if the role is unknown
+        // because an older node didn't send it.
         boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
         return (showsRoleName ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }

@@ -60,7 +60,10 @@ public final class LibraryClient implements AutoCloseable {
      */
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The number of attempts with a short timeout. If they all time out, the call itself may need more time. */
+    /**
+     * The number of attempts that may time out before the client assumes that the call itself is slow, and gives a
+     * healthy node all the remaining time.
+     */
     private static final int SHORT_ATTEMPTS = 2;
 
     /** The maximum jitter added to a suggested retry delay, as a fraction of the delay. */
@@ -94,8 +97,8 @@ public final class LibraryClient implements AutoCloseable {
     }
 
     /**
-     * Calls a method that may take the whole timeout, such as an import. An early retry would only cause more work, so
-     * a healthy node gets all the remaining time.
+     * Calls a slow method, such as an import. A single attempt at a healthy node may use all the remaining time,
+     * because giving up early and retrying would only cause more work.
      */
     public <Q, A> A callLong(MethodDescriptor<Q, A> method, Q request) {
         return callLong(method, request, UUID.randomUUID().toString());
@@ -106,12 +109,15 @@ public final class LibraryClient implements AutoCloseable {
         return call(method, request, answer -> Optional.empty(), 0, requestId);
     }
 
-    /** @param refusal recognizes answers that are errors */
+    /** @param refusal returns the error that a response reports in its body, or empty if the call succeeded */
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal) {
         return call(method, request, refusal, SHORT_ATTEMPTS, UUID.randomUUID().toString());
     }
 
-    /** @param shortAttempts number of timeouts after which a healthy node gets all the remaining time */
+    /**
+     * @param shortAttempts how many attempts must time out before an attempt at a healthy node may use all the
+     *     remaining time
+     */
     private <Q, A> A call(
             MethodDescriptor<Q, A> method,
             Q request,
@@ -238,7 +244,7 @@ public final class LibraryClient implements AutoCloseable {
         return callAt(node, OperatorServiceGrpc.getTailLogMethod(), request);
     }
 
-    /** @throws ClusterError also if the answer reports that the cluster has lost its majority */
+    /** @throws ClusterError if the call fails, or if the response reports that the cluster has lost its majority */
     public OperationResponse submit(String text) {
         var request = OperationRequest.newBuilder().setOperation(text).build();
         return call(OperationServiceGrpc.getSubmitOperationMethod(), request, ClusterError::of);

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.zip.Deflater;
 
 /**
- * A part of a response body. Its compressed form doesn't refer to other parts, so it is computed once and fits into any
- * gzip stream. Callers must not change the arrays. Thread-safe.
+ * A part of a response body. Each part is compressed independently of the others, so its compressed form can be
+ * computed once and inserted into any gzip stream. Callers must not change the arrays. Thread-safe.
  */
 final class BodyPart {
 
@@ -35,12 +35,18 @@ final class BodyPart {
         return uncompressed;
     }
 
-    /** Returns deflate blocks that end at a byte boundary. None is marked as the last. */
+    /**
+     * Returns this part as deflate blocks that end at a byte boundary. No block is marked as final, so other parts can
+     * follow.
+     */
     byte[] deflated() {
         return deflated.get();
     }
 
-    /** Returns the input for the ETag: the hash of a long part, or a short part itself. */
+    /**
+     * Returns the bytes that this part contributes to the ETag: a hash of the content if the part is long, or else the
+     * content itself.
+     */
     byte[] fingerprint() {
         return uncompressed.length < COMPRESSION_BYTES_MIN ? uncompressed : hash.get();
     }
@@ -56,7 +62,7 @@ final class BodyPart {
                 .array();
     }
 
-    /** Like {@link #deflated}, but compresses at any length. */
+    /** Like {@link #deflated}, but also compresses input that is shorter than {@link #COMPRESSION_BYTES_MIN}. */
     static byte[] compress(byte[] uncompressed) {
         try (var deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true)) {
             deflater.setInput(uncompressed);

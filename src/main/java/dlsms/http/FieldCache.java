@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * Encodes responses, and reuses the JSON, hash and compressed form of their larger fields. So a field that is the same
- * for everybody is encoded once per change, even in a personal response. Fields are looked up by their content, so an
- * entry is never outdated and reveals nothing to another caller. Thread-safe.
+ * Encodes responses, and caches the JSON, hash and compressed form of their larger fields. A field whose value is the
+ * same for all users is thus encoded only once, even if the rest of the response is personal.
+ *
+ * <p>The cache key is the field's content. An entry therefore cannot become outdated, and cannot expose one caller's
+ * data to another caller. Thread-safe.
  */
 final class FieldCache {
 

@@ -105,7 +105,10 @@ public record HttpBinding(
         return rule().getTime() == MethodRule.Time.HOUR || isUpload();
     }
 
-    /** Returns whether spaces may precede a slow response to keep its connection open. They would corrupt a file. */
+    /**
+     * Returns whether the server may send spaces before a slow response to keep the connection open. This is not
+     * allowed if the response is a file, which the spaces would corrupt.
+     */
     boolean allowsKeepalivePadding() {
         return isLongRunning() && rule().getFilesCount() == 0;
     }

@@ -281,7 +281,8 @@ public final class HttpPort implements AutoCloseable {
 
     /** @param allowedMethods the HTTP methods that the path supports; empty if the path is unknown */
     private static void refuseUnrouted(RoutingContext context, String allowedMethods) {
-        // An unknown custom method (":name") matches other routes as part of an id, but should still get 404.
+        // In a path such as /v1/reservations/7:unknown, other routes take "7:unknown" for an id, which would lead to
+        // 405. Answer 404 instead, because the custom method doesn't exist.
         boolean isCustomMethod = context.request().method() == HttpMethod.POST
                 && CUSTOM_METHOD_PATH.matcher(context.request().path()).matches();
         if (allowedMethods.isEmpty() || isCustomMethod) {

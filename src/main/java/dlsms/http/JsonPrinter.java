@@ -89,7 +89,10 @@ final class JsonPrinter {
         }
     }
 
-    /** Prints one field and a comma. The range of {@code wireBytes} holds all values of the field, and may be empty. */
+    /**
+     * Prints one field, followed by a comma. The bytes of {@code wireBytes} between {@code from} and {@code to} hold
+     * all values of the field. This range may be empty.
+     */
     static JsonBytes print(Field field, byte[] wireBytes, int from, int to, JsonBytes out) {
         try {
             var printer = new JsonPrinter(wireBytes, from, to, out);

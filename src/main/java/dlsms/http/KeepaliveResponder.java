@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A unary response that may take up to an hour. Sends spaces as keepalives until the message is ready, because proxies,
- * phones and this server close idle connections. The first space commits the response to a success status; if the call
- * fails after that, the response is aborted.
+ * Sends the response of a unary call that may take up to an hour. Until the message is ready, spaces are sent as
+ * keepalives, because proxies, phones and this server close idle connections.
+ *
+ * <p>A success status is sent with the first space and cannot be changed afterwards. If the call then fails, the
+ * response is aborted.
  */
 final class KeepaliveResponder implements DirectCalls.Responder {
 
@@ -27,7 +29,8 @@ final class KeepaliveResponder implements DirectCalls.Responder {
      * Must be called on the event loop.
      *
      * @param delegate sends the response if the call ends before the first space is sent
-     * @param encoder returns empty if the client could not read the message, which aborts the response too
+     * @param encoder encodes the message, or returns empty if there is no encoding that this client can read. In that
+     *     case the response is aborted
      */
     KeepaliveResponder(
             RoutingContext context,

@@ -84,7 +84,7 @@ public final class MethodCaller {
                         .orElse(StreamEvent.KEEPALIVE));
     }
 
-    /** Adapts an encoding that can represent every message. */
+    /** Wraps an encoder that never fails, so that it returns an {@code Optional}. */
     private static Function<Message, Optional<ResponseBody>> asOptional(Function<Message, ResponseBody> encode) {
         return encode.andThen(Optional::of);
     }

@@ -23,8 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Restricts responses for the Java clients that were generated from version 1 of the OpenAPI document, which refuse
- * unknown fields and enum values. The schemas of each release are pinned in a resource. Thread-safe.
+ * Removes from responses the fields and enum values that old clients would reject as unknown. Old clients are the Java
+ * clients that were generated from version 1 of the OpenAPI document. The schemas that they know are stored ("pinned")
+ * in one resource per release. Thread-safe.
  */
 public final class OldClients {
 
@@ -115,8 +116,9 @@ public final class OldClients {
     }
 
     /**
-     * Adds the stored rules of the same scope that old clients can't see. Setting rules replaces all rules of a scope,
-     * so a client that changes one rule would otherwise delete these.
+     * Returns the rules that an old client has sent, together with the scope's stored rules that are unknown to old
+     * clients. A request replaces all rules of its scope, so an old client would otherwise delete every rule that it
+     * doesn't know.
      */
     BookingRules withHiddenRules(BookingRules requestedRules, ListBookingRulesResponse storedRules) {
         Map<String, Field> visibleFields = schemas.get().get("BookingRules");
@@ -149,8 +151,9 @@ public final class OldClients {
                 : Optional.of(json); // the response of a method that the release did not have
     }
 
-    // An enum value that the client doesn't know is omitted, because any substitute would be wrong. If the field is
-    // required, its enclosing object is omitted too, and so on upwards.
+    // Restricts an object to its pinned schema. A field with an enum value that the client doesn't know is omitted,
+    // because any substitute would be wrong. If that field is required, this method returns empty, so the whole object
+    // is omitted. The same rule then applies to the parent object.
     private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
         var restrictedJson = new JsonObject();

@@ -85,7 +85,10 @@ final class OpenApiSchemas {
         return responseTypes.contains(message) ? name(message) + usage.suffix : name(message);
     }
 
-    /** Returns a message's schema name in responses. That of a nested message includes the enclosing message's name. */
+    /**
+     * Returns the name of the schema that describes a message in responses. For a nested message, the name includes the
+     * enclosing message's name.
+     */
     static String name(Descriptor message) {
         return message.getFullName()
                 .substring(message.getFile().getPackage().length() + 1)

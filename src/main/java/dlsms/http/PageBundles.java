@@ -108,7 +108,8 @@ final class PageBundles {
             context.next();
         } else if (!path.startsWith(Build.PATH + "/")
                 || !sendIfExists(context, path.substring(Build.PATH.length() + 1))) {
-            // During an upgrade another node may have this version, and nginx asks it next.
+            // Don't let the 404 be cached. During an upgrade, another node may have this version of the file, and nginx
+            // tries the next node.
             context.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
             context.fail(404);
         }
@@ -128,7 +129,8 @@ final class PageBundles {
         Translations currentTexts = translations.get();
         Optional<ResponseBody> content =
                 translatedBundle(currentTexts, parts.group(2), parts.group(3).split(","));
-        // If staff have changed texts since the address was made, send the current ones, but don't let them be cached.
+        // The URL contains a version of the texts. If staff have changed the texts since that version, send the current
+        // texts, but don't let them be cached under this URL.
         String cacheControl = parts.group(1).equals(textsVersion(currentTexts)) ? CACHE_FOREVER : "no-cache";
         content.ifPresent(
                 found -> Responses.sendCacheable(context, StaticPages.contentType(name), found, cacheControl));

@@ -30,8 +30,8 @@ import java.util.zip.GZIPInputStream;
 
 /**
  * Reads a request body of any content type and decompresses gzip. Until the response is sent, the body counts against a
- * memory limit. Spreadsheets use the upload limit, and other bodies the per-address limit. Only authorized callers may
- * send a spreadsheet.
+ * memory limit: the limit for uploads if it contains a spreadsheet, or else the limit for the caller's network address.
+ * Only authorized callers may send a spreadsheet.
  */
 final class RequestBodies {
 
@@ -69,7 +69,10 @@ final class RequestBodies {
         }
     }
 
-    /** Returns the file that was removed from the body of an upload. Works only once, to release the memory. */
+    /**
+     * Returns the uploaded file, which was extracted from the request body. The file is removed from the context so
+     * that its memory can be freed; a second call returns empty.
+     */
     static Optional<ByteString> takeFile(RoutingContext context) {
         return Optional.ofNullable(context.remove(FILE_KEY));
     }
@@ -234,7 +237,10 @@ final class RequestBodies {
             }
         }
 
-        /** Replaces compressed chunks by their content, within the same limits. Returns false after a refusal. */
+        /**
+         * Decompresses the received chunks. The size limits also apply to the decompressed body. Returns false if the
+         * request was refused.
+         */
         private boolean decompress() {
             if (!isCompressed || size == 0) {
                 return true;

@@ -54,7 +54,10 @@ final class ResponseBody {
         return gzip.get();
     }
 
-    /** Returns the ETag, which changes whenever the body does. It is weak, because the compressed form shares it. */
+    /**
+     * Returns the ETag, which changes whenever the body does. It is a weak ETag, because the plain and the compressed
+     * body use the same value.
+     */
     String etag() {
         return etag.get();
     }

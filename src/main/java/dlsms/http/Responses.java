@@ -150,7 +150,10 @@ public final class Responses {
                 .putHeader("X-Accel-Buffering", "no");
     }
 
-    /** Sends a picture inline, or any other file as a download. A picture's URL contains the hash of its content. */
+    /**
+     * Sends a picture inline, or any other file as a download. Pictures may be cached forever, because a picture's URL
+     * contains the hash of its content.
+     */
     static void sendFile(RoutingContext context, HttpBody file) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {

@@ -71,7 +71,10 @@ final class RouteTable {
         return entriesByPrefix.getOrDefault(pathPrefix(path), List.of());
     }
 
-    /** Returns the beginning of a path, such as {@code /v1/seats} or {@code /seats}. It never contains a field. */
+    /**
+     * Returns the beginning of a path, such as {@code /v1/seats} or {@code /seats}. This prefix never includes a path
+     * parameter, such as an id.
+     */
     private static String pathPrefix(String path) {
         int end = path.indexOf('/', path.startsWith(V1_PREFIX) ? V1_PREFIX.length() : 1);
         return end < 0 ? path : path.substring(0, end);

@@ -119,7 +119,8 @@ public final class SessionCookie {
             case CreateSessionRequest signIn -> context.put(USE_COOKIE_KEY, signIn.getCookie());
             case RedeemCodeRequest redeem -> context.put(USE_COOKIE_KEY, redeem.getCookie());
             case RegisterRequest register -> context.put(USE_COOKIE_KEY, register.getCookie());
-            // Deleting a cookie also removes it from the request, and the call still needs its token.
+            // Delete the cookie only when the response is sent. Deleting it now would also remove it from the request,
+            // but the sign-out call still needs the token in the cookie.
             case DeleteSessionRequest signOut -> context.addHeadersEndHandler(_ -> setNonPersistent(context, "", 0));
             default -> {} // other requests don't affect the cookie
         }

@@ -69,8 +69,8 @@ final class StaticPages {
             Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
-     * The route's priority. This route must come first, because the last route that matches a path determines whether
-     * the response is "method not allowed".
+     * The order of the pages' route, which must come before the API routes. Vert.x decides from the last route that
+     * matches a path whether to answer 405 Method Not Allowed, and this route matches every path.
      */
     static final int ROUTE_ORDER = -1;
 
@@ -158,7 +158,8 @@ final class StaticPages {
         }
         // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.
         context.response().putHeader("X-Accel-Expires", "1");
-        // The service worker works with every version, so let browsers cache it instead of checking on each visit.
+        // The service worker is compatible with every version of the pages, so browsers may cache it instead of
+        // revalidating it on each visit.
         Responses.sendCacheable(
                 context, contentType(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
     }

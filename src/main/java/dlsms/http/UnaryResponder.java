@@ -36,9 +36,9 @@ final class UnaryResponder implements DirectCalls.Responder {
 
     /**
      * @param cache encodes and caches large messages
-     * @param encoder encodes small messages; returns empty if the client could not read the message
+     * @param encoder encodes small messages; returns empty if there is no encoding that this client can read
      * @param status the HTTP status of a successful response
-     * @param isCacheable whether browsers may keep the response, because it contains no personal data
+     * @param isCacheable whether browsers may cache the response; true only if it contains no personal data
      */
     UnaryResponder(
             RoutingContext context,
@@ -70,7 +70,7 @@ final class UnaryResponder implements DirectCalls.Responder {
         if (message.isPresent()
                 && !(message.get() instanceof HttpBody)
                 && message.get().getSerializedSize() > INLINE_ENCODING_BYTES_MAX) {
-            // The response to a POST is for one caller, and the cache would keep it in memory.
+            // Don't cache the response to a POST. No other caller could reuse it, so caching would only waste memory.
             boolean isShared = context.request().method() != HttpMethod.POST;
             Thread.startVirtualThread(() -> {
                 Optional<ResponseBody> body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
@@ -83,8 +83,8 @@ final class UnaryResponder implements DirectCalls.Responder {
     }
 
     /**
-     * Runs the action once the caller has read a file download, and immediately for other responses. Pictures don't
-     * count as downloads, because their callers share one copy.
+     * Runs the action immediately or, if the response is a file download, when the download has ended. Pictures are not
+     * treated as downloads, because all callers share one copy of a picture in memory.
      */
     @Override
     public void whenSent(Runnable action) {

@@ -6,9 +6,11 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Separates the field {@code file} from the JSON body of an upload, and decodes its Base64 in pieces. A JSON parser
- * would hold several copies of that string. The rest of the body, with an empty file, is left to {@link RequestReader},
- * which also reports any syntax error. Not thread-safe.
+ * Extracts the field {@code file} from the JSON body of an upload, and decodes its Base64 in pieces. This saves memory,
+ * because a JSON parser would hold several copies of the Base64 string.
+ *
+ * <p>The rest of the body, in which {@code file} is now empty, is parsed by {@link RequestReader}, which also reports
+ * any syntax error. Not thread-safe.
  */
 final class UploadBody {
 
@@ -83,7 +85,8 @@ final class UploadBody {
         }
     }
 
-    // Encoders escape line breaks, and some also escape '/', '+' or '='.
+    // Adds a character of the file's Base64 string. JSON escapes must be resolved here, because JSON encoders escape
+    // line breaks, and some also escape '/', '+' or '='.
     private void addToFile(char next) {
         if (next == '\\' || !pendingEscape.isEmpty()) {
             pendingEscape.append(next);
@@ -101,7 +104,10 @@ final class UploadBody {
         }
     }
 
-    /** Returns the character of an escape sequence, or a backslash if it cannot be part of Base64. */
+    /**
+     * Returns the character that a JSON escape sequence stands for. For a sequence that is not allowed here, returns a
+     * backslash, which is invalid in Base64.
+     */
     private static char unescape(String sequence) {
         String digits = sequence.substring(2);
         return switch (sequence.charAt(1)) {

@@ -175,7 +175,8 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
                 members.add(call, request.getAdd().getId(), request.getAdd().getAddress());
             case PROMOTE -> members.promote(call, request.getPromote());
             case REMOVE -> members.remove(call, request.getRemove());
-            // If no change is set, let the use case refuse the empty name as an unknown member.
+            // The request names no change. Treat it as the removal of a member with an empty name, which is refused
+            // because no such member exists.
             case CHANGE_NOT_SET -> members.remove(call, "");
         };
     }

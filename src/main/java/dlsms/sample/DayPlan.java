@@ -46,7 +46,10 @@ final class DayPlan {
     private final List<Integer> studentIndexes;
     private final List<Visit> visits = new ArrayList<>();
 
-    /** The schedule of one seat. Each seat's day starts at a different time of night, so that stays overlap. */
+    /**
+     * The schedule of one seat for one day. The day starts at a different time of night for each seat, so that the
+     * seats don't all become free at midnight.
+     */
     private final class SeatTimeline {
 
         private final SampleSeat place;

@@ -31,7 +31,7 @@ final class FloorPlan {
     private static final int TABLE_DEPTH = 220;
     private static final int WINDOW_DEPTH = 70;
 
-    /** The part of the plan that a picture covers, which is its view box. */
+    /** The size of the part of the plan that a room's picture covers. It equals the picture's SVG view box. */
     private static final int PICTURE_WIDTH = 4_800;
 
     private static final int PICTURE_HEIGHT = 6_400;
@@ -140,8 +140,9 @@ final class FloorPlan {
     }
 
     /**
-     * Returns the walls that start at an opening corner. A single corner in the first line is paired with the drawing's
-     * last closing corner; any other is paired with the nearest closing corner.
+     * Returns the rectangle of walls whose top left corner is the {@code [} at this position. The opposite corner is
+     * the nearest {@code ]} below and to the right. The exception is the room's outline: it starts at the only
+     * {@code [} of the first line, and ends in the last line.
      */
     private PlanShape.Builder parseWalls(int column, int line) {
         boolean isOutline = line == 0 && lines.getFirst().lastIndexOf('[') == 0;

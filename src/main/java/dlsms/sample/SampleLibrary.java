@@ -26,8 +26,8 @@ public final class SampleLibrary implements AutoCloseable {
     public static final int HISTORY_DAYS = 28;
 
     /**
-     * The longest gap that the simulation catches up on. It restarts after a longer gap, for example when a laptop
-     * wakes from sleep.
+     * The longest interruption after which the simulation catches up on the missed actions. After a longer one, as when
+     * a laptop wakes from sleep, the simulation restarts.
      */
     private static final Duration CATCH_UP_MAX = Duration.ofMinutes(10);
 
@@ -45,8 +45,9 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /**
-     * Returns whether the nodes have finished loading their built-in sample data; the time zone and the tenth user are
-     * loaded last. This check also prevents the simulation from running against a real library.
+     * Returns whether the nodes have finished loading their built-in sample data. Looks for the time zone and the tenth
+     * sample user, because these are loaded last. A real library lacks the sample accounts, so the simulation never
+     * runs against one.
      */
     public boolean canBegin() {
         var hours = client.call(

@@ -38,8 +38,8 @@ record SampleLoans(SampleClient client) {
     private static final int LENT_CARREL_COUNT = 3;
 
     /**
-     * Returns whether the setup's final step has created the allocation. A completed setup is not repeated, so later
-     * changes by staff are kept.
+     * Returns whether the setup is complete, which is the case once the allocation exists. A completed setup is not
+     * repeated, so later changes by staff are kept.
      */
     boolean isDone() {
         return client.tryCall(

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps a cluster-wide count of failed password attempts on the leader. The limit is too small to split among the
- * nodes, because directories lock an account after as few as five failures.
+ * Keeps one count of failed password attempts for the whole cluster, on the leader. Giving each node its own share of
+ * the limit would not work, because LDAP directories lock an account after as few as five failures.
  */
 record ClusterWrongPasswords(Node node, PeerLinks links) implements WrongPasswordCounter {
 

@@ -54,8 +54,8 @@ final class FirstStart {
         return members;
     }
 
-    // Refuses a single-node data folder if {@code --peers} names other nodes, because the node would form a second
-    // cluster.
+    // Refuses to start if the data folder belongs to a single-node cluster but {@code --peers} names other nodes. The
+    // node would run as a separate cluster instead of joining them.
     private void refuseSeparateCluster(Membership members, NodeStorage store) {
         boolean isSingleNode = members.members().size() == 1 && members.contains(config.id());
         if (isSingleNode

@@ -84,9 +84,10 @@ final class MemberAddressUpdater {
         }
     }
 
-    // Returns false if a cluster of several nodes has no addresses in its log. That is deliberate: its founding nodes
-    // know each other by different addresses, for example through relays. If only one member lacks an address, that
-    // member started as a single-node cluster, and its address may be recorded.
+    // Returns whether a member's address may be recorded in the log. If a cluster has several members and none has a
+    // recorded address, that is deliberate and must stay so: its founding nodes reach each other by different
+    // addresses, for example through relays. If only this member lacks an address, it started as a single-node cluster,
+    // and its address may be added.
     private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1

@@ -32,7 +32,10 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
                 + https.map(address -> " https=" + address).orElse("");
     }
 
-    /** Logs the addresses, and warns about unusually exposed ports. */
+    /**
+     * Logs the addresses. Warns if the peer port is exposed without {@code --peer-bind}, or if calls without a token
+     * are allowed.
+     */
     void log() {
         LOG.info("event=open {}", describe());
         if (peer.map(HostPort::host)

@@ -40,7 +40,7 @@ final class PublicPort implements AutoCloseable {
                 .compressorRegistry(Gzip.registry())
                 .addStreamTracerFactory(api.streamTracerFactory())
                 .intercept(metrics)
-                // A fixed window stops gRPC from sending pings to measure each connection.
+                // With a fixed flow-control window, gRPC sends no pings to measure each connection's bandwidth.
                 .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                 // gRPC has one size limit for all methods. The stream tracer enforces the lower limit that most methods
                 // have.

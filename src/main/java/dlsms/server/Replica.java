@@ -150,7 +150,10 @@ final class Replica {
         addressUpdater.recordAndWait();
     }
 
-    /** Returns the future that must be completed exceptionally if this node's state diverges from the majority's. */
+    /**
+     * Returns the future for reporting that this node's state has diverged from the majority's. To report that,
+     * complete it exceptionally.
+     */
     CompletableFuture<Void> divergenceFuture() {
         return divergenceFuture;
     }

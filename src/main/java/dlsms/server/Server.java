@@ -51,7 +51,8 @@ public final class Server implements AutoCloseable {
     private final OpenPorts ports;
     private final OperatorToken operatorToken;
 
-    // Empty until the node is open. The status pages and token validation are created earlier.
+    // Empty until the node has been opened. The status pages and token validation are created before the gateway, so
+    // they look it up through this field.
     private volatile Optional<Gateway> openedGateway = Optional.empty();
 
     /** Opens all components and ports, or throws a {@link dlsms.server.exit.FatalCondition}. */
@@ -148,7 +149,10 @@ public final class Server implements AutoCloseable {
         return openedGateway.map(Gateway::readiness);
     }
 
-    /** Returns the cluster's time. No token is issued or checked before the node exists. */
+    /**
+     * Returns the cluster's time, or the system time until the node has been opened. The fallback is harmless, because
+     * no token is issued or checked that early.
+     */
     private Instant now() {
         return openedGateway
                 .map(gateway -> gateway.node().clock().instant())

@@ -6,7 +6,10 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs which nodes' token secrets differ from this node's, whenever that set changes. Confined to one thread. */
+/**
+ * Logs the nodes whose token secret differs from this node's, whenever the list of such nodes changes. Confined to one
+ * thread.
+ */
 final class TokenKeyCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(TokenKeyCheck.class);

@@ -92,7 +92,10 @@ public record Call(
                                 .toString());
     }
 
-    /** Returns a copy of this call with an input hash, which identifies a retry even if its command differs. */
+    /**
+     * Returns a copy of this call with a hash of the request message. The hash identifies a retry even if the state has
+     * changed and the same request now results in a different command.
+     */
     public Call withInputHash(String hash) {
         return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash);
     }

@@ -130,7 +130,10 @@ public final class CallGuard {
                                         token.orElse("")))));
     }
 
-    /** In a strict installation, refuses a person who hasn't signed in within {@link StrictMode#SIGN_IN_AGE_MAX}. */
+    /**
+     * In strict mode, returns a failure if the token belongs to a session whose sign-in is older than
+     * {@link StrictMode#SIGN_IN_AGE_MAX}.
+     */
     public Optional<Failure> checkRecentSignIn(String token) {
         return isStrict
                         && tokens.verify(token) instanceof TokenStatus.Valid validToken
@@ -206,8 +209,8 @@ public final class CallGuard {
                     : unauthenticated(Failure.CredentialsError.TOKEN_REQUIRED);
         }
         TokenStatus status = verify(token.get());
-        // Read the rights before checking the session, so that a token that a concurrent promotion invalidates never
-        // gets the new rights.
+        // Read the rights before checking the session. A promotion grants new rights and ends the user's sessions. In
+        // the opposite order, a promotion between the two steps would give the new rights to the old token.
         Rights accountRights =
                 status instanceof TokenStatus.Valid validToken ? currentRights(validToken.actor()) : Rights.NONE;
         return switch (status) {
@@ -240,7 +243,8 @@ public final class CallGuard {
                     ? Optional.of(Refusal.NOT_ALLOWED)
                     : Optional.empty();
         }
-        // Enforce the key's restrictions here, because the rules see only the account's rights.
+        // An API key may have fewer rights than its account. Enforce that here, because the rules see only the
+        // account's rights.
         return method.permission()
                 .filter(permission -> accountRights.has(permission) && !effectiveRights.has(permission))
                 .map(permission -> Refusal.NOT_ALLOWED);
@@ -279,8 +283,8 @@ public final class CallGuard {
         return isLimited ? rights.withoutAdministration() : rights;
     }
 
-    // The role in the token may be outdated. It counts only for user id 0, which has no account, and for a user whom
-    // this node doesn't know yet.
+    // Returns the account's current rights, because the role in the token may be outdated. The token's role is used
+    // only for user id 0, which has no account, and for a user whom this node doesn't know yet.
     private Rights currentRights(Actor actor) {
         return actor.user().value() == 0
                 ? actor.rights()

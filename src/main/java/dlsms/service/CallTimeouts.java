@@ -20,7 +20,10 @@ public final class CallTimeouts {
     private static final Duration MARGIN_MIN = Duration.ofMillis(100);
     private static final Duration MARGIN_MAX = Duration.ofMillis(500);
 
-    /** The safety margin is the remaining time divided by this number, but never more than half of that time. */
+    /**
+     * The remaining time is divided by this number to get the safety margin. The margin is then clamped between
+     * {@link #MARGIN_MIN} and {@link #MARGIN_MAX}, and limited to half of the remaining time.
+     */
     private static final int MARGIN_DIVISOR = 10;
 
     private CallTimeouts() {}

@@ -94,13 +94,14 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Returns the result of a write, or the original outcome if the write is a refused retry of a successful request.
+     * Returns the result of a write. If the write is refused but an earlier attempt of the same request succeeded,
+     * returns that attempt's outcome instead.
      *
-     * <p>Some writes resolve their input against the state before they propose a command. On a retry that step can
-     * fail, because the first attempt or another caller has changed the state. The original attempt is then found by
+     * <p>Some writes look up their input in the state before they propose a command. On a retry the lookup can fail,
+     * because the first attempt or another caller has changed the state. This method then finds the first attempt by
      * its request id and input hash.
      *
-     * @param toResult turns the outcome into the result, as the write does
+     * @param toResult converts the first attempt's outcome to a result, in the same way as the write does
      */
     public <R> CompletableFuture<Result<R>> orOriginalOutcome(
             Call call,
@@ -273,7 +274,7 @@ public final class Gateway implements AutoCloseable {
                 : new Failure.NotLeader(node.leader().orElse(""));
     }
 
-    /** Returns the secret shared by all nodes of the cluster. The secret exists whenever any account does. */
+    /** Returns the secret shared by all nodes of the cluster. The secret is created before the first account. */
     public byte[] clusterSecret() {
         return machine.cluster().map(Cluster::tokenSecret).orElseThrow();
     }
@@ -342,15 +343,16 @@ public final class Gateway implements AutoCloseable {
 
     private static <R> Result<R> toResult(AppliedProposal applied, Function<CommandAnswer, R> mapper) {
         CommandAnswer answer = CommandAnswer.of(applied.answer());
-        // A retried request gets a new log entry but the original request's answer, so the indexes differ.
+        // Detect a retry by comparing the indexes. A retry gets a new log entry, but its answer still has the index of
+        // the original request.
         var basis = new Result.Basis(applied.index(), answer.index() != applied.index());
         return answer.outcome() instanceof Outcome.Rejected why
                 ? new Result.Failed<>(new Failure.Rejected(why), basis)
                 : new Result.Ok<>(mapper.apply(answer), basis);
     }
 
-    // Returns the failure for a proposal refused because of overload. Busy promises that the command was not applied,
-    // so it can't be used if an earlier attempt may have succeeded.
+    // Returns the failure for a proposal refused because of overload. {@code Failure.Busy} tells the caller that the
+    // command was not applied, so it can't be returned if an earlier attempt may have succeeded.
     private static Failure overloadFailure(Attempt<?> attempt, String limit, long retryMillis) {
         return attempt.mayBeApplied()
                 ? new Failure.Unavailable(

@@ -22,7 +22,8 @@ public final class PastReservations {
 
     /**
      * Passes every reservation that may end after {@code start} to {@code consumer}, possibly along with some earlier
-     * reservations. Ids are in creation order, so the scan stops at reservations made too long before {@code start}.
+     * reservations. The scan goes from newest to oldest, and stops when it reaches reservations that were made too
+     * early to last until {@code start}.
      *
      * @param newestId the id at which the scan starts
      * @param scannedMax the maximum number of reservations to scan

@@ -55,8 +55,8 @@ public final class Sessions {
     }
 
     /**
-     * Returns the number of days for which people can stay signed in. It is 0 below level 3, because nodes of earlier
-     * releases would accept the long tokens without checking the limit or the account's permissions.
+     * Returns the number of days for which users can stay signed in. Returns 0 below cluster level 3, because nodes of
+     * earlier releases would accept long-lived tokens without checking this limit or the account's permissions.
      */
     public int staySignedInDays() {
         return gateway.has(Behaviour.STAY_SIGNED_IN)
@@ -69,7 +69,7 @@ public final class Sessions {
         return gateway.has(Behaviour.PROXY_SIGN_OUT_ROUTE);
     }
 
-    /** Returns the time by which the cluster identifies a session. */
+    /** Returns the sign-in time of the token's session, which the cluster uses to identify the session. */
     public Instant signInTimeOf(TokenStatus.Valid validToken) {
         return gateway.has(Behaviour.SESSION_REVOCATION) ? validToken.origin().signInTime() : validToken.signedInAt();
     }
@@ -96,8 +96,9 @@ public final class Sessions {
     }
 
     /**
-     * Ends the session of a token, from level 4 on. Does nothing for API keys and invalid tokens. Without a majority
-     * the session ends at this node at once, and at the others when the majority is back.
+     * Ends the token's session. Does nothing below cluster level 4, or for API keys and invalid tokens. If the cluster
+     * has no majority, this node rejects the session immediately, and the other nodes do so once the majority is
+     * restored.
      */
     public CompletableFuture<?> signOut(String token) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)
@@ -145,7 +146,7 @@ public final class Sessions {
                 : validToken.renewedAt().filter(tokens::isLifetimeOver).isPresent();
     }
 
-    /** Returns the next token, or empty if the session has ended or can't be renewed. */
+    /** Returns a new token for the same session, or empty if the session has ended or can't be renewed. */
     public Optional<String> renew(TokenStatus.Valid validToken) {
         if (!validToken.isRenewable() || hasEnded(validToken)) {
             return Optional.empty();
@@ -166,8 +167,9 @@ public final class Sessions {
     }
 
     /**
-     * Returns whether the session began before its user was given permissions. Such a session has neither an idle
-     * timeout nor a second factor. It remains invalid if the user loses the permissions again.
+     * Returns whether the session began before its user was given permissions. Such a session is invalid, because it
+     * has no idle timeout and was opened without a second factor. It remains invalid even if the user later loses the
+     * permissions.
      */
     private boolean predatesRights(TokenStatus.Valid validToken) {
         UserId user = validToken.actor().user();
@@ -239,9 +241,9 @@ public final class Sessions {
     }
 
     /**
-     * Returns whether a persistent session must end because its sign-in is more than a day old. This applies to
-     * accounts with permissions, and to accounts that staff have scheduled to end. Continued use would otherwise keep a
-     * scheduled account from expiring.
+     * Returns whether the user of a persistent session must sign in again. Two kinds of account must do so a day after
+     * signing in: accounts with permissions, and accounts that staff have scheduled to expire. For the latter,
+     * continued use of the session would otherwise prevent the expiry.
      */
     private boolean needsNewSignIn(TokenStatus.Valid validToken) {
         if (!validToken.staysSignedIn() || !tokens.isLifetimeOver(validToken.signedInAt())) {

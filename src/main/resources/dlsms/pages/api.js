@@ -25,12 +25,12 @@ export class Problem extends Error {
     return this.reason.startsWith('TOKEN_');
   }
 
-  /** Whether the failure is transient, so that a retry may succeed. */
+  /** Whether the server didn't respond or is unavailable (HTTP 503), so that a retry may succeed. */
   get isPassing() {
     return this.status === 0 || this.status === 503;
   }
 
-  /** Whether the failure is transient, or the server is refusing requests only for the moment. */
+  /** Whether a later retry may succeed: the server didn't respond, is unavailable, is busy, or is running a draw. */
   get isTemporary() {
     return this.isPassing || ['BUSY', 'DRAW_UNDER_WAY'].includes(this.reason);
   }
@@ -74,17 +74,23 @@ async function awaitServer() {
 
 const attemptsMax = 3;
 
-/** How long a persistent write is retried. It covers the election of a new leader under load. */
+/**
+ * How long a write with the `isPersistent` option is retried. This is long enough for a cluster under load to elect a
+ * new leader.
+ */
 const persistentMillisMax = 30_000;
 
 const pauseMillisMax = 1_500;
 
-/** For this long after a persistent write has failed, repeating the same action counts as a retry of that write. */
+/**
+ * If a write with the `isPersistent` option fails and the user repeats the action within this time, the original
+ * request is sent again.
+ */
 const unansweredMillisMax = 120_000;
 
 /**
- * The last write, if it was persistent and its outcome is unknown. If the user taps again, it is resent with the same
- * idempotency key, because a new request could reserve a second seat.
+ * The last write, if it had the `isPersistent` option and its outcome is unknown. If the user repeats the action, this
+ * write is resent with the same idempotency key, because a new request could reserve a second seat.
  * @type {{action: string, request: RequestInit, until: number} | undefined}
  */
 let unansweredWrite;
@@ -94,7 +100,10 @@ const indexKey = 'dlsms.index';
 
 let seenIndex = Number(sessionStorage.getItem(indexKey));
 
-/** Whether this page needs the index after a reload. A kiosk doesn't, and must keep no trace of its users. */
+/**
+ * Whether to save the log index in session storage, so that it survives a reload. False on a kiosk, which doesn't need
+ * the index and must keep no trace of its users.
+ */
 let shouldStoreIndex = false;
 
 /** @param {number} index */
@@ -271,7 +280,7 @@ export function newIdempotencyKey() {
 }
 
 /**
- * Returns all booking rules that staff have set, including those for some weekdays.
+ * Returns all booking rules that staff have set, including rules that apply only on certain weekdays.
  * @returns {Promise<import('dlsms/api').components['schemas']['BookingRules'][]>}
  */
 export async function allRules() {

@@ -111,8 +111,8 @@ const shell = (content) => html`
   </nav>`;
 
 /**
- * Renders the badge of the "My seats" tab, which counts the items that need attention. A due check-in counts only while
- * the seat plan shows a later time.
+ * Renders the badge of the "My seats" tab, which counts the items that need attention. A reservation that is due for
+ * check-in is counted only while the user is viewing the seat plan for a future time.
  */
 function badge() {
   const attentionCount =
@@ -171,7 +171,8 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 
-// Poll for guests' answers during the first minutes: they cause no event, and the host may be waiting for them.
+// Poll during the first five minutes in which the page shows an unanswered invitation. The host may be waiting, and the
+// server sends no event when a guest answers.
 const guestPollsMax = 50;
 let guestPollCount = 0;
 const isAwaitingGuests = () =>

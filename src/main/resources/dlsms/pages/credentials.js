@@ -76,7 +76,7 @@ const passwordField = () => html`
     <input name="password" type="password" autocomplete="current-password" required></label>`;
 
 /**
- * Sets up an authenticator app, and returns the session that begins with its first code.
+ * Sets up an authenticator app. Entering the app's first code starts a new session, which is returned.
  * @param {Request} request a sign-in with an ID and a password
  * @param {string} introText
  */
@@ -144,7 +144,7 @@ export async function retryWithCredentials(refusal, path, request) {
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
     response = await setUpAuthenticator(request, accountText('factor.required'));
     if (path.endsWith(':redeem')) {
-      // the code has been redeemed, even if the user cancelled the dialog
+      // The sign-in code has already set the password, so say so even if the user cancelled the authenticator setup.
       refusal.message = `${say('me.password-set')} ${refusal.message}`;
     }
   } else {

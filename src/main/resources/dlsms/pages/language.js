@@ -25,7 +25,10 @@ const languageOverride = preferredLanguages.find(
   (tag) => tag === storedLanguage && tag !== document.documentElement.lang,
 );
 
-/** The URL of the page's texts. The HTML links to the browser's language, which the user's choice overrides. */
+/**
+ * The URL of the page's texts. The link in the HTML requests the browser's language. If the user has chosen another
+ * language, that language is added to the URL and takes precedence.
+ */
 export const textsAddress = languageOverride
   ? linkedTextsAddress?.replace(/[^/]+$/, `${languageOverride},$&`)
   : linkedTextsAddress;

@@ -64,9 +64,9 @@ export const languageButtons = () => html`
 let reportedUserId = 0;
 
 /**
- * Reports the page's language to the server if it has changed and the user has not chosen a language for messages. The
- * request is sent after the next frame. It bypasses `ask`, which would attribute it to the user's last tap and might
- * open a dialog.
+ * Reports the page's language to the server if the language has changed and the user has not chosen one for messages.
+ * The request is sent after the next frame. It uses `fetch` directly, because `ask` would treat the request as the
+ * result of the user's last tap and might open a dialog.
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {

@@ -58,7 +58,7 @@ export class LiveSeats {
     clearTimeout(this.again);
     this.again = setTimeout(() => {
       if (this.lostAt !== undefined && this.events) {
-        // a server may accept but never respond
+        // Reconnect, because a server may accept the connection but never respond.
         this.pause();
         this.look();
       }

@@ -1,5 +1,6 @@
-// Shows a notice with a reload button if the page's files don't load. Unattended screens reload automatically.
-// Inlined in each page before the style sheet, which in the head would keep the page blank until it has loaded.
+// Shows a notice with a reload button if the page's files don't load. Unattended screens reload automatically. This
+// script is inlined in each page's body, before the link to the style sheet. If that link were in the head, the page
+// would stay blank until the style sheet had loaded.
 {
   const notice = /** @type {HTMLElement} */ (document.querySelector('.not-started'));
   setTimeout(() => {

@@ -1,6 +1,6 @@
 /**
- * Reloads a running page of release 0.4 or earlier when it imports another module, because the current modules can't
- * share its state. The stub at each old module URL imports this file first.
+ * Reloads a page that was opened under release 0.4 or earlier and now tries to import a module. The current modules
+ * can't share state with such a page. Each old module URL serves a stub that imports this file first.
  */
 
 /**

@@ -37,13 +37,21 @@ export const cellMax = 400;
 /** The smallest size of a seat in the plan editor and on a picture. */
 export const cellMin = 40;
 
-/** The largest size of a seat on a picture. A phone then shows the whole picture. */
+/**
+ * The largest size of a seat on a plan's background picture. At this size, the whole picture fits on a phone's screen.
+ */
 export const cellOnPictureMax = 800;
 
-/** A plan with few seats is at most this many seats wide, however close together they are. */
+/**
+ * The maximum width of a plan, in seat widths, however close together its seats are. If a plan has more seats than
+ * this, the number of seats is the limit instead.
+ */
 const columnsMax = 80;
 
-/** Times further ahead than this are shown with their date, so that a time tomorrow doesn't look like one just past. */
+/**
+ * Times further ahead than this are shown with their date. Otherwise, at 10:00, tomorrow's 09:00 could be mistaken for
+ * today's.
+ */
 const showDateAfterMillis = 20 * 3_600_000;
 
 /**
@@ -271,8 +279,9 @@ function layoutWithoutPicture(allSeats, area) {
 }
 
 /**
- * Lays out seats on a picture, in square units. Moving a seat to avoid an overlap takes it off its desk in the picture.
- * So several seat sizes are tried, and the largest size with the fewest moves is used.
+ * Lays out seats on a plan's background picture, in square units (see plan-picture.js). Overlapping seats must be moved
+ * apart, and then no longer line up with the desks in the picture. This function therefore tries several seat sizes and
+ * picks the one that moves the fewest seats, preferring the larger size in a tie.
  * @param {Seat[]} allSeats
  * @param {Area} area
  * @returns {Placed}

@@ -112,8 +112,8 @@ export function nextClosing(openPeriods, from) {
   const extendThrough = (/** @type {Date} */ last, /** @type {Period} */ each) =>
     time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last;
   const end = openPeriods ? openPeriods.reduce(extendThrough, from) : never;
-  // The last loaded period may end only because later days are not loaded. Assume so if its end is more than two days
-  // after `from`, and report no closing time.
+  // Opening hours are loaded for a limited number of days, so the end of the last period may not be a real closing
+  // time. If that end is more than two days after `from`, report no closing time.
   return openPeriods?.length
     && end >= time(openPeriods[openPeriods.length - 1].end_time)
     && end.getTime() - from.getTime() > 48 * 3.6e6
@@ -136,7 +136,8 @@ export function overlaps(slot, from, until) {
 }
 
 /**
- * Whether staff have closed the seat. Excludes lent seats, whose state is not updated when the loan ends.
+ * Whether staff have closed the seat. Lent seats also have the state CLOSED, but are excluded, because that state is
+ * not updated when the loan ends.
  * @param {Seat} seat
  */
 export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;

@@ -1,5 +1,6 @@
 /**
- * Loads a style sheet. Only the scripts of release 0.4 import this, and may still run in a browser after an upgrade.
+ * Loads a style sheet. This module exists only for the scripts of release 0.4, which may still be running in a browser
+ * after an upgrade.
  * @param {string} href
  */
 export const loadStyle = (href) =>

@@ -44,7 +44,8 @@ function format(moment, options, formatLocale = locale) {
 export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
 
 /**
- * Formats a full hour for a time axis, such as “2 PM”. A bare number would be unclear, so it gets the minutes.
+ * Formats a full hour for a time axis, such as “2 PM”. In locales where that would be a bare number, the minutes are
+ * added: “14:00”.
  * @param {Date} moment
  */
 export const hourOf = (moment) => format(moment, { hour: 'numeric' }).replace(/^\d+$/, clock(moment));
@@ -190,8 +191,8 @@ export const formatTimeOrDate = (moment) =>
   date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`;
 
 /**
- * Formats the end of a period. A period of 12 hours or more that runs past midnight gets its last day, because
- * "09:00 – 10:00" would be read as one hour. Emails follow the same rule.
+ * Formats the end of a period. The day is included if the period lasts 12 hours or more and runs past midnight.
+ * Otherwise a 25-hour period would appear as "09:00 – 10:00" and be read as one hour. Emails follow the same rule.
  * @param {Date} until @param {Date} from
  */
 export function formatEnd(until, from = libraryNow()) {

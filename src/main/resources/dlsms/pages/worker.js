@@ -26,7 +26,8 @@ worker.addEventListener('message', (/** @type {any} */ event) => {
 });
 
 /**
- * Caches the version that a page has loaded. The HTML is replaced last, so that it never refers to missing files.
+ * Caches the files of the version that an open page is running. The cached HTML is replaced last, so that it never
+ * refers to files that are not cached yet.
  * @param {{linked: string[], textsAddress: string}} version the files that the HTML names, and the texts in use
  */
 async function cacheVersion({ linked: linkedFiles, textsAddress }) {

@@ -43,7 +43,10 @@ record CredentialState(
         return users;
     }
 
-    /** Returns whether this state is descended from the other, possibly through restores and recoveries. */
+    /**
+     * Returns whether this state is the same as {@code earlier} or a later version of it, even if the cluster was
+     * restored or recovered in between.
+     */
     boolean descendsFrom(CredentialState earlier) {
         long index = earlier.appliedState.position().index();
         String id = earlier.cluster.getClusterId();

@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Withdraws keys in a restored database before a node serves it. Depending on the options, withdraws either all keys or
- * only the keys that a newer state no longer accepts. Passwords and rights are never copied from the newer state,
+ * Withdraws keys in a restored database before a node starts to use the database. Depending on the options, withdraws
+ * either all keys or only the keys that became invalid after the backup. The latter are found by comparing the backup
+ * with a newer state, read from a node's data folder. Passwords and rights are never copied from the newer state,
  * because an intruder may have set them.
  */
 final class KeyWithdrawals {
@@ -73,7 +74,8 @@ final class KeyWithdrawals {
             batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
         }
         stagingDb.write(batch);
-        // A restored or recovered cluster may have lost withdrawals, so only the original cluster's state is complete.
+        // The lists are known to be complete only if all newer states come from the cluster that made the backup. A
+        // cluster that was restored or recovered since then may have lost some key withdrawals.
         boolean isComplete = !newerStates.isEmpty()
                 && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.AccessChanges(
@@ -99,7 +101,8 @@ final class KeyWithdrawals {
                 return withoutKeys(user);
             }
             if (backupSupports(Behaviour.SESSION_REVOCATION)) {
-                // A restore reverts the account, so it must revoke the same sessions as if staff had made that change.
+                // The restore changes the account back to its state in the backup. Revoke the sessions that would be
+                // revoked if staff made the same change.
                 newer = newer.with(newer.security()
                         .with(newer.security().revokedSessions().revokeForAccountChange(newer, user, now)));
             }
@@ -119,7 +122,8 @@ final class KeyWithdrawals {
      * Returns whether the account must be signed out everywhere, so that the restore doesn't bring back revoked access.
      */
     private boolean needsSignOut(User user, User newer) {
-        // A session or key issued after a demotion would otherwise gain the restored rights.
+        // If the user lost rights after the backup, the restore brings them back. Sessions and keys that were issued in
+        // the meantime must not gain these rights.
         boolean hasLostRights = !newer.rights().includes(user.rights());
         boolean isPromoted = user.rights().isNone() && !newer.rights().isNone();
         boolean isBlocked = newer.details().isBlocked() && !user.details().isBlocked();
@@ -132,7 +136,8 @@ final class KeyWithdrawals {
                                 .max()
                                 .orElse(0));
         boolean hasUnsafeApiKeys = MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer);
-        // A backup at an older level can't store these revocations individually.
+        // If the backup's level is too old to record the revocation of individual sessions or calendar addresses, the
+        // only way to keep them revoked is to sign the user out everywhere.
         boolean losesSessionRevocations = !backupSupports(Behaviour.SESSION_REVOCATION)
                 && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE));
         boolean losesCalendarRevocations = !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)
@@ -140,8 +145,9 @@ final class KeyWithdrawals {
         return hasLostRights || hasUnsafeApiKeys || losesSessionRevocations || losesCalendarRevocations;
     }
 
-    // Copies the exact time of the newer sign-out. Keys are bound to that time, so keys issued before the sign-out
-    // become invalid and keys issued after it stay valid.
+    // If the user was signed out everywhere after the backup, copies the exact time of that sign-out. A key is bound to
+    // the time of the account's latest sign-out, so keys issued before the sign-out become invalid and keys issued
+    // after it stay valid.
     private AccountDetails mergeRevocations(AccountDetails restored, AccountDetails newer) {
         AccountDetails signedOut = newer.signedOutTime()
                 .filter(time -> restored.signedOutTime().stream().allMatch(time::isAfter))

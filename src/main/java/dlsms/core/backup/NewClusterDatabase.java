@@ -107,7 +107,8 @@ public final class NewClusterDatabase {
         RocksBatch batch = stagingDb.batch();
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
         if (state.level().has(Behaviour.CALENDAR_CHANGE_TIMES)) {
-            // Calendar apps may have seen changes that are now lost, and accept only entries with a later time stamp.
+            // Mark all calendar entries as changed now. Calendar apps may have seen changes that are now lost, and they
+            // replace an entry only if its time stamp is later than that of their copy.
             Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
             CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
         }

@@ -40,11 +40,13 @@ public final class PostBackupErasures {
     }
 
     /**
-     * Reads the folder of a stopped node. Returns empty if the folder has no data, belongs to another cluster, or is
-     * older than the backup. A restored or recovered cluster counts as another cluster, because it may lack accounts
-     * that were never erased.
+     * Finds the accounts erased after the backup by reading a stopped node's data folder. Returns empty if the folder
+     * has no data, belongs to another cluster, or is older than the backup.
      *
-     * @throws dlsms.core.storage.DataFolderLockedException if a node is running there
+     * <p>A restored or recovered cluster counts as another cluster: an account that is missing there may have been lost
+     * rather than erased.
+     *
+     * @throws dlsms.core.storage.DataFolderLockedException if a node is running in the folder
      * @throws CorruptDataException if the folder can't be read
      */
     public static Optional<PostBackupErasures> find(Path dataDir, BackupInfo backup) {

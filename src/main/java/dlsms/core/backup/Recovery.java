@@ -130,8 +130,9 @@ public final class Recovery {
     }
 
     /**
-     * Lets this node join the new cluster, whose leader will send it the whole state. Until then it keeps its data. It
-     * can't lead with its own log, because the members in that log belong to the old cluster.
+     * Prepares this node to join the new cluster as a follower. The node keeps its data until the new leader has sent
+     * it the whole state. It can't become leader in the meantime, because its log still lists the members of the old
+     * cluster.
      */
     public static void recoverAsFollower(Path dataDir, StoppedNodeSummary expected, String clusterId) {
         try (var database = new RocksDatabase(dataDir, new NodeId(expected.node()))) {

@@ -185,7 +185,8 @@ public final class Restore {
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(backupState.cluster()).firstId());
-        // Don't keep the secret of a level 0 backup: it has no keys, and can't record the withdrawal of later keys.
+        // The old token secret is kept only so that existing keys stay valid. Drop it for a level 0 backup: no keys
+        // existed at that level, and the restored state couldn't record the withdrawal of keys issued after the backup.
         if (renewSecrets || !backupState.appliedState().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }

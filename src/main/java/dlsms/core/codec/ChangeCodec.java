@@ -20,9 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes record changes for the outbox. Each cause that existed at level 0 has its own protobuf field, which holds the
- * new record. This encoding must not change, because nodes of different releases compare the bytes during an upgrade.
- * All later causes share one field, which also holds the old record. Thread-safe.
+ * Encodes record changes for the outbox. Thread-safe.
+ *
+ * <p>Each {@link Cause} that existed at level 0 has its own protobuf field, which holds only the new record. This
+ * encoding must not change, because nodes of different releases compare the bytes during an upgrade. All causes that
+ * were added later share one field, which holds both the old and the new record.
  */
 public final class ChangeCodec {
 
@@ -100,8 +102,9 @@ public final class ChangeCodec {
     }
 
     /**
-     * Reconstructs a change from its cause and one record. This works for level 0 causes, because each implies the
-     * previous state.
+     * Reconstructs a change from its cause and a single record. This works only for level 0 causes, from which the
+     * previous record can be inferred. For example, {@code CHECKED_IN} implies that the reservation was confirmed
+     * before.
      */
     public static Changed only(Cause cause, StateRecord record) {
         return switch (cause) {

@@ -44,7 +44,7 @@ final class CommandDescriptions {
                 + (reason.isEmpty() ? "" : ", because: " + toOneLine(reason));
     }
 
-    /** Describes a request without the values and the reason that could identify a person. */
+    /** Describes a request, omitting the caller's stated reason and any values that could identify a person. */
     static String describeAnonymously(Request request) {
         LibraryCommand command = request.command();
         String text = describe(command);

@@ -76,8 +76,9 @@ public final class EventCodec {
     }
 
     /**
-     * Decodes the events of one log entry. Password hashes and the token secret are empty, and an event about deleted
-     * history has only the next reservation number.
+     * Decodes the events of one log entry. Data that the outbox omits is missing from the result: password hashes and
+     * the token secret are empty, and an event about deleted history doesn't list the deleted reservations. Such an
+     * event has only the reservation number at which the remaining history begins.
      *
      * @throws CorruptDataException if an event is unknown to this release
      */

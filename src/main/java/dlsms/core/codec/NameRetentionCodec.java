@@ -111,7 +111,10 @@ public final class NameRetentionCodec {
         return record.build();
     }
 
-    /** @throws CorruptDataException if a series is unknown or incomplete */
+    /**
+     * @throws CorruptDataException if the record contains an unknown {@link Figure}, or a figure with different numbers
+     *     of keys and amounts
+     */
     public static DayTotals decode(TotalsRecord record) {
         SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
         for (TotalsRecord.Series series : record.getSeriesList()) {

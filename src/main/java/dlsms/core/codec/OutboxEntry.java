@@ -9,10 +9,10 @@ import java.util.List;
 /**
  * The events of one committed log entry, without password hashes or the token secret.
  *
- * <p>{@link LibraryEvent.HistoryDropped} lists no reservations here, so that deleted data isn't stored again. All
- * reservations before its {@code next} are gone.
+ * <p>A {@link LibraryEvent.HistoryDropped} event doesn't list the deleted reservations here, so that deleted data isn't
+ * stored again. It only says that all reservations with numbers below {@code next} were deleted.
  *
- * @param stamp the state's time at that entry, never earlier than the previous entry's
+ * @param stamp the cluster's time at this entry, never earlier than that of the previous entry
  * @param events the events in chronological order; never empty
  */
 public record OutboxEntry(LogPosition position, Instant stamp, Actor actor, List<LibraryEvent> events) {}

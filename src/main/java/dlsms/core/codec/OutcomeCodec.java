@@ -122,7 +122,8 @@ public final class OutcomeCodec {
                         .map(name -> new Refusal.Setting(name, rejection.getSetting())));
     }
 
-    // Returns the limit's name. Level 0 stores the name only if the refusal doesn't imply it.
+    // Returns the stored name of the limit, or the refusal's default limit name if none is stored. The level 0 format
+    // omits the name if it equals this default.
     private static String limitName(Rejection rejection, Refusal refusal) {
         return rejection.getLimitName().isEmpty() ? refusal.limitName() : rejection.getLimitName();
     }

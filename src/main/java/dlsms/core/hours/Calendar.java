@@ -148,8 +148,8 @@ public final class Calendar {
     }
 
     /**
-     * Returns the latest closing time among the day's periods that start by {@code moment}, but at least {@code
-     * minimumEnd}.
+     * Returns the latest closing time among the day's opening periods that start at or before {@code moment}. Returns
+     * {@code minimumEnd} if none of them ends after {@code minimumEnd}.
      */
     private static Instant latestEnd(Day day, Instant moment, Instant minimumEnd) {
         Instant end = minimumEnd;

@@ -49,8 +49,8 @@ public final class Placement {
     }
 
     /**
-     * Returns the best available place for the ticket, and adds the places that it ranks higher to {@code
-     * missedPlaces}.
+     * Returns the best available place for the ticket. Adds to {@code missedPlaces} the places that the applicant would
+     * have preferred but that are taken.
      */
     private static int bestPlace(Ticket ticket, int currentPlace, BitSet free, BitSet missedPlaces) {
         for (int preference : ticket.wishes()) {

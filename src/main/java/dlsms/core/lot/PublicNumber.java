@@ -30,8 +30,8 @@ public record PublicNumber(String name, String url, Instant time, int count) {
     private static final Pattern INTEGER = Pattern.compile("[0-9]{1,18}");
 
     /**
-     * Returns the canonical form of a pasted number, or empty if it has the wrong format. If several spellings were
-     * accepted, staff could choose between several draws.
+     * Returns the canonical form of a pasted number, or empty if it has the wrong format. The draw hashes the number as
+     * text. Without a canonical form, staff could influence the result by writing the same number in a different way.
      */
     public Optional<String> canonical(String input) {
         String text = Normalizer.normalize(input, Normalizer.Form.NFKC)

@@ -7,8 +7,8 @@ import java.util.function.ToIntFunction;
 
 /**
  * Orders participants by priority, and randomly within a priority. The result depends only on the seed and on the
- * participants' ids and priorities, not on the order in which they are given. Unlike {@link DrawOrder}, it needs a
- * seed that nobody knows in advance, and is cheap enough to be computed again for each batch.
+ * participants' ids and priorities, not on the order in which they are given. The seed must be unpredictable. Unlike
+ * {@link DrawOrder}, this order is cheap enough to be recomputed for each batch of participants.
  */
 public final class SeededOrder {
 

@@ -10,13 +10,13 @@ import java.util.function.Consumer;
 /**
  * The access-control state of an account, other than its {@code Role}.
  *
- * @param rightsBlocked true if a block also withholds the account's rights. False for blocks that were set below level
- *     3
+ * @param rightsBlocked true if the account is blocked and may not use its staff rights either. False for blocks that
+ *     were set before level 3
  * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
  * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
  * @param emailChanges how often an email address was replaced or removed since level 3
- * @param endedSessions empty below level 3
- * @param terms empty if the user has never accepted terms of use, and below level 3
+ * @param endedSessions the sessions that were ended individually; empty below level 3
+ * @param terms the user's acceptance of the terms of use; empty if there is none, and always empty below level 3
  * @param emailUntrusted whether the user set the email address without entering the password. Such an address can't be
  *     used for a password reset
  */
@@ -36,7 +36,7 @@ public record AccountAccess(
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
-    /** Creates access with {@link AccountSecurity#NONE}. */
+    /** Creates an instance whose security state is {@link AccountSecurity#NONE}. */
     public AccountAccess(
             Assignment assignment,
             boolean rightsBlocked,
@@ -67,8 +67,9 @@ public record AccountAccess(
     }
 
     /**
-     * Renews the calendar address. The counter is based on the time, so that a cluster restored from a backup doesn't
-     * reuse a value that was issued after the backup.
+     * Renews the address of the user's calendar by increasing {@code calendarRenewals}. The new value is derived from
+     * the current time. If it were simply incremented, a cluster restored from a backup could reuse a value that was
+     * issued after the backup.
      */
     public AccountAccess withRenewedCalendar(Instant now) {
         int seconds = Math.clamp(now.getEpochSecond() - RENEWALS_EPOCH.getEpochSecond(), 0, Integer.MAX_VALUE);
@@ -117,7 +118,10 @@ public record AccountAccess(
                 copy.security);
     }
 
-    /** A mutable copy, so that each method names only the fields that it changes. */
+    /**
+     * A mutable copy of this record. It lets the {@code with} methods change some fields without listing all the
+     * others.
+     */
     private final class Copy {
         Assignment assignment = assignment();
         boolean rightsBlocked = rightsBlocked();
@@ -130,7 +134,10 @@ public record AccountAccess(
         AccountSecurity security = security();
     }
 
-    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    /**
+     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
+     * the same hash.
+     */
     public void hashInto(StableHash hash) {
         assignment.branches().forEach(hash::add);
         if (assignment.needsStaffRoles()) {

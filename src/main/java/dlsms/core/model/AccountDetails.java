@@ -82,7 +82,10 @@ public record AccountDetails(
                 .toList();
     }
 
-    /** Returns the penalties of exactly this place. */
+    /**
+     * Returns the penalties recorded for this place itself, excluding those of any place that contains it or lies
+     * within it.
+     */
     public Penalties penalties(Scope place) {
         return penalties().stream()
                 .filter(each -> each.place().equals(place))
@@ -142,7 +145,10 @@ public record AccountDetails(
                 List.of());
     }
 
-    /** Like {@link #withSignOutAt}, but always later than the last sign-out, even if the clock was set back. */
+    /**
+     * Like {@link #withSignOutAt}, but ensures that the recorded time is later than that of the previous sign-out, even
+     * if the clock was set back.
+     */
     public AccountDetails withLaterSignOut(Instant now) {
         return withSignOutAt(signedOutTime
                 .filter(last -> !now.isAfter(last))

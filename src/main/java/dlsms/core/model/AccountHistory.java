@@ -17,14 +17,15 @@ import java.util.stream.Stream;
 /**
  * The historical data about a user that the rules need, other than no-shows.
  *
- * @param uses the usage counted in the most recent periods, ordered by kind of period and then by time
- * @param pauses the suspensions of the last year; recorded only if repeated suspensions get longer
- * @param suspensionCauses the no-shows that caused the latest suspension, so that a late proof of presence can lift it
+ * @param uses the quota usage in the most recent periods, ordered by kind of period and then by time
+ * @param pauses the suspensions of the last year; recorded only if the booking rules make repeated suspensions longer
+ * @param suspensionCauses the no-shows that caused the latest suspension. They are kept so that the suspension can be
+ *     lifted if a delayed proof of presence disproves one of them
  * @param passage the most recent relevant passage through a gate
  * @param localPenalties the penalties that apply only to a branch or area, ordered by place
- * @param charges the charges, oldest first
+ * @param charges the no-shows and meetings that count towards the user's quotas, oldest first
  * @param problemReports when the user last reported seats as occupied or broken, oldest first; needs level 4
- * @param missedMeetings the latest meetings that were released although the user had confirmed them; needs level 4
+ * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest; needs level 4
  */
 public record AccountHistory(
         List<PeriodUsage> uses,
@@ -51,16 +52,16 @@ public record AccountHistory(
             List.of());
 
     /**
-     * The maximum number of terms tracked. Terms can overlap, because branches and areas may start them on different
-     * days.
+     * The maximum number of academic terms for which usage is kept. Several terms can be in progress at once, because
+     * branches and areas may start them on different days.
      */
     private static final int TERMS_MAX = 4;
 
     private static final int MISSED_MEETINGS_MAX = 4;
 
     /**
-     * A missed room reservation that the user had confirmed as a guest. Past reservations can otherwise be found only
-     * by their host.
+     * A missed room reservation that the user had confirmed as a guest. It is recorded in the guest's account, because
+     * past reservations can be looked up only by host, not by guest.
      */
     public record MissedMeeting(ReservationId id, Instant end) {}
 
@@ -117,7 +118,8 @@ public record AccountHistory(
         Stream.concat(uses(addedUsage.period()), Stream.of(addedUsage))
                 .forEach(each -> usageByFirstDay.merge(each.firstDay(), each, PeriodUsage::plus));
         if (addedUsage.period() == QuotaPeriod.WEEK) {
-            // Weeks overlap if places begin them on different days.
+            // Keep every week that overlaps the latest week. Weeks can overlap, because branches and areas may start
+            // them on different weekdays.
             usageByFirstDay.headMap(usageByFirstDay.lastKey().minusDays(6)).clear();
         } else if (usageByFirstDay.size() > (addedUsage.period() == QuotaPeriod.TERM ? TERMS_MAX : 1)) {
             usageByFirstDay.pollFirstEntry();
@@ -216,7 +218,10 @@ public record AccountHistory(
                 copy.missedMeetings);
     }
 
-    /** A mutable copy, so that each method names only the fields that it changes. */
+    /**
+     * A mutable copy of this record. It lets the {@code with} methods change some fields without listing all the
+     * others.
+     */
     private final class Copy {
         List<PeriodUsage> uses = uses();
         List<Slot> pauses = pauses();
@@ -230,7 +235,10 @@ public record AccountHistory(
         List<MissedMeeting> missedMeetings = missedMeetings();
     }
 
-    /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
+    /**
+     * Adds the history to the hash. The kind of period is omitted for weekly usage, so that older releases, which count
+     * usage only by week, compute the same hash.
+     */
     public void hashInto(StableHash hash) {
         drawPriority.hashInto(hash);
         problemReports.forEach(time -> hash.add("problem").add(Micros.of(time)));

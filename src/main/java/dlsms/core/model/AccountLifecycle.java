@@ -28,7 +28,10 @@ public record AccountLifecycle(Optional<Instant> lastUsed, Optional<Instant> exp
         return new AccountLifecycle(lastUsed, Optional.empty(), false);
     }
 
-    /** Hashes only the fields that are set, because older releases lack them and must compute the same hash. */
+    /**
+     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
+     * the same hash.
+     */
     void hashInto(StableHash hash) {
         lastUsed.ifPresent(moment -> hash.add("used").add(Micros.of(moment)));
         expiresAt.ifPresent(moment -> hash.add("ends").add(Micros.of(moment)).add(endedByStaff));

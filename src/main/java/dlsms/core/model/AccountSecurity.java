@@ -9,10 +9,11 @@ import java.util.Optional;
 /**
  * The security state of an account's credentials. Stored from level 4 on.
  *
- * @param knownToAdministrator whether an administrator may know the password or hold a key
- * @param renamedByAdministrator whether an administrator chose the ID, so that the linked university identity may
- *     belong to somebody else
- * @param keys the keys of a program or device that were issued since it was last signed out, oldest first
+ * @param knownToAdministrator whether an administrator may know the account's password or hold one of its keys
+ * @param renamedByAdministrator whether an administrator chose the account's student ID. If so, the university identity
+ *     that is linked to the account may belong to somebody else
+ * @param keys for the account of a program or device, the keys issued since the account was last signed out, oldest
+ *     first
  */
 public record AccountSecurity(
         RevokedSessions revokedSessions,
@@ -58,7 +59,10 @@ public record AccountSecurity(
         return keys.stream().filter(key -> now.isBefore(key.expiresAt())).toList();
     }
 
-    /** Hashes nothing if no field is set, because older releases must compute the same hash. */
+    /**
+     * Adds this record to the hash. Adds nothing if no field is set, so that older releases, which lack this record,
+     * compute the same hash.
+     */
     void hashInto(StableHash hash) {
         if (equals(NONE)) {
             return;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * An allocation of lockers, carrels or seats by lottery, for one loan period.
  *
- * @param period the days of the loans, as instants
+ * @param period the loan period, converted from local days to a start and an end instant
  * @param changes the changes that staff have made to the set of places, oldest first
  * @param archived true once the deletion of the tickets has begun
  */
@@ -38,7 +38,7 @@ public record Allocation(
      */
     public record PlaceChange(Kind kind, int place, int afterRound, Instant time, String reason) {
 
-        /** The constant names are stored on disk and appear in the API. */
+        /** The kind of change. The constant names are stored on disk and appear in the API. */
         public enum Kind {
             OUT_OF_ORDER,
             TAKEN_OUT,
@@ -78,8 +78,8 @@ public record Allocation(
     }
 
     /**
-     * Returns whether the draw uses the fallback number at this time. Staff can never choose between the primary and
-     * the fallback number.
+     * Returns whether a draw at the given time would use the fallback number instead of the primary public number. Only
+     * one of the two numbers is valid at any time, so staff can't pick the result that they prefer.
      */
     public boolean usesFallbackNumber(Instant moment) {
         return terms.usesFallbackNumber(moment) || isFrozenAfter(terms.number());

@@ -106,7 +106,10 @@ public record AllocationTerms(
         return Duration.ofHours(answerHours);
     }
 
-    /** Returns whether the deadline for entering the first public number has passed. */
+    /**
+     * Returns whether the fallback number applies at the given time. Once the fallback number is published, staff can
+     * no longer enter the primary public number.
+     */
     public boolean usesFallbackNumber(Instant moment) {
         return !moment.isBefore(substitute.time());
     }

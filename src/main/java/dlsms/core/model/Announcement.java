@@ -40,7 +40,10 @@ public record Announcement(
                 UserSet.EMPTY);
     }
 
-    /** Returns the storage key. An announcement replaces the one with the same key, in memory and on disk. */
+    /**
+     * Returns the key under which this announcement is stored, in memory and on disk. Keys repeat every
+     * {@link #ANNOUNCEMENTS_MAX} announcements, so a new announcement overwrites the oldest.
+     */
     public int storageKey() {
         return number % ANNOUNCEMENTS_MAX;
     }
@@ -64,7 +67,7 @@ public record Announcement(
         return people.size() > 1;
     }
 
-    /** Returns the affected, not yet notified users that these messages would reach. */
+    /** Returns the recipients of these messages who are affected by the staff action and have not been notified yet. */
     public List<UserId> findNewlyNotifiedUsers(List<QueuedMessage> messages) {
         return messages.stream()
                 .filter(message -> message.channel() != MessageChannel.WEBHOOK)
@@ -78,7 +81,10 @@ public record Announcement(
                 .toList();
     }
 
-    /** Returns the announcement updated for these sent messages, or empty if it is unchanged. */
+    /**
+     * Returns a copy in which the recipients of the sent messages are marked as notified, or empty if this would change
+     * nothing.
+     */
     public Optional<Announcement> withSentMessages(List<QueuedMessage> sent) {
         return Optional.of(findNewlyNotifiedUsers(sent))
                 .filter(users -> !users.isEmpty())

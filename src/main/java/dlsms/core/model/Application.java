@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * public number.
  *
  * @param user the applicant, or {@link LoanRecord#ANONYMOUS_USER} once the retention period for names has passed
- * @param keptAfter one element for each time that the user chose to keep a place: the number of rounds completed by
- *     then
+ * @param keptAfter the rounds after which the user chose to keep an awarded place. For example, {@code [2]} means that
+ *     the user did so once, when two rounds had been completed
  */
 public record Application(
         int number,
@@ -63,7 +63,7 @@ public record Application(
      */
     public record Leaving(Why why, int afterRound, Instant time, String reason) {}
 
-    /** The constant names are stored on disk and appear in the API. */
+    /** The reason why a ticket left the allocation. The constant names are stored on disk and appear in the API. */
     public enum Why {
         DECLINED,
         LAPSED,

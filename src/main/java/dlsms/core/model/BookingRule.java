@@ -26,8 +26,9 @@ public enum BookingRule {
     /** How long before the start a user can check in. */
     CHECK_IN_EARLY_MINUTES(0, 120),
     /**
-     * How long after the start a seat is released if nobody checks in. For a reservation made after its start, the time
-     * is measured from its creation. 0 means the default grace period, always measured from the start.
+     * How long after a reservation's start its seat is released if nobody checks in. If the reservation was created
+     * after its start time, the period runs from its creation instead. The value 0 selects the default grace period,
+     * which always runs from the start time.
      */
     CHECK_IN_LATE_MINUTES(0, 1_440),
     /** The maximum length of a break, during which a checked-in user keeps the seat. */
@@ -132,7 +133,10 @@ public enum BookingRule {
     NO_CHECK_IN(Kind.FLAG),
     /** How often a stay can be extended after its start. */
     EXTENSIONS_MAX(0, 100),
-    /** No-shows and suspensions apply only to the place that sets this rule or {@link #NO_SHOWS_MAX}. */
+    /**
+     * No-shows and suspensions apply only to one branch or area instead of the whole library. That is the place where
+     * this rule is set or the place where {@link #NO_SHOWS_MAX} is set, whichever is narrower.
+     */
     PAUSE_ONLY_HERE(Kind.FLAG),
     /** No-shows and cancellations after the start count towards the quotas. */
     NO_SHOWS_USE_QUOTA(Kind.FLAG),
@@ -145,7 +149,9 @@ public enum BookingRule {
 
     // The following rules exist from level 4 on.
 
-    /** Desk staff who don't manage the branch are treated like students for their own seats. */
+    /**
+     * Desk staff are treated like students when they reserve seats for themselves, unless they also manage the branch.
+     */
     LIMITS_FOR_DESK_STAFF(Kind.FLAG);
 
     private static final int MINUTES_PER_DAY = 1_440;

@@ -67,7 +67,11 @@ public record BookingRules(
         return positiveValue(flag).isPresent();
     }
 
-    /** Returns whether only walk-ins are possible, because the rules both forbid and require reserving in advance. */
+    /**
+     * Returns whether only walk-ins are possible. This is the case if {@link BookingRule#ONLY_FOR_NOW} forbids
+     * reserving in advance while {@link BookingRule#RESERVE_BEFORE_MINUTES} requires it, so that no ordinary
+     * reservation can satisfy both.
+     */
     public boolean allowsOnlyWalkIns() {
         return isEnabled(BookingRule.ONLY_FOR_NOW) && isEnabled(BookingRule.RESERVE_BEFORE_MINUTES);
     }

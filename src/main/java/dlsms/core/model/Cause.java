@@ -61,7 +61,10 @@ public enum Cause {
     USER_ERASED,
     /** The address of the user's calendar was renewed. */
     CALENDAR_RENEWED,
-    /** One of the user's sessions was revoked, because its session at the university has ended. */
+    /**
+     * One of the user's sessions was revoked, because the corresponding session at the university's sign-in service
+     * ended.
+     */
     SESSION_ENDED,
     /** Staff exported the user's personal data. The account is unchanged. */
     DATA_EXPORTED,
@@ -87,17 +90,28 @@ public enum Cause {
     PASSED_GATE,
     /** A late proof of presence showed that the user had arrived in time, so a no-show was withdrawn. */
     NO_SHOW_FORGIVEN,
-    /** A late proof of presence restored the user's released reservation. */
+    /**
+     * A reservation that had been released was restored, because a delayed proof of presence showed that the user had
+     * arrived in time.
+     */
     GIVEN_AGAIN,
-    /** A late proof of presence showed that a released reservation was not a no-show, so it is now cancelled. */
+    /**
+     * A reservation's status was changed from no-show to cancelled, because a delayed proof of presence showed that the
+     * user had arrived in time.
+     */
     NO_SHOW_WITHDRAWN,
-    /** A reservation's deadline was postponed, because nobody could act on it for a while. */
+    /**
+     * A reservation's deadline was postponed, because it was temporarily impossible to meet, for example during an
+     * outage.
+     */
     DEADLINE_EXTENDED,
     /** A waitlist offer was extended after an outage. */
     OFFER_EXTENDED,
     /** A waitlist offer was withdrawn, because the user's limits no longer allow the seat. */
     OFFER_WITHDRAWN,
-    /** A waitlist entry for any seat ended, because its user got a seat for that time. */
+    /**
+     * A waitlist entry that didn't ask for a specific seat ended, because the user got a seat for the requested period.
+     */
     WAIT_FULFILLED,
     /** The reservation ended before its user had a fair chance to check in, so it is cancelled. */
     CHECK_IN_IMPOSSIBLE,
@@ -211,9 +225,15 @@ public enum Cause {
     DRAW_WON,
     /** No seat was left for a draw entry. */
     DRAW_LOST,
-    /** The rules didn't allow an entry's reservation at the time of the draw. */
+    /**
+     * A draw entry got no seat, because the booking rules didn't allow the requested reservation at the time of the
+     * draw.
+     */
     DRAW_REFUSED,
-    /** A repeating entry was stopped by a no-show, or because no further draw accepts it. */
+    /**
+     * A repeating draw entry was stopped, because the user had a no-show or because the entry can't take part in any
+     * later draw.
+     */
     DRAW_STOPPED,
     /** The user's number of lost draws changed. */
     DRAW_LOSSES_COUNTED,
@@ -229,7 +249,10 @@ public enum Cause {
     TERMS_ACCEPTED,
     /** The seat was reported as occupied or broken. */
     SEAT_REPORTED,
-    /** The seat's report expired or was ended by staff, or somebody checked in there. */
+    /**
+     * A report that the seat is occupied or broken no longer applies: the report expired, staff ended it, or somebody
+     * checked in at the seat.
+     */
     SEAT_REPORT_ENDED,
     /** A member of the party arrived or left, while the room stays in use. */
     PARTY_PRESENCE_CHANGED,
@@ -237,7 +260,10 @@ public enum Cause {
     TIME_ZONE_CHANGED,
     /** A closure shortened the period of a waitlist entry, or the time zone changed. */
     WAIT_CHANGED,
-    /** The reservable part of a draw entry's period changed, or the time zone changed. */
+    /**
+     * The part of a draw entry's requested period that can be reserved has changed, for example because of a closure.
+     * Also used if the time zone changed.
+     */
     DRAW_CHANGED,
     /** A draw entry is excluded from a day's draw, because the place is closed or the rules don't allow it. */
     DRAW_SKIPPED,
@@ -249,7 +275,7 @@ public enum Cause {
     ACCESS_KEY_ISSUED,
     SECOND_FACTOR_ADDED,
     SECOND_FACTOR_USED,
-    /** Somebody who knows the password entered a wrong code. */
+    /** Somebody entered the account's correct password but a wrong second-factor code. */
     SECOND_FACTOR_FAILED,
     SECOND_FACTOR_REMOVED,
     /** Staff changed the picture or the descriptions of an area or a seat. */

@@ -21,8 +21,9 @@ public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predec
     }
 
     /**
-     * A cluster whose backup was restored. Its secret is valid only for the accounts in that backup, because higher
-     * user ids may have been assigned to other people since.
+     * An earlier cluster from whose backup this cluster descends. The earlier cluster's secret is accepted only for the
+     * accounts in that backup, whose ids go up to {@code lastUser}. A higher id may belong to different people in the
+     * two clusters.
      */
     public record Predecessor(byte[] secret, int lastUser, Instant restored) {
 

@@ -15,14 +15,15 @@ import java.util.Optional;
 /**
  * A user's entry in the daily draw.
  *
- * @param area the area whose release time is the time of the draw
+ * @param area the area that determines the time of the draw: the draw takes place when {@code day} opens for
+ *     reservations in this area
  * @param day the opening day of the requested period
  * @param weekdays the days on which the entry repeats, in order
  * @param lastDay the last day on which the entry repeats
- * @param stoppedBy the no-show that has stopped a repeating entry. The entry is kept until its draw, because the
- *     no-show may be withdrawn
- * @param requested the period that the user asked for, if a closure or a daylight saving change has altered the period
- *     in the criteria; needs level 4
+ * @param stoppedBy the no-show that has stopped a repeating entry. A stopped entry is kept until its draw, so that it
+ *     can resume if the no-show is withdrawn
+ * @param requested the period that the user originally asked for. Present only if a closure or a daylight saving change
+ *     has altered the period in {@code criteria}; needs level 4
  */
 public record DrawEntry(
         int number,
@@ -39,7 +40,10 @@ public record DrawEntry(
         weekdays = List.copyOf(weekdays);
     }
 
-    /** Creates an entry whose criteria have exactly the requested period. */
+    /**
+     * Creates an entry for the usual case, in which the period in {@code criteria} is exactly the period that the user
+     * asked for.
+     */
     public DrawEntry(
             int number,
             SeatCriteria criteria,
@@ -81,7 +85,12 @@ public record DrawEntry(
         return requested.map(times -> times.toSlot(zone)).orElse(criteria.slot());
     }
 
-    /** Returns a copy with the requested period {@code times} and its reservable part {@code reservableSlot}. */
+    /**
+     * Returns a copy with a new period.
+     *
+     * @param reservableSlot the part of the requested period that can be reserved
+     * @param times the requested period, in local time
+     */
     public DrawEntry withPeriod(Slot reservableSlot, LocalPeriod times, ZoneOffsets zone) {
         Optional<LocalPeriod> other =
                 times.equals(LocalPeriod.of(reservableSlot, zone)) ? Optional.empty() : Optional.of(times);

@@ -22,9 +22,11 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     private static final int REFUNDABLE_WINS_MAX = 20;
 
     /**
-     * The priority that was spent to win a stay. It is refunded if the library takes the seat away.
+     * The priority that a user spent to win a stay in the draw. The priority is refunded if the library takes the seat
+     * away.
      *
-     * @param isRefunded true if the priority was refunded, but the user can still resume the stay
+     * @param isRefunded true if the priority has been refunded. This record is then kept so that the refund can be
+     *     reversed if the user resumes the stay
      */
     public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isRefunded) {}
 
@@ -65,7 +67,8 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
     /**
      * Refunds the priority that was spent on a stay.
      *
-     * @param mayResume whether to remember the amount, because the user can resume the stay
+     * @param mayResume whether the user can still resume the stay. If so, the amount is remembered so that the refund
+     *     can be reversed
      */
     public DrawPriority refund(ReservationId stay, boolean mayResume) {
         return findSpent(stay, false)
@@ -114,7 +117,10 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
                 Stream.concat(earlier, Stream.of(newest)).toList());
     }
 
-    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    /**
+     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
+     * the same hash.
+     */
     void hashInto(StableHash hash) {
         if (losses > 0) {
             hash.add("losses").add(losses);

@@ -15,8 +15,8 @@ public record EndedSessions(List<Instant> signIns) {
     public static final EndedSessions NONE = new EndedSessions(List.of());
 
     /**
-     * The maximum number of entries. If the list is full, all older sessions count as revoked, so dropping an entry
-     * never makes a session valid again.
+     * The maximum number of entries. While the list is full, every session that began before the oldest entry also
+     * counts as revoked. A session therefore stays revoked when its entry is dropped to make room.
      */
     public static final int SESSIONS_MAX = 16;
 

@@ -4,14 +4,16 @@ import dlsms.core.model.value.UserId;
 import java.util.Optional;
 
 /**
- * An entry of a reservation's guest list. From level 3 on, a user who is invited by both email address and student ID
- * has two entries. Merging the entries would reveal to the host that both identifiers belong to one person. At most one
- * entry has an answer.
+ * An entry of a reservation's guest list.
+ *
+ * <p>From level 3 on, a user who is invited by both email address and student ID has two entries, at most one of which
+ * has an answer. Merging the entries would reveal to the host that both identifiers belong to one person.
  *
  * @param byEmail true if the host entered the guest's email address, false for the student ID. The host sees only the
  *     identifier that they entered
- * @param revision how often that identifier had changed before the invitation. The identifier itself is not stored,
- *     because past reservations outlast the guest's erasure
+ * @param revision how often the guest's email address or student ID, whichever the host entered, had changed before the
+ *     invitation. This count shows whether the account still has the entered identifier. The identifier itself is not
+ *     stored, because it would remain in past reservations after the guest's account is erased
  * @param accepted the guest's answer, or empty if the guest has not answered yet
  */
 public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean> accepted) {

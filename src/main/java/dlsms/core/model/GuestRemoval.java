@@ -6,13 +6,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Records the removal of confirmed guests from a party while its room was in use, from level 4 on. A delayed gate
- * report may still show that they were present when the host left.
+ * Records that confirmed guests were removed from a party while the room was in use. Stored from level 4 on.
+ *
+ * <p>The host is not penalized for leaving while a guest is still present. A gate may report a passage late, after the
+ * guest has been removed, so this record keeps the times that are needed to apply that rule.
  *
  * @param time when a guest was last removed
  * @param guestPresentUntil the latest time at which a removed guest is known to have been present while still in the
  *     party
- * @param hostLeft the time of the host's exit that began the current break
+ * @param hostLeft the time at which the host left and thereby began the current break
  */
 public record GuestRemoval(Instant time, Optional<Instant> guestPresentUntil, Optional<Instant> hostLeft) {
 

@@ -16,14 +16,15 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
 
     public static final int ID_CHARS_MAX = 100;
 
-    /** Marks the continuation of an imported reservation that staff or a closure have moved. */
+    /** The source given to the new reservation that is created when staff or a closure move an imported reservation. */
     public static final ImportSource MOVED = new ImportSource("", Optional.empty());
 
     /** Returns whether the reservation was imported and nobody has changed it since, so an import may replace it. */
     public static boolean isReplaceable(Reservation reservation) {
         ReservationDetails details = reservation.details();
         if (details.source().isEmpty()) {
-            // Level 2 stores no source, and sets the uncounted flag for both imported reservations and walk-ins.
+            // A reservation that was imported at level 2 has no source and can be recognized only by its `uncounted`
+            // flag. Walk-ins can have this flag too, so exclude them.
             return details.equals(ReservationDetails.DEFAULT.withUncounted(true))
                     && !reservation.status().isOpen()
                     && !mayBeWalkIn(reservation);
@@ -38,8 +39,9 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     }
 
     /**
-     * Returns whether the reservation may be a walk-in, which is created and checked in at its start. Times imported at
-     * level 2 are always whole minutes.
+     * Returns whether the reservation may be a walk-in rather than an import. A walk-in is checked in at the moment of
+     * its creation, normally at its start time. A creation time that is not a whole minute also indicates a walk-in,
+     * because times imported at level 2 are always whole minutes.
      */
     private static boolean mayBeWalkIn(Reservation reservation) {
         Instant created = reservation.created();

@@ -18,18 +18,21 @@ public enum LibraryDetail implements NamedField {
     PRIVACY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
     ACCESSIBILITY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
     /**
-     * This constant and the next store {@code UnusedAccountExpiry}. They are set by a separate command and are not
-     * shown.
+     * The number of months after which unused accounts expire. Together with {@link #USE_NOTED_SINCE}, it stores an
+     * {@code UnusedAccountExpiry}. Both values are set by a separate command and are not among the public details.
      */
     UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
     USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970"),
-    /** This constant and the next two store {@link TermsOfUse}, which have their own command too. */
+    /**
+     * The version of the terms of use. Together with {@link #TERMS_TEXT} and {@link #TERMS_URL}, it stores the
+     * {@link TermsOfUse}. These values are set by a separate command.
+     */
     TERMS_VERSION(9, "[0-9]+", "a number"),
     TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
     TERMS_URL(500, LibraryDetail.LINK_PATTERN, "an address such as https://library.example.org/terms"),
     /**
-     * Enables the library's details in the audit log; set from level 4 on. Older audit rows must keep their text
-     * without the details, so that their integrity checks still pass.
+     * A marker that makes the audit log include the library-wide details; set from level 4 on. Older records lack the
+     * marker, so the text of their audit rows stays unchanged and still passes the integrity check.
      */
     AUDITED(1, "1", "1"),
     /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */

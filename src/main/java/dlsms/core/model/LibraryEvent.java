@@ -108,7 +108,8 @@ public sealed interface LibraryEvent
     record TimeSetBack(Instant before, Instant now) implements LibraryEvent {}
 
     /**
-     * The message queue changed. This event is not written to the outbox, which is the source of new messages.
+     * The message queue changed. This event is not written to the outbox, because the messages are themselves created
+     * from the events in the outbox.
      *
      * @param progress the new progress, or empty if it is unchanged
      * @param put new messages, and messages updated after a failed attempt

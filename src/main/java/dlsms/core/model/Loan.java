@@ -70,7 +70,8 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
     }
 
     /**
-     * Returns whether an expired loan can still be extended: its key is out, and the extension would end in the future.
+     * Returns whether an expired loan can still be extended. This requires that the holder still has the key, and that
+     * the extended loan would end in the future.
      */
     public boolean canBeExtendedLate(Instant now) {
         return isOverdue(now)
@@ -93,7 +94,10 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
         return !isOver(now) || key.isOut();
     }
 
-    /** Returns whether an import may correct or delete the loan without undoing a draw, an extension or a return. */
+    /**
+     * Returns whether an import may correct or delete the loan. This is not allowed if the loan was won in a draw, was
+     * extended or ended early, or if its key was returned, because the import would undo that event.
+     */
     public boolean canBeReimported() {
         return allocation == 0
                 && !term.extended()

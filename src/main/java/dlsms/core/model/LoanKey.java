@@ -16,7 +16,7 @@ public record LoanKey(State state, String name, boolean isCode, Instant since, L
 
     public static final LoanKey NONE = new LoanKey(State.NOT_GIVEN, "", false, Instant.EPOCH, List.of());
 
-    /** The constant names are stored on disk and appear in the API. */
+    /** The state of a key or lock code. The constant names are stored on disk and appear in the API. */
     public enum State {
         NOT_GIVEN,
         OUT,

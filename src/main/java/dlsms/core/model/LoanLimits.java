@@ -19,7 +19,10 @@ public final class LoanLimits {
     public static final int GROUPS_MAX = 20;
     public static final int PLACE_CHANGES_MAX = 1_000;
 
-    /** Once an allocation has this many place changes, places can only be marked as out of order or repaired. */
+    /**
+     * The number of place changes after which staff can no longer remove places from an allocation or put them back.
+     * Places can still be marked as out of order or as repaired.
+     */
     public static final int MANUAL_PLACE_CHANGES_MAX = 500;
 
     public static final int LOAN_DAYS_MAX = 731;

@@ -13,7 +13,7 @@ public record LoanPlace(
         int number, String branch, String area, String label, Kind kind, Optional<SeatId> seat, boolean outOfOrder)
         implements LoanRecord {
 
-    /** The constant names are stored on disk and appear in the API. */
+    /** The kind of place. The constant names are stored on disk and appear in the API. */
     public enum Kind {
         LOCKER,
         CARREL,

@@ -6,14 +6,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Describes how one log entry changed a user's application or loan. At least one of the two is present, in its state
- * after the entry. The ticket is private to its owner: neither the API's notices nor webhooks show it.
+ * Describes how one log entry changed a user's application or loan. At least one of {@code application} and
+ * {@code loan} is present, and holds the state after the change. The application's ticket is private to its owner, so
+ * it is omitted from the API's notices and from webhooks.
  *
  * @param place the number of the place that the user gained or lost, or 0 if there is none
  */
 public record LoanUpdate(Step step, Optional<Application> application, Optional<Loan> loan, int place) {
 
-    /** The constant names are stored on disk, and appear in the API and in the message templates. */
+    /**
+     * What happened to the application or loan. The constant names are stored on disk, and appear in the API and in the
+     * message templates.
+     */
     public enum Step {
         APPLIED,
         WISHES_CHANGED,
@@ -48,8 +52,8 @@ public record LoanUpdate(Step step, Optional<Application> application, Optional<
         }
 
         /**
-         * Returns whether the step is only a receipt for something that the user did, or witnessed at the desk.
-         * Receipts are sent only by email and webhook.
+         * Returns whether the notice for this step is only a receipt: it confirms something that the user did, or that
+         * staff did in the user's presence at the desk. Receipts are sent only by email and webhook.
          */
         public boolean isReceipt() {
             return switch (this) {

@@ -15,7 +15,10 @@ public record NameRetention(int days, Instant droppedBefore) {
 
     public static final NameRetention FOREVER = new NameRetention(0, Instant.EPOCH);
 
-    /** Returns the time before which names must be deleted. It advances once a day, at midnight UTC. */
+    /**
+     * Returns the cutoff time: names must be deleted from all older data. The cutoff advances once a day, at midnight
+     * UTC.
+     */
     public Optional<Instant> cutoff(Instant now) {
         return days == 0
                 ? Optional.empty()

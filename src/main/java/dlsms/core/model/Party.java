@@ -69,14 +69,17 @@ public record Party(
                 : confirmBy;
     }
 
-    /** Returns the entry that has the user's answer, or else the user's first entry. */
+    /**
+     * Returns the user's entry in the guest list. If the user has several entries, returns the one that holds their
+     * answer, or the first if they have not answered.
+     */
     public Optional<Guest> findGuest(UserId user) {
         return guests.stream()
                 .filter(each -> each.user().equals(user))
                 .reduce((first, later) -> later.accepted().isPresent() ? later : first);
     }
 
-    /** Returns the entry for the same user and identifier, with its answer. */
+    /** Returns the guest list entry that matches {@code named} in everything but the answer. */
     public Optional<Guest> findEntry(Guest named) {
         return guests.stream()
                 .filter(each -> each.withoutAnswer().equals(named.withoutAnswer()))

@@ -28,7 +28,10 @@ public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattri
             return new Amount(minutes + other.minutes, reservations + other.reservations);
         }
 
-        /** Returns only the minutes. Used for a moved reservation, which is counted when it ends at its new seat. */
+        /**
+         * Returns a copy with the same minutes and a reservation count of 0. Used for the part of a stay before a move,
+         * so that the stay is counted as a reservation only once, when it ends at the new seat.
+         */
         public Amount minutesOnly() {
             return new Amount(minutes, 0);
         }

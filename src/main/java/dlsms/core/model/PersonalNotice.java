@@ -15,14 +15,16 @@ import java.util.function.Function;
  * A notice to a user, usually about something that another person or a rule did.
  *
  * @param reservation the reservation concerned, if any
- * @param until the end of a suspension; in messages also the end of an offer, a reservation or the check-in period
+ * @param until the end of a suspension. In a notice that is sent as a message, it can also be the end of an offer, a
+ *     reservation or the check-in period
  * @param since when the user joined the waitlist, for waitlist notices
  * @param reason the reason given by staff, or the message sent to a waitlisted user; may be empty
- * @param period the period requested on the waitlist, or only its start, or the closure of a lent seat; otherwise
- *     empty
+ * @param period the period concerned, if any. For a waitlist notice, this is the requested period or just its start.
+ *     For a lent seat, it is the period of the closure
  * @param loan present if the kind is {@link Kind#LOAN}
  * @param branch the branch of a draw entry that got no seat; otherwise empty
- * @param replaces the reservation that {@code reservation} has just replaced, as in a move; stored only from level 3
+ * @param replaces the old reservation, if {@code reservation} has just replaced one, as in a move; stored only from
+ *     level 3
  */
 public record PersonalNotice(
         NoticeId id,
@@ -40,8 +42,8 @@ public record PersonalNotice(
         Optional<ReservationId> replaces) {
 
     public PersonalNotice {
-        // Remove the host's room answer, because notices also go to guests and webhooks, and may still be queued when
-        // the host is erased.
+        // Remove the host's answer to the room question, which is private. Notices also go to guests and webhooks, and
+        // may still be queued after the host's account is erased.
         reservation = reservation.map(Reservation::withoutRoomAnswer);
     }
 
@@ -161,12 +163,15 @@ public record PersonalNotice(
                 && reservation.flatMap(room -> room.details().series()).isPresent();
     }
 
-    /** Returns whether this is an invitation made by staff, whose log entry doesn't contain the host's name. */
+    /**
+     * Returns whether this is an invitation without the host's name. The name is missing if staff invited the guest on
+     * the host's behalf, because the log entry then doesn't contain it.
+     */
     public boolean lacksHostName() {
         return kind == Kind.INVITED && reason.isEmpty();
     }
 
-    /** Returns the notice with the host's name, if that is missing. */
+    /** Returns a copy with the host's name filled in if {@link #lacksHostName} is true, or else this notice. */
     public PersonalNotice withHostName(Function<UserId, Optional<User>> users) {
         if (!lacksHostName()) {
             return this;
@@ -198,7 +203,10 @@ public record PersonalNotice(
     public enum Kind {
         /** A seat for which the user is waiting has become free. */
         SEAT_FREE,
-        /** The offered seat or its branch is closed at that time, so the user stays on the waitlist. */
+        /**
+         * The seat that was offered to the user, or its branch, is now closed during the offered period. The user stays
+         * on the waitlist.
+         */
         WAITS_ON,
         /** No seat is open at the requested time. The user keeps their position on the waitlist. */
         CLOSED_THEN,
@@ -210,7 +218,7 @@ public record PersonalNotice(
         RESERVED,
         /** Staff have cancelled the reservation, or closed the seat. */
         CANCELLED,
-        /** Staff have given the user another seat. */
+        /** Staff have moved the user's reservation to another seat or another time. */
         MOVED,
         /** Staff have changed when the reservation starts or ends. */
         CHANGED,
@@ -230,7 +238,7 @@ public record PersonalNotice(
         ACCOUNT_ENDS,
         /** The user was invited to a room. The notice's {@code reason} holds the host's name. */
         INVITED,
-        /** A meeting to which the user is invited has moved to another seat. */
+        /** A meeting to which the user is invited has moved to another room or another time. */
         MEETING_MOVED,
         /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
         MEETING_CANCELLED,
@@ -238,7 +246,10 @@ public record PersonalNotice(
          * A meeting to which the user is invited has a new time, or its pending confirmations or approval have changed.
          */
         MEETING_CHANGED,
-        /** The room of a meeting that the user has confirmed no longer awaits guests or approval. */
+        /**
+         * A meeting that the user has accepted as a guest is no longer pending: it now has all required confirmations
+         * and approval.
+         */
         MEETING_CONFIRMED,
         /** A reservation awaits approval; see {@link PersonalNotice#isForStaff}. */
         APPROVAL_REQUESTED,
@@ -255,11 +266,20 @@ public record PersonalNotice(
         NOT_APPROVED,
         /** Somebody has reported that the user's seat is empty. */
         REPORTED_EMPTY,
-        /** A late proof of presence showed that the user came in time, and the user has the seat again. */
+        /**
+         * The user's no-show was withdrawn and the seat was given back, because a delayed proof of presence showed that
+         * the user had arrived in time.
+         */
         SEAT_RESTORED,
-        /** A late proof of presence showed that the user came in time, but the seat could not be restored. */
+        /**
+         * The user's no-show was withdrawn, because a delayed proof of presence showed that the user had arrived in
+         * time. Unlike with {@link #SEAT_RESTORED}, the released seat could not be given back to the user.
+         */
         NO_SHOW_WITHDRAWN,
-        /** The user is suspended in the branch or area that {@code reason} names. */
+        /**
+         * The user is suspended in one branch or area only. The notice's {@code reason} field identifies that branch or
+         * area.
+         */
         PAUSED_HERE,
         /** The user's suspension was ended early. */
         PAUSE_LIFTED,
@@ -285,7 +305,10 @@ public record PersonalNotice(
         WAIT_CHANGED,
         /** A loan or an application changed. {@link LoanUpdate} has the details. */
         LOAN,
-        /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
+        /**
+         * The user must check in soon. This kind and all kinds declared after it are sent as messages but not shown on
+         * the page.
+         */
         CHECK_IN_SOON,
         /** A meeting that the user has confirmed begins soon. */
         MEETING_SOON,

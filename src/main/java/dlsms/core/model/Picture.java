@@ -41,7 +41,10 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
             return !hash.isEmpty();
         }
 
-        /** Returns the plan's width as a fraction of its longer side. A plan without a picture is square. */
+        /**
+         * Returns the width of a floor plan with this picture, as a fraction of the plan's longer side. A plan without
+         * a picture is square.
+         */
         public double relativeWidth() {
             return width >= height ? 1 : (double) width / height;
         }
@@ -55,7 +58,10 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
 
         public static final Content NONE = new Content("", ByteBuffer.allocate(0));
 
-        /** Returns a view with its own position, so that reading it doesn't change this record. */
+        /**
+         * Returns a view of the buffer with an independent read position, so that reading from it doesn't change this
+         * record.
+         */
         @Override
         public ByteBuffer bytes() {
             return bytes.asReadOnlyBuffer();
@@ -69,8 +75,11 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
     }
 
     /**
-     * @param upload the new file; empty to keep the current one
-     * @param descriptions the new descriptions; an empty one is removed
+     * A change to a picture.
+     *
+     * @param upload the new file; empty to keep the current file
+     * @param descriptions the new descriptions by language tag; an empty string removes the description in that
+     *     language
      */
     public record Change(Optional<Upload> upload, SortedMap<String, String> descriptions) {
 
@@ -89,7 +98,10 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
         return !file.exists() && descriptions.isEmpty();
     }
 
-    /** Hashes nothing for an empty picture, because older releases must compute the same hash. */
+    /**
+     * Adds the picture to the hash. Adds nothing if it is empty, so that older releases, which have no pictures,
+     * compute the same hash.
+     */
     public void hashInto(StableHash hash) {
         if (!isEmpty()) {
             hash.add(file.hash()).add(file.bytes()).add(file.width()).add(file.height());

@@ -34,7 +34,10 @@ public enum PlaceNameField implements NamedField {
         return others;
     }
 
-    /** Returns the names from both sources by language tag. */
+    /**
+     * Merges the names that have a dedicated field with the names in all other languages, and returns them by language
+     * tag.
+     */
     public static SortedMap<String, String> merge(Map<PlaceNameField, String> fields, Map<String, String> others) {
         var names = new TreeMap<String, String>();
         fields.forEach((field, name) -> names.put(field.language(), name));

@@ -10,12 +10,14 @@ import java.util.stream.Stream;
 /**
  * The fixed limits that the rules use. They must be identical on all nodes.
  *
- * @param reservationMax the maximum length of a reservation; also how long a new one can overlap a completed one
+ * @param reservationMax the maximum length of a reservation. Completed reservations stay in memory for this long,
+ *     because a new reservation could still overlap them
  * @param aheadMax how far in advance a reservation may start
  * @param noShowGrace the time after the start at which a reservation without a check-in is released
  * @param liveReservationsMax the maximum number of reservations in memory, about 200 bytes each
  * @param waitlistEntriesMax the maximum number of waitlist entries of all users together
- * @param waitlistEntriesPerUserMax the limit per user. At the limit, a new entry replaces the oldest notified one
+ * @param waitlistEntriesPerUserMax the maximum number of waitlist entries per user. At the limit, a new entry replaces
+ *     the oldest entry for which the user has already been notified
  * @param duePerTickMax how many reservations one {@code LibraryCommand.Tick} releases or completes
  * @param forgottenPerEntryMax how many completed reservations one log entry evicts from memory
  * @param droppedPerEntryMax how many reservation numbers one {@code LibraryCommand.DropHistory} examines
@@ -75,9 +77,11 @@ public record Policy(
     }
 
     /**
-     * Refuses a slot that is too long. Uses the wall-clock length if that is shorter, to allow a whole-day reservation
-     * on a 25-hour day. This exception doesn't apply to a slot that began long ago, because completed reservations from
-     * that time are no longer in memory.
+     * Refuses a slot that is longer than {@code reservationMax}.
+     *
+     * <p>A longer slot is accepted if its wall-clock length is within the limit. This allows a whole-day reservation on
+     * the 25-hour day when daylight saving time ends. Such a slot must not have begun more than {@code reservationMax}
+     * ago, because the completed reservations that it might overlap are then no longer in memory.
      */
     public Optional<Outcome.Rejected> checkLength(Slot slot, Calendar calendar, Instant now) {
         boolean tooLong = slot.length().compareTo(reservationMax) > 0

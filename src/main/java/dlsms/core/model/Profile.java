@@ -52,14 +52,18 @@ public record Profile(List<String> texts, Optional<Instant> bouncedAt, String pa
         return new Profile(texts, bouncedAt, tag);
     }
 
-    /** Returns the language that was set for messages, or else that of the pages, or else an empty string. */
+    /**
+     * Returns the language for the user's messages. If none was chosen, returns the language in which the user last saw
+     * the pages, or an empty string if that is unknown too.
+     */
     public String messageLanguage() {
         String chosenLanguage = get(ProfileField.LANGUAGE);
         return chosenLanguage.isEmpty() ? pageLanguage : chosenLanguage;
     }
 
     /**
-     * Applies changes. The bounce flag stays set until the address changes, so a nightly import can't re-enable email.
+     * Returns a copy with the changes applied. {@code bouncedAt} is cleared only if the email address actually changes.
+     * Otherwise a nightly import of the same undeliverable address would re-enable email to it.
      */
     public Profile with(Map<ProfileField, String> changes) {
         if (changes.isEmpty()) {

@@ -38,8 +38,8 @@ public enum ProfileField implements TextField {
             "messages must be choices such as 'offers:mail+phone reminders:none', each group once");
 
     /**
-     * The fields added after level 1. Older nodes hash a user without them, and exports put their columns last for
-     * programs that read columns by position.
+     * The fields added after level 1. Older nodes omit these fields when they hash a user. Exports put them in the last
+     * columns, so that programs that read columns by position keep working.
      */
     public static final List<ProfileField> ADDED_AFTER_LEVEL_ONE =
             VersionedField.addedAfter(Behaviour.ACCOUNT_MANAGEMENT, values());

@@ -56,7 +56,10 @@ public enum Refusal {
     BLOCKED(Kind.PRECONDITION, "This account can't reserve seats: please ask the library"),
     /** The user is suspended for too many no-shows. Reports the end of the suspension. */
     PAUSED(Kind.PRECONDITION, "Too many reservations were not used: no new ones for a while"),
-    /** The account with this ID has a password or staff rights, and isn't linked to an identity at the university. */
+    /**
+     * A university sign-in matches an existing account that isn't linked to a university identity yet. The account has
+     * a password or staff rights, so the user must prove that they own it before it is linked.
+     */
     LINK_NEEDS_PASSWORD(
             Kind.PERMISSION, "An account has this ID already: its password or a code from the library is needed once"),
     /** The account with this ID is linked to another person at the university. */
@@ -87,7 +90,7 @@ public enum Refusal {
     WEEK_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a week", "week_minutes_max"),
     /** The user has reached the weekly limit on reservations. */
     WEEK_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a week", "week_reservations_max"),
-    /** The closure affects reservations, and the request doesn't ask to cancel them. Reports their number. */
+    /** The closure affects reservations, and the request doesn't ask to cancel them. Reports how many there are. */
     CLOSING_HITS_RESERVATIONS(
             Kind.PRECONDITION, "%s reservations would fall into closed times, and must be cancelled", "reservations"),
     /** The user has reached the limit on open reservations. Reports when the first of them ends. */
@@ -106,7 +109,9 @@ public enum Refusal {
     CANNOT_LEAVE(Kind.PRECONDITION, "Cannot leave: reservation status is %s"),
     /** Only a checked-in user can check out. Reports the reservation's status. */
     CANNOT_END(Kind.PRECONDITION, "Cannot end: reservation status is %s"),
-    /** The seat to be closed has reservations, and the request doesn't cancel or move them. Reports their number. */
+    /**
+     * The seat to be closed has reservations, and the request doesn't cancel or move them. Reports how many there are.
+     */
     SEAT_HAS_RESERVATIONS(Kind.PRECONDITION, "%s reservations of this seat must be cancelled first", "reservations"),
     /** Only a confirmed or checked-in reservation can be cancelled. Reports the actual status. */
     CANNOT_CANCEL(Kind.PRECONDITION, "Cannot cancel: reservation status is %s"),
@@ -132,7 +137,10 @@ public enum Refusal {
     DRAW_ENTRY_UNKNOWN(Kind.NOT_FOUND, "Draw entry not found"),
     /** The day can no longer be reserved. Reports the earliest possible start. */
     TOO_LATE_FOR_DAY(Kind.PRECONDITION, "Seats must be reserved at least %s days ahead", "reserve_before_days"),
-    /** Another reservation of the user is too close. Reports its time. */
+    /**
+     * The gap between this reservation and another one of the same user is too short. Reports the other reservation's
+     * time.
+     */
     GAP_TOO_SHORT(Kind.PRECONDITION, "A user's reservations must be %3$s minutes apart", "gap_minutes"),
     /** The stay has been extended as often as the rules allow. */
     EXTENDED_ENOUGH(Kind.PRECONDITION, "A reservation can be extended at most %s times", "extensions_max"),
@@ -144,7 +152,10 @@ public enum Refusal {
     TERMS_CHANGED(Kind.PRECONDITION, "The terms of use have changed"),
     /** A guest who has confirmed is suspended or would exceed a quota. */
     GUEST_OVER_LIMIT(Kind.PRECONDITION, "A guest's limits don't allow this"),
-    /** The user must check in first, because the move would otherwise avoid the penalty for a late cancellation. */
+    /**
+     * The reservation has begun, and the user must check in before moving it. Otherwise the user could avoid the
+     * penalty for a late cancellation by moving to a place with other rules and cancelling there.
+     */
     CHECK_IN_FIRST(Kind.PRECONDITION, "After the start, check in before moving to this place"),
     /** The reservation starts too soon to be cancelled, shortened or moved. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
@@ -185,7 +196,10 @@ public enum Refusal {
     GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
     /** A confirmed guest has another room during the requested extension. */
     GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
-    /** The room is in use, and would have too few confirmations without this guest. */
+    /**
+     * The guest can't withdraw their confirmation, because the room is already in use and too few confirmed guests
+     * would remain.
+     */
     GUEST_NEEDED(Kind.PRECONDITION, "The confirmation can no longer be withdrawn"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
@@ -282,7 +296,7 @@ public enum Refusal {
     REQUEST_ID_REUSED(Kind.EXISTS, "Request ID was already used for another request"),
     /** A capacity limit has been reached. Reports the limit's name in {@link Policy} and its value. */
     LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s"),
-    /** The rules leave no time at which a seat can be reserved. */
+    /** The booking rules allow only walk-ins; see {@link BookingRules#allowsOnlyWalkIns}. */
     ONLY_SITTING_DOWN(Kind.PRECONDITION, "Seats can't be reserved here: sit down at a free one"),
     /** The new student ID would change a personal account into a program's or screen's account, or vice versa. */
     ACCOUNT_KIND_FIXED(Kind.PRECONDITION, "Programs have keys and people have passwords; an account can't be both"),
@@ -290,13 +304,13 @@ public enum Refusal {
     SECOND_FACTOR_WRONG(Kind.PERMISSION, "The code from the authenticator app is wrong, or was already used"),
     /** Too many wrong codes were entered. Reports when the next attempt is allowed. */
     SECOND_FACTOR_LOCKED(Kind.PERMISSION, "Too many wrong codes from the authenticator app"),
-    /** A strict installation requires a second factor for staff who have a local password. */
+    /** With {@code --strict}, staff who have a local password must set up a second factor. */
     SECOND_FACTOR_MISSING(Kind.PERMISSION, "Staff must set up an authenticator app before they sign in"),
     SECOND_FACTOR_EXISTS(Kind.EXISTS, "The account already has an authenticator app"),
     NO_LOCAL_PASSWORD(Kind.PRECONDITION, "The account has no password of the library"),
-    /** A strict installation requires a recent sign-in for this call. */
+    /** With {@code --strict}, this call requires a recent sign-in. */
     SIGN_IN_AGAIN(Kind.PERMISSION, "Sign in again, and repeat the call"),
-    /** The password doesn't meet the requirements of a strict installation. Reports the minimum length. */
+    /** The password doesn't meet the requirements that apply with {@code --strict}. Reports the minimum length. */
     PASSWORD_TOO_WEAK(
             Kind.INVALID,
             "The password must have %s characters or more, and must not be easy to guess",

@@ -127,7 +127,10 @@ public record Reservation(
         return details.countedFrom().map(slot::from).orElse(slot);
     }
 
-    /** Returns the time from an early check-in to the start, while the reservation is checked in. */
+    /**
+     * Returns the period from the check-in to the reservation's start. Returns empty unless the user checked in early
+     * and is still checked in.
+     */
     public Optional<Slot> earlyCheckInPeriod() {
         return status == Status.CHECKED_IN
                 ? checkedIn.filter(slot.start()::isAfter).map(since -> new Slot(since, slot.start()))
@@ -170,7 +173,10 @@ public record Reservation(
                 .orElse(returned);
     }
 
-    /** Returns a copy without the data that exempted the host from a penalty for the previous break. */
+    /**
+     * Returns a copy that no longer records who left the room when the previous break began. That record can exempt the
+     * host from a penalty, for example if a guest was the last to leave.
+     */
     public Reservation withoutPenaltyWaiver() {
         return party().guestRemoval()
                 .map(removal -> with(details.with(party().with(removal.withHostLeft(Optional.empty())))))
@@ -179,8 +185,11 @@ public record Reservation(
     }
 
     /**
-     * Returns whether this reservation, and hence all lower-numbered ones, was created before {@code moment}. Always
-     * false for an imported reservation, which was created long before it got its number.
+     * Returns whether this reservation is known to have got its number before {@code moment}. Numbers are assigned in
+     * order, so the same then holds for all lower numbers.
+     *
+     * <p>The check uses the creation time. It therefore returns false for any reservation that may have been imported,
+     * because an imported reservation was created long before it got its number.
      */
     public boolean wasNumberedBefore(Instant moment) {
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
@@ -213,15 +222,19 @@ public record Reservation(
     }
 
     /**
-     * Returns the time until which the room is held for approval, even without a check-in. Returns empty if the stay
-     * was moved to this room after it began. Otherwise users could renew their check-in deadline by moving back and
-     * forth.
+     * Returns the approval deadline, until which the room stays reserved even if nobody checks in.
+     *
+     * <p>Returns empty if the stay had already begun when it was moved to this room. Without this exception, users
+     * could keep postponing their check-in deadline by moving back and forth.
      */
     public Optional<Instant> heldForApprovalUntil() {
         return details.stay().start().isEmpty() ? party().approveBy() : Optional.empty();
     }
 
-    /** Returns the reservation as reports count it: if it was cancelled while in use, it was completed at that time. */
+    /**
+     * Returns the reservation in the form that reports use. A reservation that was cancelled after check-in is treated
+     * as completed at the time of the cancellation.
+     */
     public Reservation asCountedInReports() {
         return status == Status.CANCELLED && checkedIn.isPresent()
                 ? details.stay().relinquishedAt().map(this::endedAt).orElse(this)

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Optional reservation properties; all need at least level 2. Add new fields here, because reservation copies and the
- * compact in-memory form carry this record over unchanged.
+ * Optional reservation properties; all need at least level 2. Add new fields here rather than to {@link Reservation}:
+ * they are then preserved automatically when a reservation is copied or converted to its compact in-memory form.
  *
  * @param origin present if the reservation continues another one, after a move or a late proof of presence
  * @param proof the proof of presence given at check-in
@@ -19,14 +19,14 @@ import java.util.function.Consumer;
  * @param source present if the reservation was imported at level 3 or later
  * @param emptyReport the latest report that the seat is empty
  * @param series the id of the first of several reservations that were made in one step; needs level 3
- * @param interrupted true if the library or a fault changed or ended the stay, so that limits on the number of
- *     reservations ignore it; needs level 3
+ * @param interrupted true if the library or a fault changed or ended the stay. Such a stay doesn't count towards limits
+ *     on the number of reservations; needs level 3
  * @param extensions how often the user has extended the stay after its start; needs level 3
  * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
  * @param problem the user's latest report of a problem with this reservation's seat
  * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
- * @param countedFrom the time from which quotas count the reservation. Set to the old end when a user extends an
- *     uncounted reservation; needs level 4
+ * @param countedFrom the time from which quotas count the reservation. When a user extends an uncounted reservation,
+ *     this is set to the previous end, so that only the extension counts; needs level 4
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -109,7 +109,7 @@ public record ReservationDetails(
      */
     public record EmptyReport(Instant time, boolean isOpen) {}
 
-    /** Returns the details of the reservation that continues {@code before}. */
+    /** Returns the details for a new reservation that replaces {@code before}, as in a move. */
     public static ReservationDetails movedFrom(Reservation before) {
         return before.details().copyWith(copy -> {
             copy.origin = Optional.of(Origin.of(before));
@@ -194,7 +194,10 @@ public record ReservationDetails(
         return result.equals(this) ? this : result;
     }
 
-    /** A mutable copy, so that each method names only the fields that it changes. */
+    /**
+     * A mutable copy of this record. It lets the {@code with} methods change some fields without listing all the
+     * others.
+     */
     private final class Copy {
         Optional<Origin> origin = origin();
         Optional<Proof> proof = proof();
@@ -212,7 +215,10 @@ public record ReservationDetails(
         Optional<Instant> countedFrom = countedFrom();
     }
 
-    /** Hashes only the fields that are set, because older releases must compute the same hash. */
+    /**
+     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
+     * the same hash.
+     */
     public void hashInto(StableHash hash) {
         origin.ifPresent(first -> hash.add("origin").add(first.id().value()).add(Micros.of(first.created())));
         proof.ifPresent(kind -> hash.add(kind.name()));

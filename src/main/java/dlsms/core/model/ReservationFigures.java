@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Computes the {@link Figure} amounts for one area's reservations. Reports and totals both use this class, so deleting
- * reservations doesn't change a report. A reservation counts towards its start day; its minutes count towards the day
- * and hour in which they fall.
+ * Computes the {@link Figure} amounts for one area's reservations. Both reports and the stored daily totals are
+ * computed by this class, so a report stays the same when old reservations are replaced by totals.
+ *
+ * <p>A reservation is counted on the day on which it starts. Its minutes are counted in the day and hour in which they
+ * fall.
  *
  * @param now the current time, up to which a seat can count as used
  */
@@ -32,7 +34,8 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         if (reservation.status() != Reservation.Status.CANCELLED) {
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
         }
-        // Ignore the time before the reservation was created: it may belong to another user's no-show.
+        // If the reservation was made after its start time, count it only from its creation. Until then, the seat may
+        // have been reserved by another user who didn't show up.
         var slot = new Slot(reservation.usableFrom(), reservation.slot().end());
         switch (reservation.status()) {
             case CANCELLED -> countStay(day, reservation, Figure.CANCELLED, 0);
@@ -81,7 +84,10 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         addTime(new Slot(arrival, earlier(slot.end(), now)), Figure.USED_MINUTES, Figure.USED_CHANGES);
     }
 
-    /** Splits the slot at midnight, so that each day's occupancy changes sum to zero. */
+    /**
+     * Adds the slot's length to {@code minutes}, and records +1 at its start and -1 at its end in {@code changes}. A
+     * slot that spans midnight is split there, so that each day's changes sum to zero.
+     */
     private void addTime(Slot slot, Figure minutes, Figure changes) {
         for (LocalDate day = calendar.day(slot.start());
                 calendar.startOfDay(day).isBefore(slot.end());

@@ -54,8 +54,9 @@ public record RevokedSessions(
     }
 
     /**
-     * Permanently revokes the sessions that the account's state disallows, so that a later change of the account can't
-     * make them valid again.
+     * Returns a copy that also revokes the sessions affected by a change of the account. Some sessions are rejected
+     * only because of the account's state: for example, staff can't use a "Stay signed in" session that is more than a
+     * day old. Revoking such sessions permanently keeps them from becoming valid again when that state changes.
      */
     public RevokedSessions revokeForAccountChange(User before, User after, Instant now) {
         boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();

@@ -40,7 +40,8 @@ public record RuleTerms(
     }
 
     /**
-     * Returns whether both have the same dates and weekdays. A scope has one set of rules for each such combination.
+     * Returns whether these terms and {@code other} apply on the same dates and weekdays. A scope has one set of rules
+     * for each combination of dates and weekdays.
      */
     public boolean hasSameDays(RuleTerms other) {
         return days.equals(other.days) && weekdays.equals(other.weekdays);

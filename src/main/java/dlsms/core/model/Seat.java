@@ -51,8 +51,8 @@ public record Seat(
     }
 
     /**
-     * Returns the distance to a seat of the same area on the floor plan. Seats without a position are further away than
-     * all others, in the order of their numbers.
+     * Returns the distance on the floor plan to another seat of the same area. If either seat has no position, returns
+     * a value that exceeds any real distance and grows with the difference between the two seat numbers.
      */
     public double distanceTo(Seat other, Picture.File picture) {
         return details.position().isPresent() && other.details.position().isPresent()

@@ -145,7 +145,10 @@ public record SeatDetails(
             return !slot.start().isBefore(slot.end());
         }
 
-        /** Imports hash this text into their request ids, so it must stay as in released versions. */
+        /**
+         * Returns the same text as in released versions. The text must not change, because imports derive their request
+         * ids from a hash that includes it.
+         */
         @Override
         public String toString() {
             return "Closing[slot=" + slot + ", reason=" + reason + "]";

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A set of acceptable seats: one specific seat, or the seats of a branch or area that have certain features.
  *
  * @param features the required features, as in {@link Seat#features}
- * @param near the seat to choose if it is free, or else to stay close to
+ * @param near a preferred seat. If it is not free, a seat close to it is chosen
  */
 public record SeatPreference(Optional<SeatId> seat, Scope place, List<String> features, Optional<SeatId> near) {
 

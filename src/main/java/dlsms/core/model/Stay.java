@@ -6,16 +6,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Describes how a reservation relates to its stay. Moving, undoing and restoring a seat each replace a reservation with
- * a new one. Reservations with the same {@link ReservationDetails.Origin} form one stay, which limits and reports count
- * once. Needs level 3.
+ * Describes how a reservation relates to its stay. A reservation is replaced by a new one when it is moved, when its
+ * cancellation or check-out is undone, or when its released seat is restored. These reservations share one
+ * {@link ReservationDetails.Origin} and form one stay, which limits and reports count only once. Needs level 3.
  *
  * @param start when the stay began, if that was before this reservation
  * @param relinquishedAt when the reservation was cancelled or its user checked out
  * @param resumableUntil the planned end, if the user cancelled or checked out and may undo that
  * @param continued true if a later reservation continues the stay
- * @param lastArrival the latest return from a break, the first real check-in after an automatic one, or an exit that
- *     precedes a check-in by a delayed gate report; needs level 4
+ * @param lastArrival the user's latest known arrival, used to recognize outdated gate reports; needs level 4. It is set
+ *     on a return from a break, and on the first real check-in after an automatic one. If a delayed gate report checked
+ *     in a user who had already left, it is set to the time of the exit, so that any later entry counts as a return
  * @param releasedUntil the planned end, if the seat was released because its user was away; needs level 4
  */
 public record Stay(

@@ -4,8 +4,10 @@ import java.util.Optional;
 
 /**
  * Records whether an operator has pinned the cluster to its current level, to allow a rollback to the previous release.
- * The hold is set and released by a {@code LibraryCommand.Operation} with a special string, because even a level 0
- * release can apply that command. Level 0 nodes don't store the hold, so nodes exchange it, and the highest index wins.
+ *
+ * <p>The hold is set and released by a {@code LibraryCommand.Operation} with a special string, because even a level 0
+ * release can apply that command. Such a release doesn't store the hold, however. Nodes therefore send this record to
+ * each other, and keep the version with the highest log index.
  *
  * @param index the index of the log entry that set or released the hold, or 0 if there is none
  */

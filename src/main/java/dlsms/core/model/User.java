@@ -53,7 +53,10 @@ public record User(
         return studentId.equals(ERASED_ID_PREFIX + number());
     }
 
-    /** Returns whether the account is erased and has not been reassigned since. Such an account will be removed. */
+    /**
+     * Returns whether the account is erased and has not been given a new name or password since. Such an account will
+     * be removed.
+     */
     public boolean isErasedPlaceholder() {
         return name.isEmpty() && passwordHash.isEmpty() && isErased();
     }
@@ -109,7 +112,9 @@ public record User(
         return details.access().rightsBlocked() ? Rights.NONE : grantedRights();
     }
 
-    /** Returns the rights of the user's role and assignment, even while they are blocked. */
+    /**
+     * Returns the rights that the user's role and branch assignment grant, regardless of whether the user is blocked.
+     */
     public Rights grantedRights() {
         return Rights.of(role, assignment());
     }

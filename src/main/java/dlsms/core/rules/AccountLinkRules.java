@@ -73,7 +73,7 @@ final class AccountLinkRules {
                 : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
     }
 
-    /** Returns whether the reported roles include every right that the account has. */
+    /** Returns whether the roles that the university reports include every right that the account has. */
     private static boolean coversAccountRights(LibraryState state, User user, UserChange fromUniversity) {
         Assignment reportedAssignment =
                 fromUniversity.assignment().orElse(Assignment.NONE).withBranchesRenamed(state.places()::resolveBranch);
@@ -90,8 +90,8 @@ final class AccountLinkRules {
     }
 
     /**
-     * Removes the password and ends all sessions. A person who needs a one-time code doesn't know the password, but
-     * somebody else might.
+     * Removes the password and ends all sessions. Used when a person links the account with a sign-in code instead of
+     * the password, because the password may be known to somebody else.
      */
     private static User withoutPassword(RuleContext context, User user) {
         return user.passwordHash().isEmpty() ? user : CredentialRules.withoutPassword(context, user);
@@ -102,7 +102,10 @@ final class AccountLinkRules {
         return user.with(user.details().with(Optional.empty()).with(identity));
     }
 
-    /** Applies the attributes that the university reports. The name is kept, because the library may have set it. */
+    /**
+     * Applies the attributes that the university reports. The account's name is not overwritten, because library staff
+     * may have set it.
+     */
     private static User applyAttributes(RuleContext context, User user, LibraryCommand.LinkPerson command) {
         LibraryState state = context.state();
         Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
@@ -119,8 +122,9 @@ final class AccountLinkRules {
                 || change.role().filter(role -> role != Role.STUDENT).isPresent();
         User after = UserRules.applyChange(
                 context, change, isConfirmed ? withConfirmedIdentity(context, user, command.identity()) : user);
-        // If the account gains rights, revoke its sign-in code. Otherwise the owner could set a password with the code,
-        // and the university could no longer withdraw the role.
+        // If the account gains rights, revoke its sign-in code. Otherwise the owner could use the code to set a
+        // password. The university can't change the role of an account with a password, so it could never withdraw the
+        // new rights.
         boolean gainsRights = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && !user.grantedRights().includes(after.grantedRights());
         return gainsRights ? after.with(after.details().with(Optional.empty())) : after;
@@ -143,9 +147,9 @@ final class AccountLinkRules {
     }
 
     /**
-     * Returns whether the university may set this role. An account with a password gets its role from the library,
-     * because somebody else may know the password. The last administrator keeps the role, so that rights can always be
-     * restored.
+     * Returns whether the university's sign-in may set this role. It may not change the role of an account with a
+     * password, because somebody else may know the password; only the library can. Nor may it demote the last
+     * administrator, so that somebody can always restore rights.
      */
     private static boolean mayAssignRole(LibraryState state, User user, Role next) {
         return user.passwordHash().isEmpty() && (next == Role.STAFF || !state.isLastAdministrator(user));

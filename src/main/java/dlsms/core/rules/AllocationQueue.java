@@ -32,7 +32,7 @@ final class AllocationQueue {
         return draft.allocation(allocationNumber);
     }
 
-    /** Finds the application whose current award refers to the given loan. */
+    /** Finds the application whose currently awarded place is lent through the given loan. */
     Optional<Application> applicationFor(Loan loan) {
         return applications
                 .of(loan.user())
@@ -82,8 +82,8 @@ final class AllocationQueue {
     }
 
     /**
-     * Reassigns declined places once all offers are answered. The delay prevents applicants from being moved
-     * repeatedly.
+     * Reassigns declined places, but only once all offers have been answered. Reassigning after each answer would move
+     * applicants repeatedly.
      */
     void runRoundIfAllAnswered() {
         if (applications
@@ -151,7 +151,10 @@ final class AllocationQueue {
         }
     }
 
-    /** Returns the tickets that have a place and one of these statuses. A log entry runs at most one round. */
+    /**
+     * Returns the tickets that have a place and one of these statuses. Only tickets that had a place before this log
+     * entry are considered, which is sufficient because an entry runs at most one round.
+     */
     private List<Application> placeHoldersWithStatus(Status... statuses) {
         List<Status> wantedStatuses = List.of(statuses);
         return applications

@@ -72,7 +72,8 @@ final class AnySeatRules {
                             ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preferenceIndex())))
                             : Optional.empty();
                 });
-        // If the rules allow one seat but not the whole group, that refusal is the most informative.
+        // If the rules allowed the first of the adjacent seats but refused a further one, return that refusal, because
+        // it is the most informative.
         return choice.orElseGet(() -> new Choice(
                 partialRefusals.isEmpty() ? decideWithoutSeat(context, request, command) : partialRefusals.getFirst(),
                 OptionalInt.empty()));
@@ -105,8 +106,9 @@ final class AnySeatRules {
     }
 
     /**
-     * Joins the waitlist for the last preference that the rules allow, or reports that no seat is free. If the rules
-     * allow no preference, returns the refusal for the first one.
+     * Handles a request for which no seat was found. Adds the user to the waitlist for the last preference that the
+     * rules allow, or reports that no seat is free. If the rules allow none of the preferences, returns the refusal for
+     * the first preference.
      */
     private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();

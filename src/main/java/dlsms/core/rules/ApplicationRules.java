@@ -114,8 +114,8 @@ final class ApplicationRules {
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
-        // Only the applicant may choose to keep a place. Otherwise staff could steer a better place to a lower-ranked
-        // ticket.
+        // Only the applicant may choose to keep a place, which gives up the chance of a better one. Otherwise staff
+        // could make this choice for an applicant so that the better place goes to a lower-ranked ticket.
         Actor actor = draft.context().actor();
         if (!actor.mayActFor(command.user()) || command.keep() && !actor.user().equals(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());

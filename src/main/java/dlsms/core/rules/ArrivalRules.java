@@ -118,8 +118,8 @@ final class ArrivalRules {
         var partialDecision = new PartialDecision();
         partialDecision.putUser(after);
         Instant time = context.notAfterNow(passage.time());
-        // First perform any automatic check-ins that the previous passage justifies. The account stores only the latest
-        // passage, so a later tick could no longer perform them.
+        // First perform any automatic check-ins that are due because of the user's previous passage. The account stores
+        // only the latest passage, so once the new passage is stored, a tick could no longer perform these check-ins.
         List<LibraryEvent> events = new ArrayList<>();
         var checkedInById = new TreeMap<ReservationId, Reservation>();
         for (Reservation each : Stream.concat(
@@ -165,7 +165,8 @@ final class ArrivalRules {
                 reservationsAt(context, command));
         if (latestPassage.entered()
                 && latestPassage.branch().equals(command.passage().branch())) {
-            // The later entry has already checked in the open reservations, so only the ended ones remain.
+            // The user's more recent gate entry has already checked in the open reservations, so apply this entry only
+            // to the reservations that have ended.
             List<Reservation> released = arrival.reservations().stream()
                     .filter(each -> !each.status().isOpen())
                     .toList();
@@ -222,7 +223,10 @@ final class ArrivalRules {
                 : Stream.empty();
     }
 
-    /** Returns the meetings whose no-shows this guest's arrival may withdraw. The guest may have been blocked since. */
+    /**
+     * Returns the guest's meetings that ended as no-shows, which this arrival may withdraw. They are returned even if
+     * the guest has since been blocked.
+     */
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
                 .flatMap(user -> user.details().history().missedMeetingsAt(arrival))
@@ -342,8 +346,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the check-in time. For a moved reservation this is the start of the stay, because a break carries over to
-     * the new seat.
+     * Returns the check-in time or, for a reservation that results from a move, the start of the whole stay. The
+     * earlier time is needed because a break that began at the old seat continues at the new seat.
      */
     static Optional<Instant> stayCheckInTime(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
@@ -396,9 +400,12 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the time before which arrivals and departures of a checked-in user are ignored. If a gate checked the
-     * user in, no passage is ignored, because the gate may have been offline and reported the entry late. Passages
-     * still apply in order, because each is compared with the account's latest passage.
+     * Returns the time before which arrivals and departures of a checked-in user are ignored. This is normally the
+     * check-in time.
+     *
+     * <p>If a gate checked the user in, no passage is ignored. The gate may have been offline and reported the entry
+     * late, so further passages may predate the recorded check-in. Passages still apply in order, because each is
+     * compared with the account's latest passage.
      */
     static Instant presentSince(RuleContext context, Proof proof, Reservation reservation) {
         return context.has(Behaviour.DELAYED_GATE_REPORTS) && proof == Proof.GATE && reservation.isCheckedInByGate()
@@ -407,8 +414,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns whether the user was present before the seat was released. An early entry counts, because the user
-     * couldn't check in while the gate was offline.
+     * Returns whether the user was present before the seat was released. A gate entry before the reservation's start
+     * also counts, because the user couldn't check in while the gate was offline.
      */
     private boolean wasPresentBeforeRelease(Arrival arrival, Reservation missed) {
         Instant released = policy.seatReleaseTime(missed.asConfirmed()).orElseThrow();

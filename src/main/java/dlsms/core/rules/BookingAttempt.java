@@ -75,7 +75,7 @@ record BookingAttempt(
         return dailyAttempts.isEmpty() ? List.of(this) : dailyAttempts;
     }
 
-    /** Runs the check for each of the {@link #splitByDay}, and returns the first refusal. */
+    /** Runs the check on each part that {@link #splitByDay} returns, and returns the first refusal. */
     Optional<Outcome.Rejected> checkEachDay(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
         for (BookingAttempt day : splitByDay()) {
             Optional<Outcome.Rejected> refusal = check.apply(day);

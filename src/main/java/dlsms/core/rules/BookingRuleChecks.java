@@ -92,9 +92,11 @@ public final class BookingRuleChecks {
     }
 
     /**
-     * Checks the length and the start time of a request. The remainder of a stay may be shorter than the minimum
-     * length. The maximum length applies to the whole stay. If the same maximum covers both the old and the new seat,
-     * the stay may exceed it by {@code EXTRA_MINUTES}. Below level 4, such a stay has no maximum.
+     * Checks the length and the start time of a request.
+     *
+     * <p>If the request continues a stay that has started, as in a move, the minimum length doesn't apply, and the
+     * maximum length applies to the whole stay. If the old and the new seat fall under the same maximum, the stay may
+     * exceed that maximum by {@code EXTRA_MINUTES} (below level 4, by any amount).
      */
     static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
         RuleContext context = attempt.context();
@@ -142,7 +144,7 @@ public final class BookingRuleChecks {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.START_STEP_MINUTES);
-        // Below level 2 the steps were counted from midnight in UTC.
+        // Below level 2, the permitted start times are counted from midnight in UTC instead of local midnight.
         Instant nextValidStart = state.has(Behaviour.LOCAL_START_STEPS)
                 ? calendar.nextStep(slot.start(), step)
                 : nextUtcStep(slot.start(), step);

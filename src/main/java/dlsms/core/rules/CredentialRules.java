@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Prevents privilege escalation through credentials. Only administrators and full staff can issue credentials for other
- * users, and an administrator already has the rights of every staff role. The only risk is therefore a promotion to
- * operator or full staff, which revokes all credentials that an administrator may know.
+ * Prevents privilege escalation through credentials that were issued for another user.
+ *
+ * <p>Only administrators and full staff can issue such credentials. An administrator already has the rights of every
+ * staff role, and so gains nothing from a credential unless its account is promoted to operator or full staff. Such a
+ * promotion therefore revokes all of the account's credentials that an administrator may know.
  */
 final class CredentialRules {
 
@@ -54,7 +56,7 @@ final class CredentialRules {
 
     /**
      * Refuses three changes: changing the kind of account (person, program or screen), unlinking one's own account from
-     * the university, and restoring a person's rights with a key that they created.
+     * the university, and using an API key to unblock or promote the person who created that key.
      */
     static Optional<Outcome.Rejected> check(RuleContext context, User before, UserChange change) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
@@ -126,8 +128,9 @@ final class CredentialRules {
     }
 
     /**
-     * Refuses to set a password for a program, or for the actor's own university account. With a password, that account
-     * would keep its role after its owner has left the university group that grants it.
+     * Refuses to set a password for a program, or for the actor's own university account. The university can't change
+     * the role of an account with a password, so the actor would keep the role after leaving the university group that
+     * grants it.
      */
     private static Optional<Outcome.Rejected> checkPasswordAllowed(RuleContext context, User user) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {

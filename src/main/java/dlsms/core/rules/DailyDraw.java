@@ -104,7 +104,10 @@ final class DailyDraw {
                 .orElse(attempt.now());
     }
 
-    /** Returns the slot's last opening day, which must be open for reservations before the slot can be reserved. */
+    /**
+     * Returns the last opening day that the slot covers. The slot can be reserved only once that day is open for
+     * reservations.
+     */
     static LocalDate lastOpeningDay(Calendar calendar, Slot slot) {
         return calendar.openingDay(slot.end().minusNanos(1_000));
     }
@@ -164,7 +167,8 @@ final class DailyDraw {
     }
 
     /**
-     * Processes an entry ahead of the others if its top preferences are for accessible desks and one can be satisfied.
+     * Processes an entry ahead of the others if its top preferences are for accessible desks and such a desk can be
+     * assigned.
      */
     private boolean tryAccessibleDesk(DrawEntry entry) {
         DrawEntry effectiveEntry = effectiveEntry(entry);
@@ -218,8 +222,8 @@ final class DailyDraw {
         }
         ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
         Slot slot = effectiveEntry.criteria().slot();
-        // If the entry was shortened earlier, the remaining time may be below the minimum usable length. In that case,
-        // fall back to the remainder of a period that has already started.
+        // If the entry was shortened earlier, its remaining time may be too short for longestOpenPart() to return it.
+        // In that case use the rest of the entry's period, provided that the period has started.
         return openTimes
                 .longestOpenPart(effectiveEntry.criteria(), entry.requestedSlot(zone))
                 .or(() -> slot.contains(context.now()) ? Optional.of(context.remainingSlot(slot)) : Optional.empty())
@@ -241,7 +245,8 @@ final class DailyDraw {
         if (choice.preference().isPresent() || request.requestedSlot().isEmpty()) {
             return choice;
         }
-        // The shortened period may be allowed at seats where the requested one is not.
+        // Retry with the rules checked against the shortened period. Some seats may allow it although they don't allow
+        // the originally requested period.
         AnySeatRules.Choice shortenedChoice =
                 choose.apply(new SeatRequest(BookingPath.DRAW, effectiveEntry.user(), request.slot()));
         return shortenedChoice.preference().isPresent() ? shortenedChoice : choice;
@@ -285,9 +290,9 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the period starts within {@link #NOTICE_PERIOD_MIN} for a reason that the entrant couldn't
-     * foresee. Either an outage has delayed the draw, or a change such as a new time zone has moved the start to before
-     * the draw or to an earlier day.
+     * Returns whether the entry's period starts within {@link #NOTICE_PERIOD_MIN} for a reason that the user couldn't
+     * foresee. One such reason is an outage that delayed the draw. The other is a change, such as a new time zone,
+     * after which the period starts before the draw or on an earlier day.
      */
     private boolean isShortNotice(DrawEntry effectiveEntry) {
         Slot slot = effectiveEntry.criteria().slot();
@@ -302,7 +307,7 @@ final class DailyDraw {
                 || calendar.openingDay(slot.start()).isBefore(effectiveEntry.day());
     }
 
-    /** Marks the reservation that a decision makes as interrupted, so that missing it has no penalty. */
+    /** Marks the decision's new reservation as interrupted, so that a no-show is not penalized. */
     private static Decision markInterrupted(Decision decision) {
         return new Decision(
                 decision.outcome(),

@@ -29,9 +29,10 @@ final class DepartureRules {
     private DepartureRules() {}
 
     /**
-     * Starts a break, unless another member of the party is still there. No break starts if the rules neither allow
-     * breaks nor penalize leaving, so the user keeps the seat. That exception doesn't cover a user who left before the
-     * reservation started.
+     * Handles a member's exit through a gate by starting a break, unless another member of the party is still present.
+     *
+     * <p>If the rules neither allow breaks nor penalize leaving, the user simply keeps the seat. Under such rules a
+     * break starts only if the user left before the reservation started.
      */
     static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
         if (reservation.status() != Reservation.Status.CHECKED_IN
@@ -133,8 +134,8 @@ final class DepartureRules {
             RuleContext context, Reservation before, Reservation after, Instant exitTime, Instant returnBy) {
         Instant earliestDeadline =
                 isReportedLate(context, exitTime) ? context.now().plus(LATE_REPORT_GRACE) : exitTime;
-        // A gate entry that is reported late can check in a user who has already left. Any entry after that exit then
-        // counts as a return.
+        // If a gate entry was reported late, the recorded check-in can be later than this exit. Store the exit time as
+        // the last arrival, so that any entry after the exit counts as a return.
         Reservation awayReservation =
                 exitTime.isBefore(ArrivalRules.stayCheckInTime(context, before).orElseThrow())
                         ? Stays.withArrival(context, after, exitTime)

@@ -39,7 +39,7 @@ public final class DisplacedRequests {
     // The part of each entry that can still be reserved, by entry number.
     private final SortedMap<Integer, Optional<Slot>> drawEntrySlots = new TreeMap<>();
     private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntrySlots = new TreeMap<>();
-    // Stopped entries that would resume at a different local time.
+    // Draw entries that a no-show has stopped, and whose local times the new time zone would change if they resumed.
     private final List<DrawEntry> entriesToRemove = new ArrayList<>();
     private final Calendars oldCalendars;
 
@@ -48,7 +48,7 @@ public final class DisplacedRequests {
         this.oldCalendars = context.state().calendars();
     }
 
-    /** Finds the requests that events will affect. Call it before they are applied. */
+    /** Finds the requests that the given events will affect. Must be called before the events are applied. */
     public static DisplacedRequests of(LibraryState state, Instant now, List<LibraryEvent> events) {
         var requests = new DisplacedRequests(new RuleContext(state, Actor.SYSTEM, now));
         if (state.has(Behaviour.DISPLACED_REQUESTS) && (state.draws().size() > 0 || state.waitlistSize() > 0)) {
@@ -100,7 +100,7 @@ public final class DisplacedRequests {
         }
     }
 
-    /** Applies the closures that were made while an entry was stopped. */
+    /** Applies to a resumed draw entry the closures that staff added while the entry was stopped by a no-show. */
     private void applyMissedClosures(DrawEntry resumedEntry) {
         Slot slot = resumedEntry.criteria().slot();
         Optional<Slot> reservablePart = new OpenTimes(context).longestOpenPart(resumedEntry.criteria(), slot);
@@ -115,8 +115,8 @@ public final class DisplacedRequests {
         Calendar oldCalendar = before.calendar(entry.area());
         Calendar newCalendar = after.calendar(entry.area());
         Slot remainingSlot = context.remainingSlot(entry.criteria().slot());
-        // An entry can be created while its seats are closed, so new opening hours may affect it even if its reservable
-        // part stays the same.
+        // Comparing the reservable part before and after the change is not enough, because the entry may have been
+        // created while its seats were already closed. So the opening hours are compared too.
         boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendar, newCalendar, requestedSlot);
         boolean isChanged = !reservablePart.equals(before.longestOpenPart(entry.criteria(), requestedSlot))
                 || !reservablePart.equals(Optional.of(remainingSlot))

@@ -38,7 +38,7 @@ final class Displacement {
     /** Finds an equivalent seat for a reservation. */
     interface Relocation {
         /**
-         * Returns the reservation that continues {@code from} at another seat, or empty if none is free.
+         * Returns a reservation that replaces {@code from} at another seat, or empty if no equivalent seat is free.
          *
          * @param newReservations the reservations that the same change has already made
          */
@@ -49,13 +49,16 @@ final class Displacement {
         this.context = context;
     }
 
-    /** Adds the reservations that a change of their seat affects. Another area may have other opening hours. */
+    /**
+     * Adds the reservations that are affected by a change to their seat. This includes moving the seat to an area with
+     * different opening hours.
+     */
     Displacement addSeatChange(Seat before, Seat after) {
         Calendar hours = context.calendar(context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS) ? after : before);
         return add(before, after, hours);
     }
 
-    /** Adds the reservations that new opening hours of their seat affect. */
+    /** Adds the seat's reservations that are affected by its new opening hours. */
     Displacement addHoursChange(Seat seat, Calendar hours) {
         return add(seat, seat, hours);
     }
@@ -95,7 +98,10 @@ final class Displacement {
                 && !LocalPeriod.of(slot, before.zone()).equals(LocalPeriod.of(slot, after.zone()));
     }
 
-    /** Returns whether a part of the slot becomes closed. Below level 3 the whole slot must have been open. */
+    /**
+     * Returns whether the new hours close a part of the slot that was open. Below level 3, returns false unless the
+     * whole slot was open before.
+     */
     private boolean becomesClosed(Calendar before, Calendar after, Slot slot) {
         if (after.isOpen(slot.start(), slot.end())) {
             return false;
@@ -152,7 +158,8 @@ final class Displacement {
             }
         }
         for (Reservation each : zoneChangedReservations) {
-            // Don't mark imported reservations: a later import can replace them only if they are unchanged.
+            // Don't mark imported reservations as interrupted: a later import can replace them only if they are
+            // unchanged.
             boolean isInterrupted = each.status() == Reservation.Status.CONFIRMED
                     && each.details().source().isEmpty();
             events.add(LibraryEvent.Changed.updated(
@@ -178,7 +185,9 @@ final class Displacement {
         return reservation.status() == Reservation.Status.CHECKED_IN;
     }
 
-    /** Shortens the reservation to the given part. If it then starts later, its deadlines follow the start. */
+    /**
+     * Shortens the reservation to the given part. If the start moves, the deadlines that depend on it are recomputed.
+     */
     private Reservation shorten(AffectedReservation each, Slot part) {
         Reservation reservation = each.reservation();
         if (part.start().equals(context.notBeforeNow(reservation.slot().start()))) {

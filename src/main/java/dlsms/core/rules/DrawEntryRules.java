@@ -38,8 +38,8 @@ final class DrawEntryRules {
     private static final Duration ENTRY_WINDOW = Duration.ofDays(7).plusHours(1);
 
     /**
-     * The maximum number of days for which an entry repeats. A no-show normally stops a repeating entry, but places
-     * without check-in have no no-shows.
+     * The maximum number of days for which an entry repeats. A forgotten entry is normally stopped by its first
+     * no-show. This limit is needed for places without check-in, where no-shows can't occur.
      */
     private static final int REPEAT_DAYS_MAX = 120;
 
@@ -80,7 +80,8 @@ final class DrawEntryRules {
         if (book.size() >= ENTRIES_MAX) {
             return Decision.of(Refusal.limitReached("drawEntriesMax", ENTRIES_MAX));
         }
-        // Each user has a range of numbers, so an outdated number never refers to another user's entry.
+        // Each user has a separate range of entry numbers, so the number of a deleted entry is never reused for another
+        // user's entry.
         int lastNumber = draft.user().value() * ENTRIES_PER_USER_MAX;
         return IntStream.rangeClosed(lastNumber - ENTRIES_PER_USER_MAX + 1, lastNumber)
                 .filter(number -> book.entry(number).isEmpty())
@@ -92,8 +93,8 @@ final class DrawEntryRules {
     }
 
     /**
-     * Returns the day for which the user has entered: the first day of the requested period. Below level 4 it is the
-     * day being drawn, which is the period's last day.
+     * Returns the day for which the user has entered the draw. From level 4 on this is the first day of the requested
+     * period. Below level 4 it is the period's last day, whose seats are being drawn.
      */
     static LocalDate requestedDay(RuleContext context, DrawEntry entry) {
         Calendar calendar = context.state().calendars().at(entry.area());

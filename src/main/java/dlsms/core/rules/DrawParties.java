@@ -23,7 +23,10 @@ import java.util.TreeSet;
  */
 final class DrawParties {
 
-    /** Limits the search for a cycle, so that a long chain of entries can't delay the draw. */
+    /**
+     * The number of users at which {@link #transitiveGuests} stops searching, so that a long chain of entries can't
+     * delay the draw.
+     */
     private static final int CYCLE_SIZE_MAX = 50;
 
     /** The criteria of the entries that have guests, by user. */
@@ -86,7 +89,10 @@ final class DrawParties {
                 .findFirst();
     }
 
-    /** Returns the given guests and, transitively, the guests listed in their own entries for that time. */
+    /**
+     * Returns the given guests, the guests that they list in their own entries for an overlapping slot, and so on
+     * transitively.
+     */
     private SortedSet<UserId> transitiveGuests(List<UserId> guests, Slot slot) {
         var reachableGuests = new TreeSet<>(guests);
         var unvisited = new ArrayDeque<>(guests);

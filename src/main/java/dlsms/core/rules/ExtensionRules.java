@@ -75,8 +75,8 @@ final class ExtensionRules {
     }
 
     /**
-     * Returns whether an extension counts towards the limit on extensions. An extension before the start doesn't,
-     * because the user could reserve the longer time instead.
+     * Returns whether an extension counts towards the limit on extensions. An extension made before the reservation
+     * starts doesn't count, because the user could simply have reserved the longer time.
      */
     private static boolean countsTowardsLimit(RuleContext context, Reservation reservation) {
         return context.has(Behaviour.COUNTED_EXTENSIONS)
@@ -94,9 +94,11 @@ final class ExtensionRules {
     }
 
     /**
-     * Returns the end of the window in which the user may extend, normally the reservation's end. For an extension
-     * beyond the maximum length, the window ends no earlier than when the stay reaches that length. Without this rule,
-     * users could shorten a reservation to get the extra time immediately.
+     * Returns the end of the window in which the user may request an extension. This is normally the reservation's end.
+     *
+     * <p>If the extension would exceed the maximum length, the window ends no earlier than the time at which the stay
+     * reaches that length. Otherwise users could open the window early by shortening their reservation, and get the
+     * extra time immediately.
      */
     private static Instant extensionWindowEnd(BookingAttempt attempt) {
         Slot requestedStay = extendedStay(attempt);

@@ -105,8 +105,8 @@ final class FollowUps {
     }
 
     /**
-     * Offers the seat to the waitlist when its problem report ends. One offered period starts now, and another starts
-     * after each reservation that ends within the report's period.
+     * Offers the seat to the waitlist when its problem report ends. The seat is offered from now, and also from the end
+     * of each reservation that ends before the report would have expired.
      */
     private void offerSeatAfterReport(Seat reportedSeat) {
         Seat seat = context.state().seat(reportedSeat.id()).orElseThrow();

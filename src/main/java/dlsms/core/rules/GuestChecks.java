@@ -24,7 +24,7 @@ final class GuestChecks {
     /**
      * Returns why the guest can't confirm the invitation.
      *
-     * @param confirmedMeetings the rooms that the same command has confirmed
+     * @param confirmedMeetings the meetings that the guest has already confirmed in the same command
      */
     static Optional<Outcome.Rejected> check(
             RuleContext context, UserId guest, Reservation room, List<Reservation> confirmedMeetings) {
@@ -71,8 +71,9 @@ final class GuestChecks {
     }
 
     /**
-     * Returns the room reservation with the slot to check. If quotas apply to guests, that is the whole slot. Otherwise
-     * it is only the added time, because the existing time cannot conflict.
+     * Returns the room reservation, with its slot set to the period for which the guests must be checked. If quotas
+     * apply to guests, this is the whole requested slot. Otherwise it is only the added time, because the time that is
+     * already reserved cannot conflict.
      */
     private static Reservation reservationToCheck(BookingAttempt attempt) {
         return attempt.request()

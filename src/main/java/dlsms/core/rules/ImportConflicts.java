@@ -24,7 +24,8 @@ public final class ImportConflicts {
         if (state.accounts().getOrPlaceholder(row.user()).isErased()) {
             return Optional.of(Refusal.USER_UNKNOWN.rejected());
         }
-        // A row that ends during a long import is accepted, and the next tick completes it.
+        // A row's end may pass while a long import is running. Accept the row anyway; the next tick completes the
+        // reservation.
         return state.policy()
                 .checkSlot(row.slot(), now)
                 .filter(rejected -> rejected.refusal() != Refusal.ALREADY_OVER)

@@ -11,8 +11,8 @@ final class LevelRules {
     private LevelRules() {}
 
     /**
-     * Raises the level, which never decreases. Does nothing if an operator put upgrades on hold after the leader's
-     * check.
+     * Raises the level, which never decreases. Does nothing if an operator put upgrades on hold after the leader
+     * decided to propose this command.
      */
     static Decision raise(RuleContext context, LibraryCommand.RaiseLevel command) {
         Level currentLevel = context.state().level();

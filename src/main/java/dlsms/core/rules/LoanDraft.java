@@ -92,14 +92,17 @@ final class LoanDraft {
         events.add(LibraryEvent.Changed.removed(cause, record));
     }
 
-    /** Adds a place. Unlike a repair, this doesn't reopen its seat. */
+    /**
+     * Adds a loan place. If the place is a seat that is in maintenance, the seat stays closed, whereas marking a place
+     * as repaired reopens its seat.
+     */
     LoanPlace addPlace(LoanPlace place) {
         events.add(LibraryEvent.Changed.added(Cause.LOAN_PLACE_ADDED, place));
         newPlaces.put(place.number(), place);
         return place.outOfOrder() ? track(place) : place;
     }
 
-    /** Deletes a loan that may still hold its place. */
+    /** Deletes a loan, even one that has not ended, and frees its place. */
     void withdraw(Loan loan) {
         remove(Cause.LOAN_WITHDRAWN, loan);
         withdrawnLoans.add(loan.number());
@@ -215,7 +218,10 @@ final class LoanDraft {
                 .toList();
     }
 
-    /** A seat is in maintenance while its place is out of order, so that nobody reserves a broken desk. */
+    /**
+     * Returns the event that updates a seat to match its loan place. While the place is out of order, the seat is in
+     * maintenance, so that nobody reserves a broken desk.
+     */
     private LibraryEvent.Changed seatChange(Seat seat, int place) {
         Seat after = seat.withLentPeriods(lentPeriods(seat, place));
         return outOfOrderByPlace.containsKey(place)

@@ -144,8 +144,8 @@ final class LoanPlaceRules {
     }
 
     /**
-     * Returns whether a repaired place rejoins the allocation that lost it. The place can't have been promised to
-     * anybody else while it was out of order.
+     * Returns whether a repaired place rejoins the allocation from which it was removed. No conflict check is needed,
+     * because the place can't have been promised to anybody else while it was out of order.
      */
     private static boolean rejoinsAllocation(LoanDraft draft, Allocation allocation, LoanPlace place) {
         return allocation.isRunning(draft.now())

@@ -238,8 +238,8 @@ final class LoanRules {
     }
 
     /**
-     * Returns why the loan can't be extended. Staff can't extend it before its start, because that would keep the
-     * holder from moving to a preferred place.
+     * Returns why the loan can't be extended. Staff can't extend a loan before it starts, because an extension pins the
+     * holder to the place, so that they could no longer move to a preferred one.
      */
     private static Optional<Outcome.Rejected> checkExtension(LoanDraft draft, Loan loan) {
         boolean isStaff = draft.context().actor().isStaff();

@@ -116,8 +116,8 @@ final class LocalDayRules {
     }
 
     /**
-     * Counts the user's other stays on the day. Below level 3 the parts of a stay are matched by the times of the
-     * moves.
+     * Counts the user's other stays on the day. Below level 3 the reservations of a stay are not linked, so they are
+     * recognized by comparing their times: one ends when the user moves to the next.
      */
     private static long countOtherStays(BookingAttempt attempt, Slot day) {
         Stream<LiveReservation> sameDay = attempt.reservationsCountedFor(BookingRule.DAY_RESERVATIONS_MAX).stream()

@@ -61,8 +61,9 @@ final class MessageRules {
     }
 
     /**
-     * Returns the next announcement. If the previous one affected only one person, it is replaced, so that routine desk
-     * work doesn't evict other announcements.
+     * Adds the part to the previous announcement if it continues that announcement, or else starts a new one. A new
+     * announcement overwrites the previous one if that affected only one user, so that routine desk work doesn't push
+     * other announcements out of the list.
      */
     private static Announcement nextAnnouncement(Announcement previous, Announcement.Part part) {
         return previous.isContinuedBy(part)

@@ -32,7 +32,7 @@ final class NoShowRules {
 
     private NoShowRules() {}
 
-    /** Returns whether the end of the reservation counts towards a suspension. */
+    /** Returns whether a reservation that ends for this cause counts as a no-show towards a suspension. */
     static boolean countsAsNoShow(RuleContext context, Reservation reservation, Cause cause) {
         boolean isMissed = cause == Cause.STAYED_AWAY
                 ? isLateReturn(context, reservation)
@@ -104,7 +104,7 @@ final class NoShowRules {
 
     /**
      * Returns the scope in which a no-show counts, by default the whole library. If {@code pause_only_here} is enabled,
-     * returns the narrower of two scopes: the one that sets that rule and the one that sets {@code no_shows_max}.
+     * returns the scope that enables it or the scope that sets {@code no_shows_max}, whichever is narrower.
      */
     private static Scope penaltyScope(RuleContext context, Reservation missed) {
         if (!context.rules(missed).isEnabled(BookingRule.PAUSE_ONLY_HERE)) {
@@ -171,8 +171,9 @@ final class NoShowRules {
     }
 
     /**
-     * Returns the reservation without any time before its creation. No-shows are deduplicated by start time. Without
-     * the trimming, a user could hide a second no-show by reserving again with the same start.
+     * Returns the reservation with its slot trimmed so that it starts no earlier than the reservation was made.
+     * No-shows with the same start count as one, so without the trimming a user could hide a second no-show by
+     * reserving again with the same start.
      */
     private static Reservation usablePart(Reservation reservation) {
         return reservation.withSlot(

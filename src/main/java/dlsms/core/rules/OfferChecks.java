@@ -23,7 +23,10 @@ import java.util.Optional;
  */
 final class OfferChecks {
 
-    /** The time that must be reservable if an entry has no end time, unless the rules set a longer minimum length. */
+    /**
+     * For a waitlist entry without an end time, the minimum number of minutes that the user must be able to reserve. If
+     * the rules set a longer minimum length, that length applies instead.
+     */
     private static final int USABLE_MINUTES_MIN = 5;
 
     private OfferChecks() {}
@@ -71,9 +74,9 @@ final class OfferChecks {
     }
 
     /**
-     * Converts a request for an offered seat into a move of the user's existing reservation, if their limits allow no
-     * additional one. The moved reservation keeps all its time. If it has not started, it is also extended to cover the
-     * requested time.
+     * Converts a request for an offered seat into a move of the user's existing reservation, if the user's limits don't
+     * allow an additional reservation. The move never shortens the reservation. A reservation that has not started is
+     * also extended to cover the requested time.
      */
     static Optional<LibraryCommand.Move> tryConvertToMove(RuleContext context, LibraryCommand.Reserve command) {
         if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
@@ -101,7 +104,10 @@ final class OfferChecks {
         return Optional.of(new LibraryCommand.Move(ownReservation.id(), seat.id(), Optional.empty(), widenedSlot));
     }
 
-    /** Returns whether the rules allow the move itself, whose period may differ from the one on the waitlist entry. */
+    /**
+     * Returns whether the rules allow moving the user's reservation to the offered seat. This needs a separate check,
+     * because the moved reservation's period may differ from the waitlist entry's.
+     */
     private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
         Reservation ownReservation = offer.replaced().orElseThrow();
         boolean changesTime =
@@ -136,7 +142,7 @@ final class OfferChecks {
         return Eligibility.checkRules(context, seat, request).isEmpty();
     }
 
-    /** Returns the minimum part of the free time that the user needs. */
+    /** Returns the period that the user must be able to reserve for an offer of {@code freeSlot} to be useful. */
     static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot) {
         if (entry.requestedPeriod().isPresent()) {
             return freeSlot;

@@ -71,7 +71,10 @@ final class OfferRules {
                 .orElse(List.of());
     }
 
-    /** Returns the entry without its offer. It keeps its position, unless the user has joined again since. */
+    /**
+     * Returns the entry without its offer. The entry returns to its old position in the queue, unless the user has
+     * since joined the waitlist again with the same request.
+     */
     static WaitlistEntry requeue(LibraryState state, WaitlistEntry notified) {
         boolean hasJoinedAgain = state.waitlistOf(notified.user()).stream()
                 .anyMatch(other -> other.notified().isEmpty() && other.isSameRequest(notified));
@@ -193,7 +196,10 @@ final class OfferRules {
         return notified.<List<LibraryEvent>>map(List::of).orElse(List.of());
     }
 
-    /** Returns another free desk of the area instead of an accessible one that the user didn't ask for. */
+    /**
+     * Returns the seat to offer. If {@code freed} is an accessible desk that the user didn't ask for, prefers a free
+     * non-accessible desk in the same area. Otherwise returns {@code freed}.
+     */
     private static Seat preferNonAccessible(
             RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
         if (!freed.isAccessible() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
@@ -211,9 +217,9 @@ final class OfferRules {
     }
 
     /**
-     * Finds a waitlist entry for a specific period that takes precedence over entries without a period. Two kinds of
-     * users get precedence: those who ask for an accessible desk, and those who lost the daily draw. The latter would
-     * otherwise rank behind entries that were created before the day was released.
+     * Finds a waitlist entry that requests a specific period and takes precedence over entries without a period. Users
+     * have precedence if they ask for an accessible desk or have lost the daily draw. Without it, the draw's losers
+     * would rank behind users who joined the waitlist before the day opened for reservations.
      */
     private static Optional<WaitlistEntry> findPriorityEntry(
             RuleContext context, Seat seat, Slot freeSlot, Predicate<WaitlistEntry> isEligible) {

@@ -96,7 +96,10 @@ record OwnSeatRuleLookup(
         return currentRules;
     }
 
-    /** Returns whether the user acts as the host, or as a guest who answers for themselves or has confirmed. */
+    /**
+     * Returns whether the reservation counts as the user's own: the user is its host, a confirmed guest, or a guest who
+     * is answering their own invitation.
+     */
     private boolean isOwn(LibraryCommand.ReservationScoped command, Reservation reservation) {
         return user.equals(reservation.user())
                 || reservation.party().isConfirmedBy(user)

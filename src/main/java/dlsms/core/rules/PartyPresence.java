@@ -91,7 +91,10 @@ final class PartyPresence {
                 : DepartureRules.onLastGuestRemoved(context, room);
     }
 
-    /** Returns the event for a room that is reported empty after its host has left it to the guests. */
+    /**
+     * Handles a report that the room is empty. If the host left before the guests, returns an event that records this,
+     * so that the host is not penalized.
+     */
     static Optional<LibraryEvent> onReportedEmpty(RuleContext context, Reservation room) {
         return hostLeftBeforeGuests(context, room)
                 ? eventIfChanged(room, room.withGuestLeftLast(true))
@@ -99,7 +102,8 @@ final class PartyPresence {
     }
 
     /**
-     * Returns whether the host has left while a guest stayed: the guest is present, or has passed a gate since then.
+     * Returns whether the host has left while a guest stayed. A guest has stayed if they are still present, or passed a
+     * gate no earlier than the host's exit.
      */
     static boolean hostLeftBeforeGuests(RuleContext context, Reservation room) {
         if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
@@ -114,8 +118,8 @@ final class PartyPresence {
     }
 
     /**
-     * Handles a host's exit that happened before the room was reported empty, but that the gate reported later. The
-     * host is excused, as in {@link #onReportedEmpty}.
+     * Handles a gate's delayed report which shows that the host had left before the room was reported empty. The host
+     * is not penalized, as in {@link #onReportedEmpty}.
      */
     static Optional<LibraryEvent> onExitBeforeReport(
             RuleContext context, Reservation room, UserId member, Instant exitTime, PartialDecision partial) {
@@ -143,7 +147,10 @@ final class PartyPresence {
                         .anyMatch(member -> !member.equals(leavingMember) && isPresent(context, room, member));
     }
 
-    /** Returns the latest of the given exit and the members' recorded exits. Gates may report exits in any order. */
+    /**
+     * Returns when the room became empty: the latest of {@code exitTime} and the members' recorded exits. All are
+     * compared because gates may report exits in any order.
+     */
     static Instant emptySince(RuleContext context, Reservation room, Instant exitTime) {
         return isTracked(context, room)
                 ? lastExit(context, room, room.members())
@@ -154,7 +161,7 @@ final class PartyPresence {
 
     /**
      * Returns the reservation after the last member has left, which starts a break. Records whether that member was a
-     * guest, because only the host can check out.
+     * guest. Guests can't check out, so in that case the host is not penalized if nobody returns.
      */
     static Reservation recordLastExit(RuleContext context, Reservation room, UserId member, Instant exitTime) {
         if (!isTracked(context, room)) {
@@ -214,9 +221,9 @@ final class PartyPresence {
     }
 
     /**
-     * Checks in the room's next reservation, if it starts immediately and the two parties share a member. Presence
-     * carries over because a group that stays in its room is not seen by any door. It also carries over if a gate has
-     * already checked in the next reservation.
+     * Checks in the room's next reservation, if it starts immediately and the two parties share a member. People who
+     * stay in the room pass no door that could check them in, so the members who were present are marked as present in
+     * the next reservation. They are marked even if a gate has already checked it in.
      *
      * @param endedReservation the reservation that has just ended, in its state before completion
      */

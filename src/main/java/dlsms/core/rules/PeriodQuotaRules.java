@@ -93,7 +93,8 @@ final class PeriodQuotaRules {
     }
 
     /**
-     * Returns 1 if the request undoes a check-out that has already counted the stay in this period, and otherwise 0.
+     * Returns 1 if the request undoes a check-out and the stay is already counted in this period's total, and otherwise
+     * 0.
      */
     private static int alreadyCountedStays(BookingAttempt attempt, Period period) {
         return attempt.request().replaced().stream()
@@ -266,8 +267,9 @@ final class PeriodQuotaRules {
     }
 
     /**
-     * Returns the correction that subtracts a resumed stay from the number of reservations, because the stay is counted
-     * again when it ends. The minutes already used still count.
+     * Returns the correction to the user's totals when a check-out is undone. It subtracts one from the number of
+     * reservations, because the stay was counted at the check-out and will be counted again when it ends. The minutes
+     * already used still count.
      */
     private static Optional<PeriodUsage> undoCorrection(
             RuleContext context, Reservation completed, QuotaPeriod kind, LocalDate firstDay) {

@@ -10,7 +10,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.command.LibraryCommand;
 import java.util.Optional;
 
-/** Changes the pictures of areas and seats. The state machine stores their content. */
+/** Changes the pictures of areas and seats. The image data itself is stored by the state machine. */
 final class PictureRules {
 
     private PictureRules() {}

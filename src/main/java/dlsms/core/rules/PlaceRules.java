@@ -36,8 +36,8 @@ final class PlaceRules {
     }
 
     /**
-     * Marks the library's details as audited. Existing values get a separate event, so that they appear in the audit
-     * log too.
+     * Marks the library's details so that the audit log shows them from now on. Values that were set earlier get a
+     * separate event, so that they appear in the audit log too.
      */
     private static Decision markAudited(Decision decision) {
         if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unauditedDetails))

@@ -69,7 +69,10 @@ public final class ProofRules {
                         .map(passage -> Proof.GATE));
     }
 
-    /** Returns the reservation checked in, if it has started by {@code moment} and a gate has seen its party enter. */
+    /**
+     * Returns a checked-in copy of the reservation if it has started by {@code moment} and a member of its party has
+     * entered through a gate, and otherwise empty.
+     */
     static Optional<Reservation> tryCheckInByGate(RuleContext context, Reservation reservation, Instant moment) {
         if (moment.isBefore(reservation.slot().start())) {
             return Optional.empty();
@@ -114,8 +117,9 @@ public final class ProofRules {
     }
 
     /**
-     * Checks the proof for moving a checked-in reservation. Without this, users could check in where no proof is needed
-     * and move from there, or answer a report of an empty seat by moving.
+     * Checks the proof of presence for moving a checked-in reservation. Without this check, an absent user could check
+     * in at a seat that needs no proof and then move to one that does. They could also escape a report that their seat
+     * is empty by moving.
      */
     static Optional<Outcome.Rejected> checkMove(
             RuleContext context, Reservation from, Reservation target, Optional<Proof> suppliedProof) {

@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Records missed reservations and meetings attended as a guest as {@link QuotaCharge}s, and lists the charges that
- * count towards a quota.
+ * Records a {@link QuotaCharge} for each missed reservation, and for each meeting that a user attends as a guest. Also
+ * lists the charges that count towards a quota.
  */
 final class QuotaChargeRules {
 

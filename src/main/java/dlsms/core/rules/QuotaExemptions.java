@@ -17,9 +17,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Decides which time the daily, weekly, monthly and term quotas ignore. Imported reservations are exempt, and so is
- * sitting down with {@code sitting_down_is_free}. From level 4 on an exemption covers only its own seat and time, and
- * carries over to a move or an extension only if sitting down there would also be exempt.
+ * Decides which reserved time is exempt from the daily, weekly, monthly and term quotas. Imported reservations are
+ * exempt. Walk-ins are exempt if {@code sitting_down_is_free} is enabled.
+ *
+ * <p>From level 4 on, an exemption covers only the original seat and time. It carries over to a move or an extension
+ * only if a walk-in for the new seat and time would also be exempt.
  */
 final class QuotaExemptions {
 
@@ -54,7 +56,10 @@ final class QuotaExemptions {
                         .isEmpty();
     }
 
-    /** Returns the part of a request that counts towards quotas, unless it is {@linkplain #isExempt exempt}. */
+    /**
+     * Returns the part of a request that counts towards quotas. Callers must check separately whether the whole request
+     * is {@linkplain #isExempt exempt}.
+     */
     static Slot countedSlot(BookingAttempt attempt) {
         boolean staysAtSeat = attempt.path() == BookingPath.EXTEND
                 || attempt.path() == BookingPath.UNDO
@@ -74,8 +79,10 @@ final class QuotaExemptions {
     }
 
     /**
-     * Checks a quota. There is one exception, for an undo: a reservation that exceeds the quota by itself must have
-     * been granted by staff. It may be restored if the user has made no other reservation since giving it up.
+     * Checks a quota.
+     *
+     * <p>An undo may exceed the quota in one case. If the reservation alone is larger than the quota, staff must have
+     * granted it. The user may then restore it, provided that they have made no other reservation since giving it up.
      */
     static Optional<Outcome.Rejected> checkQuota(
             BookingAttempt attempt, Function<BookingAttempt, Optional<Outcome.Rejected>> check) {

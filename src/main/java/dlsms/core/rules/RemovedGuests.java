@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Waives a host's penalty if a guest stayed in the room when the host left, and was later removed from the party. Gates
- * may report the guest's entry or the host's exit only after that removal.
+ * Waives a host's penalty for leaving a room if a guest stayed behind, even though that guest was later removed from
+ * the party. Also handles gates that report the guest's entry or the host's exit late, after the removal.
  */
 final class RemovedGuests {
 
@@ -58,7 +58,8 @@ final class RemovedGuests {
         if (wasPresent(context, room, guest)) {
             return Optional.of(context.now());
         }
-        // A break that began with a guest's exit already excuses the host.
+        // Ignore the guest's exit during a break: if that exit started the break, the host is already exempt from the
+        // penalty.
         return PartyPresence.lastPassage(context, guest)
                 .filter(passage -> !isOnBreak(room)
                         && !passage.entered()
@@ -98,9 +99,9 @@ final class RemovedGuests {
     }
 
     /**
-     * Returns the events that follow from a passage that a gate reports after a guest's removal.
+     * Returns the events caused by a gate passage that is reported after a guest was removed from a party.
      *
-     * @param ownReservations the user's reservations that the passage has not changed otherwise
+     * @param ownReservations the user's reservations, except those that this passage has already changed
      */
     static List<LibraryEvent> applyPassage(
             RuleContext context,
@@ -135,7 +136,10 @@ final class RemovedGuests {
         return events;
     }
 
-    /** Adds a guest's entry. The guest counts as present until the removal, or until a known later exit. */
+    /**
+     * Returns {@code removal} updated with a guest's entry through a gate. The guest counts as present until their
+     * removal from the party, or until their next known exit if that is earlier.
+     */
     private static GuestRemoval withGuestEntry(RuleContext context, GuestRemoval removal, UserId guest, Passage entry) {
         if (!entry.time().isBefore(removal.time()) || !entry.showsPresence(entry.branch(), removal.time())) {
             return removal;
@@ -153,7 +157,10 @@ final class RemovedGuests {
                 .orElse(removal);
     }
 
-    /** Adds a passage of the host, if it shows that they had left before the removal. */
+    /**
+     * Returns {@code removal} updated with the host's exit time, if the passage shows that the host left before the
+     * guest was removed.
+     */
     private static GuestRemoval withHostExit(
             RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
         boolean hasHostLeft = isInSameBranch(context, room, passage)
@@ -171,8 +178,9 @@ final class RemovedGuests {
     }
 
     /**
-     * Returns whether the passage follows the check-in or the start of the stay. The check-in time alone is not enough,
-     * because a gate that was offline can check in a user who has already left.
+     * Returns whether the passage happened after the check-in or after the start of the stay. Comparing with the
+     * check-in time alone is not enough: if a gate was offline, the check-in may have been recorded after the user had
+     * already left.
      */
     private static boolean isDuringStay(RuleContext context, Reservation room, Passage passage) {
         return passage.time().isAfter(room.staySlot().start())

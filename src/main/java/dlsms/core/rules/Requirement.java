@@ -100,7 +100,8 @@ enum Requirement {
     }
 
     /**
-     * Returns whether staff are exempt. They are if the requirement concerns only the user and the library's settings.
+     * Returns whether staff are exempt from the requirement. Staff are exempt from requirements that concern only the
+     * user and the library's settings.
      */
     boolean exemptsStaff() {
         return switch (this) {

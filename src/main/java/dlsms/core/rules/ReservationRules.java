@@ -189,8 +189,8 @@ final class ReservationRules {
     }
 
     /**
-     * Returns whether a second check-in succeeds. It does if the first was automatic or made by another member, because
-     * the user may not know about it.
+     * Returns whether a check-in succeeds although the reservation is already checked in. This is the case if the first
+     * check-in was automatic or made by another party member, because the user may be unaware of it.
      */
     private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation present) {
         return context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
@@ -281,7 +281,7 @@ final class ReservationRules {
                         .toList());
     }
 
-    /** The statuses that prevent a change, and the refusal for them. */
+    /** The reservation statuses in which a change is forbidden, and the refusal to return in that case. */
     record StatusCheck(Refusal refusal, Predicate<Status> isForbidden) {}
 
     /**

@@ -92,7 +92,8 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns whether the user moved from this reservation to a seat under the same limit, so that both count as one.
+     * Returns whether the user moved from {@code previous} to a seat that falls under the same limit. The limit then
+     * counts the old and the new reservation as one.
      */
     boolean hasMovedWithinLimit(Reservation previous, BookingRule limit) {
         Instant movedAt = previous.slot().end();
@@ -127,8 +128,8 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns the user's reservations that count towards a limit at the seat: those in the place that sets the limit,
-     * excluding areas with their own value. Below level 2 all reservations count.
+     * Returns the user's reservations that count towards a limit at the seat. These are the reservations in the place
+     * that sets the limit, except in areas that override it. Below level 2 all reservations count.
      */
     List<LiveReservation> countedTowards(
             BookingRule limit, Seat seat, UserId user, List<LiveReservation> reservations) {
@@ -171,8 +172,8 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns the slot without any initial part in which the seat was used and has since been freed. Requests for "now"
-     * start at the full minute, and the previous user may have left within that minute.
+     * Moves the slot's start past any reservations of the seat that have already ended. For example, a request for
+     * "now" at 10:00:40 starts at 10:00:00, although the previous user may have left only at 10:00:20.
      */
     Slot trimToFreeTime(SeatId seat, Slot slot) {
         if (!has(Behaviour.STARTED_SLOTS_ADJUSTED)
@@ -186,9 +187,9 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
     }
 
     /**
-     * Returns the slot to use for a new reservation. Two parts are trimmed from its start: any time before today, so
-     * that yesterday's rules and quotas can't be used, and {@linkplain #trimToFreeTime time before the seat became
-     * free}.
+     * Returns the slot to use for a new reservation. Any time before today is cut off, so that users can't take
+     * advantage of yesterday's rules and quotas. So is any
+     * {@linkplain #trimToFreeTime time before the seat became free}.
      */
     Slot effectiveSlot(SeatId id, Slot slot) {
         if (!has(Behaviour.PER_DAY_RULE_CHECKS)

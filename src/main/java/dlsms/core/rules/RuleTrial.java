@@ -87,7 +87,10 @@ public final class RuleTrial {
                 || reservation.details().stay().resumableUntil().isPresent();
     }
 
-    /** Returns the last reservation of a stay as if it had originally been made for the whole stay. */
+    /**
+     * Returns a copy of a stay's last reservation that covers the whole stay, as if the user had made a single
+     * reservation.
+     */
     public static Reservation asWholeStay(Reservation lastPart) {
         if (lastPart.details().stay().start().isEmpty()) {
             return lastPart;
@@ -169,8 +172,9 @@ public final class RuleTrial {
     }
 
     /**
-     * Returns the slot that the user would have had to reserve, excluding extra time that an extension could have
-     * added.
+     * Returns the slot that the user would have had to reserve initially. If an extended reservation exceeds the
+     * maximum length by no more than {@code EXTRA_MINUTES}, the excess is cut off, because the user could have gained
+     * it by extending.
      */
     private Slot withoutExtraTime(Reservation reservation, BookingRules rules) {
         Slot slot = reservation.slot();
@@ -207,8 +211,9 @@ public final class RuleTrial {
             return Optional.empty();
         }
         return room.party().confirmedGuests().stream()
-                // The trial's state holds no reservations, so the guest's are passed as uncommitted ones. The GUEST
-                // path would not count them as the guest's own, so the OFFER path is used.
+                // The trial's state holds no reservations, so the guest's reservations are passed in as uncommitted
+                // reservations. Use the OFFER path, because the GUEST path doesn't count uncommitted reservations as
+                // the guest's own.
                 .flatMap(guest -> Eligibility.checkRules(
                         contextFor(guest, room.created()),
                         state.seat(room.seat()).orElseThrow(),
@@ -256,7 +261,10 @@ public final class RuleTrial {
         }
     }
 
-    /** Applies the account changes caused by the end of a reservation. The state holds no reservations. */
+    /**
+     * Applies the account changes caused by the end of a reservation. The {@code end} event itself is not applied,
+     * because the trial's state holds no reservations.
+     */
     private void applyCharges(RuleContext context, LibraryEvent end, Optional<LibraryEvent> penalty) {
         Decision ended = Decision.of(new Outcome.Done(), end);
         QuotaChargeRules.withCharges(context, penalty.map(ended::with).orElse(ended)).events().stream()

@@ -96,8 +96,8 @@ final class SeatChangeRules {
     }
 
     /**
-     * Refuses to close a lent seat indefinitely. Staff must mark its loan place as out of order, which notifies the
-     * holder.
+     * Refuses to close a lent seat indefinitely. Staff must instead mark its loan place as out of order, which notifies
+     * the holder.
      */
     private static Optional<Outcome.Rejected> checkNotLent(RuleContext context, Seat before, Seat after) {
         boolean startsMaintenance = after.maintenance() && !before.maintenance();
@@ -219,7 +219,7 @@ final class SeatChangeRules {
         return replacementSeat
                 .map(seat -> changeRules.continueAtNewSeat(
                         context, from, ReservationRules.newReservation(context, seat.id(), request)))
-                // A user who is away comes back to the new seat.
+                // A user who is on a break returns to the new seat, with the same deadline.
                 .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
     }
 

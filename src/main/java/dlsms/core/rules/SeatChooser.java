@@ -128,8 +128,8 @@ final class SeatChooser {
     }
 
     /**
-     * Returns whether a free seat may be offered to a waiting user. The party's size is known only if the entry has
-     * requirements. Otherwise a room for several people is offered only to users who wait for that room or its area.
+     * Returns whether a free seat may be offered to a waiting user. An entry without requirements doesn't record the
+     * party's size. For such an entry, a group room is offered only if the user is waiting for that room or its area.
      */
     static boolean mayOffer(RuleContext context, Seat seat, WaitlistEntry entry, Slot slot) {
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {

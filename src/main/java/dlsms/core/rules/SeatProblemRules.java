@@ -40,8 +40,8 @@ final class SeatProblemRules {
     private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
 
     /**
-     * How long a reported seat counts as occupied. Below level 4, the seat is instead not used as a replacement for
-     * this long after the reporter has left.
+     * How long a seat that was reported as occupied is assumed to stay occupied. Below level 4, where seats store no
+     * reports, this is how long after the reporter has left that the seat is not used as a replacement.
      */
     private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 

@@ -94,7 +94,7 @@ record SeatRequest(
         if (!path.countsOtherReservations() || context.actor().isStaff()) {
             return List.of();
         }
-        // From level 2 on, a limit at one of the user's other seats applies too.
+        // From level 2 on, a limit on simultaneous seats also applies if it is set at another seat that the user holds.
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || LocalDayRules.hasUsageLimit(rules)

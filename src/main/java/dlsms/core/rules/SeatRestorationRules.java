@@ -21,7 +21,8 @@ final class SeatRestorationRules {
     private SeatRestorationRules() {}
 
     /**
-     * Restores a seat that was released although its user had returned, or else marks the stay as interrupted.
+     * Handles a seat that was released after a break although its user had returned in time. Restores the seat if
+     * possible, and otherwise marks the stay as interrupted.
      *
      * @param alreadyRestored the reservations that the same command restores; this method adds to the list
      */

@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 /** Finds free seats for one preference, best first, for {@link SeatChooser}. It doesn't check the booking rules. */
 final class SeatSearch {
 
-    /** The ranking cost per person that a room holds. It exceeds any distance, so size matters more than distance. */
+    /**
+     * The ranking cost for each person of a room's capacity. It exceeds any distance, so a smaller room always ranks
+     * before a nearer one.
+     */
     private static final double COST_PER_PERSON = 1e9;
 
     private final RuleContext context;
@@ -31,7 +34,7 @@ final class SeatSearch {
     private final BitSet candidates;
     private final Predicate<Seat> isUsable;
 
-    /** The other candidates in the area of the last result. */
+    /** The untried candidates in the area from which {@link #findInNextArea} last returned seats. */
     private BitSet skippedCandidates = new BitSet();
 
     /** @param skipsAccessible true to skip accessible desks, unless the preference asks for them */
@@ -69,8 +72,11 @@ final class SeatSearch {
     }
 
     /**
-     * Returns the best free seats of the next area that has enough adjacent seats, or an empty list. The rules treat an
-     * area's seats alike, so an area is revisited only for seats with a different available period.
+     * Returns the best free seats of the next area that has enough adjacent seats, or an empty list.
+     *
+     * <p>Each area is normally tried only once, because the same rules apply to all its seats. An area is tried again
+     * only if some of its seats became free after the requested start, because the rules may treat their shorter period
+     * differently.
      */
     List<Seat> findInNextArea(int adjacentSeatCount) {
         if (criteria.slot().start().isBefore(context.now())) {
@@ -104,8 +110,8 @@ final class SeatSearch {
     }
 
     /**
-     * Orders an area's seats by distance from the centre. If there is no centre, the smallest room or the lowest number
-     * comes first.
+     * Orders an area's seats by their distance from the seat {@code centre}. If {@code centre} is empty, the smallest
+     * room or the lowest number comes first.
      */
     private Iterator<Seat> iterateBestFirst(BitSet numbers, Optional<Seat> centre, Picture.File floorPlan) {
         if (centre.isEmpty() && index.seat(numbers.nextSetBit(0)).details().people() == 1) {
@@ -131,7 +137,10 @@ final class SeatSearch {
         return context.state().places().detailsOf(Scope.of(seat)).picture().file();
     }
 
-    /** Returns the distance from the centre. From level 4 on, a smaller room comes before a nearer one. */
+    /**
+     * Returns the seat's ranking cost, which is its distance from {@code centre}. From level 4 on the cost also
+     * includes a room's capacity, so that a smaller room comes before a nearer one.
+     */
     private double cost(Seat centre, Seat seat, Picture.File floorPlan) {
         boolean ranksBySize = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 && seat.isRoom()

@@ -110,7 +110,10 @@ public final class SlotRules {
                 .toList();
     }
 
-    /** Checks the length step. A reservation that starts now may instead end on a step counted from midnight. */
+    /**
+     * Checks that the length is a multiple of {@code length_step_minutes}. A reservation that starts now may instead
+     * end at such a multiple after midnight: with 30-minute steps, 10:07 to 11:00 is allowed.
+     */
     private static Optional<Outcome.Rejected> checkLengthStep(
             LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
         if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
@@ -138,8 +141,8 @@ public final class SlotRules {
     }
 
     /**
-     * Returns the wall-clock length where fixed slots apply, and otherwise the elapsed length. Users can't adjust a
-     * fixed slot to make up for a clock change.
+     * Returns the wall-clock length where fixed slots apply, and otherwise the elapsed length. A daylight saving change
+     * can make a fixed slot longer or shorter, and users can't adjust the slot to keep it within the length limits.
      */
     private static long nominalLengthMicros(LibraryState state, BookingRules rules, Calendar calendar, Slot slot) {
         return state.has(Behaviour.WALL_CLOCK_SLOT_LENGTHS)

@@ -40,8 +40,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Offers seats to users who wait for a whole period. This step runs after a command's events have been applied, within
- * the same log entry, because one command can end several reservations and offers or reopen seats.
+ * Offers seats to users whose waitlist entries request a period with a start and an end. One command can free time in
+ * several ways at once, by ending reservations and offers or by reopening seats. This step therefore runs after all of
+ * the command's events have been applied, within the same log entry.
  */
 final class SpanOffers {
 
@@ -88,8 +89,9 @@ final class SpanOffers {
         List<LibraryEvent> notified = offers.notifyWaiters(
                 Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(), eventSink);
         allEvents.addAll(notified);
-        // Review the offers again: a new offer may hold time that another user needs to accept an earlier offer by
-        // moving. Only one extra pass is made, so that the process terminates.
+        // Review the offers again. A user may have to move a reservation to accept an earlier offer, and a new offer to
+        // somebody else may now hold time that this move needs. Only one extra pass is made, so that the process
+        // terminates.
         List<LibraryEvent> withdrawalEvents = WaitlistReview.apply(context, notified, eventSink);
         if (!withdrawalEvents.isEmpty()) {
             allEvents.addAll(withdrawalEvents);
@@ -122,7 +124,7 @@ final class SpanOffers {
                     addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
                 }
             }
-            // The search for a seat has just failed, so there is nothing to offer.
+            // This entry was added because a search for a seat has just failed, so there is nothing to offer.
             case WaitlistEntry added
             when changed.before().isEmpty() && added.requirements().isPresent() && !hasBegun(added) -> {}
             case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
@@ -199,7 +201,10 @@ final class SpanOffers {
         }
     }
 
-    /** Stops treating a seat as freed if the decision has already notified a user of it without an offer. */
+    /**
+     * Removes a seat from the freed seats if the event notifies a user of that seat without making an offer, so that no
+     * second user is notified.
+     */
     private void removeNotified(LibraryEvent event) {
         if (event instanceof LibraryEvent.WaiterNotified notified
                 && notified.entry().offer().isEmpty()) {
@@ -320,7 +325,8 @@ final class SpanOffers {
     }
 
     /**
-     * Returns whether the user got an offer. An offer covers only its own slot, so other times can still be offered.
+     * Returns whether the notification includes an offer. An offer covers only its own slot, so the seat can still be
+     * offered to other users for other times.
      */
     private static boolean isOffer(Optional<LibraryEvent.WaiterNotified> notified) {
         return notified.filter(event -> event.entry().offer().isPresent()).isPresent();

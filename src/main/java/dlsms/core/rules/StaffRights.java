@@ -102,8 +102,9 @@ final class StaffRights {
         if (state.has(Behaviour.CREDENTIAL_ORIGINS)
                 && user.role() == Role.STAFF
                 && MachineAccountIds.isProgram(user.studentId())) {
-            // A full-staff program acts without its role only if the person who issued its key has been blocked or
-            // erased. It then loses its administrative permissions.
+            // For a program with a full-staff account, this result matters only if the command was issued without the
+            // staff role. That happens when the person who issued the program's key has been blocked or erased. The
+            // program then loses its administrative permissions.
             return user.rights().withoutAdministration();
         }
         return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
@@ -233,7 +234,8 @@ final class StaffRights {
         };
     }
 
-    // Resolves a branch name. Release 0.1 allowed an empty name, which the rules would read as all branches.
+    // Returns the stored spelling of a branch name, or empty if the branch is unknown or its name is the empty string.
+    // Release 0.1 allowed such a name, but the rules would interpret it as all branches.
     private static Optional<String> resolveBranch(LibraryState state, String branchName) {
         return state.places().findBranch(branchName);
     }

@@ -9,7 +9,10 @@ import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Links the reservations of a {@link Stay}. Below level 3 they are linked only by their origin. */
+/**
+ * Links the reservations of a {@link Stay}. Below cluster level 3, their only link is that they have the same
+ * {@link ReservationDetails.Origin}.
+ */
 final class Stays {
 
     private Stays() {}
@@ -21,12 +24,13 @@ final class Stays {
     }
 
     /**
-     * Returns {@code continuation} as the continuation of {@code old}, with its guests, approval and proof of presence.
+     * Returns a copy of {@code continuation} that belongs to the same stay as {@code old}. The guests, the approval and
+     * the proof of presence are copied from {@code old}.
      */
     static Reservation asContinuation(RuleContext context, Reservation old, Reservation continuation) {
         Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
-        // An imported reservation stays exempt from check-in, because its user may not know this system yet. The
-        // exemption ends when the user makes the change themselves.
+        // An imported reservation stays exempt from check-in, because its user may not know DL-SMS yet. The exemption
+        // ends once the user changes the reservation personally.
         boolean keepsCheckInExemption = old.details().source().isPresent()
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());
@@ -42,8 +46,8 @@ final class Stays {
     }
 
     /**
-     * Returns whether an interrupted stay remains interrupted when it continues in {@code slot}. A different start
-     * clears the flag.
+     * Returns whether the reservation that replaces {@code old} inherits the interrupted flag. The flag is not
+     * inherited if {@code slot} moves the stay to a different start time.
      */
     static boolean remainsInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
@@ -54,8 +58,8 @@ final class Stays {
     }
 
     /**
-     * Returns whether the request continues an interrupted stay, which doesn't count towards the number of
-     * reservations.
+     * Returns whether the request continues an interrupted stay. Such a stay doesn't count towards limits on the number
+     * of reservations.
      */
     static boolean continuesInterruptedStay(BookingAttempt attempt) {
         Optional<Reservation> old = attempt.request().replaced();
@@ -68,8 +72,10 @@ final class Stays {
     }
 
     /**
-     * Records a cancellation or check-out. It can be undone only if the reservation's own user made it. If the user had
-     * reported a problem with the seat, the stay is marked as interrupted, unless more than half of it is over.
+     * Records a cancellation or check-out. Undo is allowed only if the actor is the reservation's own user.
+     *
+     * <p>The stay is also marked as interrupted if the user had reported a problem with the seat and at least half of
+     * the stay remains.
      */
     static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
         Optional<Instant> resumableUntil = context.actor().user().equals(before.user())
@@ -85,7 +91,10 @@ final class Stays {
                 new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
     }
 
-    /** Marks a stay as interrupted if staff move it after its user reported the seat. The user may have left. */
+    /**
+     * Marks a stay as interrupted if staff move it after the user reported a problem with the seat. The user may
+     * already have left the library, and should get no penalty for that.
+     */
     static Reservation interruptIfMovedByStaff(RuleContext context, Reservation from, Reservation target) {
         boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
                 && !context.actor().user().equals(from.user())
@@ -103,7 +112,10 @@ final class Stays {
                 : target;
     }
 
-    /** Keeps the planned end of a seat that is released after a break, because a gate may still report the return. */
+    /**
+     * Records the planned end of a reservation whose seat is released because a break lasted too long. The planned end
+     * is needed to restore the reservation if a delayed gate report shows that the user returned in time.
+     */
     static Reservation markReleased(RuleContext context, Reservation away, Reservation ended) {
         return context.has(Behaviour.UNORDERED_PASSAGES)
                 ? withStay(

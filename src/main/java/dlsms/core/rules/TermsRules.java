@@ -19,7 +19,10 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.value.UserId;
 
-/** Sets and accepts the terms of use, and lists the commands that need them. */
+/**
+ * Rules for setting and accepting the terms of use. Also defines which commands require the user to have accepted the
+ * terms.
+ */
 final class TermsRules {
 
     private TermsRules() {}
@@ -28,8 +31,9 @@ final class TermsRules {
         TermsOfUse before = context.state().terms();
         boolean isRequired = !command.text().isEmpty() || !command.url().isEmpty();
         boolean isNewVersion = isRequired && !(command.correction() && before.isRequired());
-        // Clients of release 0.4 send no translations. Drop outdated ones, so that nobody accepts a new text after
-        // reading a translation of the old text.
+        // Clients of release 0.4 send no translations, so the stored translations are normally kept. They are dropped
+        // if a new version changes the text. Otherwise a user could accept the new text after reading a translation of
+        // the old text.
         boolean keepsTranslations = command.translations().isEmpty()
                 && !command.text().isEmpty()
                 && (!isNewVersion || command.text().equals(before.text()));
@@ -85,7 +89,8 @@ final class TermsRules {
             // Users can always use, change and give up what they already have.
             case LibraryCommand.ReservationScoped _, PresenceCommand _, LendingCommand _ -> false;
             case LibraryCommand.LeaveWaitlist _, DrawCommand.LeaveDraw _ -> false;
-            // Offers and draws process entries that were checked when they were made.
+            // These commands process existing waitlist and draw entries. Acceptance was checked when the entries were
+            // created.
             case LibraryCommand.Tick _, DrawCommand.ServeDraw _ -> false;
             case LibraryCommand.Register _,
                     LibraryCommand.AccountScoped _,

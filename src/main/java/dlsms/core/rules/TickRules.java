@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the passage of time: releases unused seats, completes used ones, and passes expired offers on. */
+/**
+ * Applies deadlines that have passed: releases the seats of no-shows, completes reservations that have ended, and
+ * passes expired offers on to the next waiting user.
+ */
 final class TickRules {
 
     private final Policy policy;
@@ -103,8 +106,8 @@ final class TickRules {
     }
 
     /**
-     * Automatically checks in a started reservation that requires no check-in, even if that rule was set after the
-     * reservation was made.
+     * Automatically checks in a reservation that has started, if no check-in is required. This also applies if staff
+     * removed the check-in requirement after the reservation was made.
      */
     private static Optional<Reservation> checkInAutomatically(RuleContext context, Reservation open) {
         boolean isStarted = open.status() == Status.CONFIRMED

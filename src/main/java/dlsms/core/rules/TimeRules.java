@@ -10,8 +10,8 @@ import java.time.Duration;
 final class TimeRules {
 
     /**
-     * The maximum correction. Completed reservations are evicted from memory a day after their end, so within a day the
-     * state still has all reservations that a new one could overlap.
+     * How far the time can be set back. Completed reservations are evicted from memory a day after their end. After a
+     * larger correction, a new reservation could overlap an evicted one without being detected.
      */
     static final long SET_BACK_HOURS_MAX = 24;
 

@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Undoes a cancellation or a check-out. The user gets back what they had and no more, including the old check-in
- * deadline. The seat and the limits are checked again, because other reservations may have been made since.
+ * Undoes a cancellation or a check-out. The reservation is restored on its previous terms: for example, the check-in
+ * deadline is not extended. The seat and the limits are checked again, because other reservations may have been made
+ * since.
  */
 final class UndoRules {
 
@@ -46,9 +47,9 @@ final class UndoRules {
     }
 
     /**
-     * Returns whether a new reservation can follow the old one. If the old one is completed, it must still be in memory
-     * and must not end in the future. The first condition can fail on a 25-hour day, and the second after the time was
-     * set back.
+     * Returns whether a new reservation can continue {@code old}. A completed reservation can't be continued if it has
+     * been evicted from memory, which can happen on a 25-hour day. Nor can it be continued if its end is in the future,
+     * which can happen after the time was set back.
      */
     static boolean canContinue(RuleContext context, Reservation old) {
         return !old.status().occupiesSeat()
@@ -82,7 +83,10 @@ final class UndoRules {
                 .orElseGet(() -> completeUndo(context, old, resumed));
     }
 
-    /** Returns the party without erased guests. Erasure itself removes a guest only from open reservations. */
+    /**
+     * Returns the party without the guests whose accounts have been erased. A reservation that has ended may still list
+     * such guests, because erasure updates only open reservations.
+     */
     private static Party withoutErasedGuests(RuleContext context, Party party) {
         Party remainingParty = party;
         for (Guest guest : party.guests()) {

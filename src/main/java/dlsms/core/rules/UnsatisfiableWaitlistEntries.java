@@ -79,7 +79,10 @@ final class UnsatisfiableWaitlistEntries {
                 .isPresent();
     }
 
-    /** Returns whether the change can affect availability. This skips bulk changes of labels and floor plans. */
+    /**
+     * Returns whether a change to a seat can affect its availability. Changes of labels and floor plans can't, which
+     * saves work when they are made in bulk.
+     */
     static boolean mayAffectAvailability(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))
                 || !before.details().closings().equals(after.details().closings())
@@ -109,7 +112,10 @@ final class UnsatisfiableWaitlistEntries {
         return events;
     }
 
-    /** Caches the answers for one state, so that each place's seats are read once, however many users wait for it. */
+    /**
+     * Caches seat lookups and availability checks while the state is unchanged. The seats of a place are read only
+     * once, however many users wait for that place.
+     */
     private static final class AvailabilityCache {
 
         private final RuleContext context;
@@ -125,7 +131,10 @@ final class UnsatisfiableWaitlistEntries {
             return !seatsByArea(entry).isEmpty();
         }
 
-        /** Returns whether a matching seat is open at the requested time, and the rules allow the user that time. */
+        /**
+         * Returns whether a matching seat is open at the requested time, and the booking rules allow the user to
+         * reserve it then.
+         */
         boolean isSatisfiable(WaitlistEntry entry) {
             Optional<Slot> wantedSlot = entry.requestedPeriod()
                     .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))

@@ -89,7 +89,10 @@ final class UserImport {
         return Optional.empty();
     }
 
-    /** Refuses to take a card from an operator or from full staff, whose accounts an administrator may not change. */
+    /**
+     * Refuses a row whose card currently belongs to an operator or to full staff. Reassigning the card would change the
+     * holder's account, which an administrator may not do.
+     */
     private Optional<Outcome.Rejected> checkCard(User user, UserChange change) {
         boolean isRefused = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && CredentialRules.isByAdministrator(context)

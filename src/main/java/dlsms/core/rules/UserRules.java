@@ -79,8 +79,8 @@ final class UserRules {
     }
 
     /**
-     * Applies a change to an account. From level 3 on, blocking an account also disables its rights. An account that
-     * was already blocked with its rights intact keeps them.
+     * Applies a change to an account. From level 3 on, blocking a privileged account also disables its rights. An
+     * account that was blocked before level 3 keeps its rights.
      */
     static User applyChange(RuleContext context, UserChange change, User before) {
         User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS)
@@ -105,8 +105,8 @@ final class UserRules {
     }
 
     /**
-     * Counts changes of the student ID and the email address from level 3 on, so that a host who invited the user by
-     * the old value can't see the new one.
+     * Updates the counters of changes to the student ID and the email address, from level 3 on. The counters are used
+     * to hide the new ID or address from a host who invited the user by the old one.
      */
     private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
         AccountAccess access = after.details().access();
@@ -129,7 +129,10 @@ final class UserRules {
         return user.details().isBlocked() && user.isPrivileged();
     }
 
-    /** Returns the other accounts that have the card which the change gives to the user. Empty below level 3. */
+    /**
+     * If the change assigns a card to the user, returns the other accounts that have the same card. Always empty below
+     * level 3.
+     */
     static List<User> holdersOfNewCard(RuleContext context, User user, UserChange change) {
         String card = change.texts().getOrDefault(ProfileField.CARD, "");
         return context.has(Behaviour.UNIQUE_CARDS)

@@ -21,9 +21,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Updates the waitlist entries of users whose reservations or rules have changed, from level 3 on. An entry for any
- * seat of a place ends when its user gets such a seat. An offer that can no longer be taken goes to the next user,
- * and its entry waits again in its old position.
+ * Updates users' waitlist entries after their reservations or the booking rules have changed, from level 3 on.
+ *
+ * <p>An entry that asks for any seat in a place is removed once the user has reserved a matching seat. If a user can no
+ * longer accept an offer, the seat is offered to the next user, and the first user returns to their old position in the
+ * waitlist.
  */
 final class WaitlistReview {
 
@@ -51,7 +53,8 @@ final class WaitlistReview {
         }
         var review = new WaitlistReview(context, eventSink);
         events.forEach(event -> event.recordChange().ifPresent(review::collect));
-        // If two offers are mutually exclusive, the older entry keeps its offer.
+        // Review the newest entries first: if a user can accept only one of two offers, the older entry keeps its
+        // offer.
         review.usersToReview.forEach(
                 user -> context.state().waitlistOf(user).reversed().forEach(review::review));
         return review.appliedEvents;
@@ -132,8 +135,9 @@ final class WaitlistReview {
     }
 
     /**
-     * Returns whether the offered seat no longer matches the entry or admits its user, or has been reserved for
-     * somebody else, for example by staff.
+     * Returns whether the offered seat has become unavailable to the waiting user. This is the case if the seat no
+     * longer matches the entry, if the user may no longer use it, or if it has been reserved for somebody else, for
+     * example by staff.
      */
     private boolean isNoLongerAvailable(WaitlistEntry entry, Seat seat, Slot remainder) {
         return context.has(Behaviour.DISPLACED_REQUESTS)

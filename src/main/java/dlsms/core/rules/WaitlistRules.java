@@ -150,7 +150,10 @@ final class WaitlistRules {
         return Optional.empty();
     }
 
-    /** Returns the user's oldest notified entry if it must be removed to make room for a new one. */
+    /**
+     * Returns the entry to remove if the waitlist is full or the user has the maximum number of entries. This is the
+     * user's oldest entry for which a notice has already been sent, if any.
+     */
     private Optional<WaitlistEntry> entryToEvict(LibraryState state, UserId user) {
         List<WaitlistEntry> entries = state.waitlistOf(user);
         boolean isFull = entries.size() >= policy.waitlistEntriesPerUserMax()

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Publishes to other threads which accounts have been removed and whether any can expire, and collects the accounts
+ * Tells other threads which accounts have been removed and whether any account can expire. Also collects the accounts
  * that were used on this node. The public methods are thread-safe.
  */
 public final class AccountTracker {
@@ -57,7 +57,7 @@ public final class AccountTracker {
         return user.value() >= 1 && user.value() <= lastUserNumber && !existingUsers.get(user.value());
     }
 
-    /** Returns whether staff have announced the end of the account. */
+    /** Returns whether staff have scheduled the account to expire. */
     public synchronized boolean isEndedByStaff(UserId user) {
         return endedByStaff.get(user.value());
     }

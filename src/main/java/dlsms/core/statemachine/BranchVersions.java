@@ -40,7 +40,10 @@ final class BranchVersions {
         this.catalogueVersion = loadedIndex;
     }
 
-    /** Returns the branch's version. An unknown branch has one too, which changes when the branch gets a seat. */
+    /**
+     * Returns the branch's version. A branch that doesn't exist yet also has a version, which changes when its first
+     * seat is added.
+     */
     long versionOf(String branch) {
         return versions.getOrDefault(branch, defaultVersion);
     }

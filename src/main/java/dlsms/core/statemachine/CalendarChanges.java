@@ -42,7 +42,10 @@ public final class CalendarChanges {
         this.stateTime = stateTime;
     }
 
-    /** Returns when a seat's label, the name of its place or a text last changed. */
+    /**
+     * Returns the time of the last change to the seat's label, to the name of its area or branch, or to the library's
+     * texts.
+     */
     public Instant changedAt(Seat seat) {
         return latest(lastGlobalChangeTime(), changeTime(SEAT_KEY_BASE + seat.number()));
     }

@@ -24,10 +24,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it. Caches the earliest
- * end time per block of reservation numbers, so that only new or due blocks are read. Imported or far-future
- * reservations don't delay the deletion of other reservations. If a command fails, the caller must start a new search.
- * Confined to one thread.
+ * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it.
+ *
+ * <p>Reservations are searched in blocks of consecutive numbers. The earliest end time of each block is cached, so a
+ * block is read only if it has new reservations or may have expired ones. The search doesn't assume that reservations
+ * end in the order of their numbers, so imported or far-future reservations don't delay the deletion of others.
+ *
+ * <p>If a command fails, the caller must start a new search. Confined to one thread.
  */
 public final class ExpiredDataSearch {
 
@@ -90,7 +93,8 @@ public final class ExpiredDataSearch {
             SearchInput input,
             List<NameRetentionCommand.Wait> waits,
             Consumer<NameRetentionCommand.DropNames> commandSink) {
-        // The log and the outbox must not be trimmed until the waiting times are in the totals.
+        // These first commands don't advance the cutoff. Advancing it allows the log and the outbox to be trimmed,
+        // which must not happen until the waiting times have been added to the totals.
         Instant unchangedCutoff = Instant.EPOCH;
         dropReservations(
                 input,
@@ -111,7 +115,8 @@ public final class ExpiredDataSearch {
                     .count();
             from += processedCount == 0 ? batchSizeMax : (int) processedCount;
         }
-        // The rules skip any waiting times that have already been counted.
+        // The last batch may overlap the previous batch. This is harmless, because the rules skip waiting times that
+        // have already been counted.
         List<NameRetentionCommand.Wait> remainder =
                 waits.subList(Math.max(0, waits.size() - batchSizeMax), waits.size());
         var finalCommand =
@@ -132,7 +137,8 @@ public final class ExpiredDataSearch {
                 .seats()
                 .forEach(seat -> seat.reservationsEndingAfter(Instant.MIN, Integer.MAX_VALUE)
                         .forEach(live -> {
-                            // A live reservation may still end early, but not before now.
+                            // A reservation in memory may still be ended early, so the lower bound is its planned end
+                            // or the current time, whichever is earlier.
                             liveEnds.merge(
                                     live.number() / IDS_PER_BLOCK,
                                     earlier(live.slot().end(), input.now()),

@@ -14,8 +14,8 @@ final class HashCheckpoints {
     static final int INTERVAL_ENTRIES = 4_096;
 
     /**
-     * The number of hashes kept. They cover 65,536 entries (6 s at 11,000 per second), which exceeds a report's
-     * lifetime.
+     * The number of hashes kept. They cover 65,536 log entries, or 6 s at 11,000 entries per second. That is longer
+     * than a node's report of its hashes stays valid.
      */
     private static final int CHECKPOINTS_MAX = 16;
 

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Caches when the oldest retained reservation may be deleted, so that each is read from disk only once. Confined to the
- * main loop's thread.
+ * Caches the time at which the oldest retained reservation may be deleted, so that this reservation is read from disk
+ * only once. Confined to the main loop's thread.
  */
 final class HistoryExpiryCache {
 

@@ -27,7 +27,7 @@ public final class HistoryReader {
         return nameRetention.get();
     }
 
-    /** The main loop calls this before reservations move to the totals on the disk. */
+    /** Called by the main loop before old reservations are deleted from disk and added to the daily totals. */
     void incrementVersion() {
         version.incrementAndGet();
     }

@@ -144,7 +144,8 @@ public final class LibraryMachine implements StateMachine {
         try {
             write();
         } catch (DiskException e) {
-            // The changes are in memory although the write failed, so readers must see the matching index.
+            // The write failed, but the state in memory has already changed. Publish it, so that the applied index that
+            // readers see matches that state.
             publishedState = buildPublishedState(publishedState.nextDrop());
             throw e;
         }
@@ -186,8 +187,8 @@ public final class LibraryMachine implements StateMachine {
         return answer;
     }
 
-    // Adopts an upgrade hold reported by another node, but only once its log index is reached, so that earlier entries
-    // have the same result on all nodes.
+    // Adopts an upgrade hold reported by another node, once this node has reached the log entry that set or released
+    // the hold. If the hold were adopted sooner, earlier entries could have different results on different nodes.
     private void adoptUpgradeHold(long index) {
         UpgradeHold reportedHold = reportedUpgradeHold.get();
         if (reportedHold.index() <= index) {
@@ -351,9 +352,9 @@ public final class LibraryMachine implements StateMachine {
     }
 
     /**
-     * Returns a log index since which the branch's seats and reservations have not changed. Nodes of a cluster with the
-     * same version show the same seats as taken, except for seats that become free as time passes. The version may
-     * decrease after a {@link #reload}. Only for the main loop's thread.
+     * Returns the branch's version: a log index since which its seats and reservations have not changed. Two nodes that
+     * return the same version show the same seats as taken, except for seats that become free as time passes. The
+     * version may decrease after a {@link #reload}. Only for the main loop's thread.
      */
     public long version(String branch) {
         return branchVersions.versionOf(branch);
@@ -397,7 +398,10 @@ public final class LibraryMachine implements StateMachine {
         return publishedState.nextDraw();
     }
 
-    /** Returns when a {@code Tick} must show that the cluster is up; see {@link OutageDetector}. Thread-safe. */
+    /**
+     * Returns when the next heartbeat is due: a {@code Tick} that records in the log that the cluster is up. See
+     * {@link OutageDetector}. Thread-safe.
+     */
     public Optional<Instant> nextHeartbeatAt() {
         return publishedState.nextHeartbeat();
     }

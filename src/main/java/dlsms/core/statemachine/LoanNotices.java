@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 final class LoanNotices {
 
     /**
-     * The steps whose notices include the staff's reason. Other steps omit it, so that an applicant who gets a better
-     * place doesn't learn why someone else left.
+     * The steps whose notices include the reason that staff gave. For other steps, the reason may be about another
+     * user. For example, an applicant who gets a vacated place must not learn why the previous holder left.
      */
     private static final Set<Step> STEPS_WITH_REASON = EnumSet.of(
             Step.PLACE_LOST,
@@ -155,7 +155,8 @@ final class LoanNotices {
             case LOAN_ENDED -> Optional.of(isGivenBack(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
             case LOAN_ENDS_SOON -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDS_SOON);
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
-            // Changing a lock code doesn't involve the holder, so it causes no notice.
+            // If the key is a lock code, these causes mean that staff changed the code. The holder takes no part in
+            // that and gets no notice.
             case KEY_RETURNED, KEY_LOST ->
                 loan.key().isCode() ? Optional.empty() : Optional.of(Step.valueOf(cause.name()));
             case KEY_REMINDED -> Optional.of(Step.KEY_OVERDUE);
@@ -163,7 +164,10 @@ final class LoanNotices {
         };
     }
 
-    /** Returns whether the holder ended the loan voluntarily. Staff must give a reason to end a loan forcibly. */
+    /**
+     * Returns whether the holder ended the loan voluntarily. A loan that staff end without a reason counts as
+     * voluntary, because a forced end requires a reason.
+     */
     private boolean isGivenBack(RecordChanges<Loan> ended) {
         return entry.actor().user().equals(ended.last().user())
                 || entry.actor().reason().isBlank()

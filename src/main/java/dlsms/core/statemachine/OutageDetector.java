@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Recognizes an outage by a gap between the time stamps of two log entries. An idle cluster also has gaps, so only the
- * time after {@link LibraryState#availabilityNeededSince} counts. During that time the leader writes ticks at regular
- * intervals.
+ * Detects an outage from a gap between the time stamps of two log entries. The log of an idle cluster also has gaps, so
+ * a gap counts only while users depend on the cluster, such as during a check-in window (see
+ * {@link LibraryState#availabilityNeededSince}). At such times the leader writes ticks at regular intervals.
  *
  * @param gapMax the longest gap that is not an outage; must be the same on all nodes
  */

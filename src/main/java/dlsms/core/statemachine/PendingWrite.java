@@ -113,7 +113,10 @@ final class PendingWrite {
         reservations.forEach(reservation -> pastReservations.put(reservation.id(), reservation));
     }
 
-    /** Removes the room answers from a user's past reservations, whether they are on disk or in this batch. */
+    /**
+     * Removes the user's answers to the room question (the rule {@code ROOM_QUESTION}) from the user's past
+     * reservations, both on disk and in this batch.
+     */
     void eraseRoomAnswers(UserId user, LibraryRecords records) {
         records.readPastWithRoomAnswer(user).forEach(stored -> pastReservations.putIfAbsent(stored.id(), stored));
         for (Map.Entry<ReservationId, Reservation> each : pastReservations.entrySet()) {

@@ -174,7 +174,10 @@ public final class PersonalNotices {
         };
     }
 
-    /** Returns the start of a skipped repeating entry's next period, which is taken from the following event. */
+    /**
+     * For a repeating draw entry that was skipped, returns the start of the next period that it requests. The start is
+     * read from the next event of the log entry, which updates the draw entry.
+     */
     private static Optional<Instant> nextPeriodStart(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
         return entry.events().stream()
                 .skip(id.number())
@@ -385,7 +388,7 @@ public final class PersonalNotices {
                         ((Reservation) changed.record()).status().occupiesSeat()
                                 ? PersonalNotice.Kind.OWN_CHECKED_OUT
                                 : PersonalNotice.Kind.OWN_CANCELLED);
-            // The new reservation replaces the old reservation's calendar event.
+            // Only the new reservation produces a notice. Its calendar event replaces the event of the old reservation.
             case MOVED, UNDONE ->
                 changed.before().isEmpty() ? Optional.of(PersonalNotice.Kind.OWN_RESERVED) : Optional.empty();
             default -> Optional.empty();

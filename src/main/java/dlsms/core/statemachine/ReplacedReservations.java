@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the reservations that one log entry replaces, by a move, an undo or a late proof of presence. Such an entry
- * first changes the old reservation, and then adds one with the same origin.
+ * Finds the reservations that one log entry replaces with new ones. This happens on a move, an undo or a late proof of
+ * presence. The log entry first changes the old reservation, and then adds a new reservation with the same origin.
  */
 final class ReplacedReservations {
 

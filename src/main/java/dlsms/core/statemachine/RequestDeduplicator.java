@@ -93,8 +93,8 @@ final class RequestDeduplicator {
     }
 
     /**
-     * Expires old answers when personal data is deleted. Answers contain personal data, so they must expire even if no
-     * new requests arrive.
+     * Removes expired answers when a command that deletes personal data is applied. Answers also contain personal data,
+     * so they must be removed even if no new requests arrive.
      */
     void onApplied(LibraryCommand command, long stampMicros) {
         if (command instanceof NameRetentionCommand.DropNames) {

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Derives one log entry's notices for guests and for the staff who approve rooms. One event can concern many people, so
- * these notices are numbered after the entry's events.
+ * Derives one log entry's notices for guests and for the staff who approve rooms. Other notices take the number of
+ * their event, but here one event can produce notices for many people. The numbers of these notices therefore start
+ * after the number of the last event.
  */
 final class RoomNotices {
 
@@ -28,7 +29,7 @@ final class RoomNotices {
         this.entry = entry;
     }
 
-    /** @param wantsOwnActions selects the guests who want messages about their own answers */
+    /** @param wantsOwnActions selects the guests who want a message when they accept or decline an invitation */
     static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> wantsOwnActions) {
         List<LibraryEvent.Changed> roomChanges = new ArrayList<>();
         for (LibraryEvent event : entry.events()) {
@@ -36,8 +37,9 @@ final class RoomNotices {
                 roomChanges.add(changed);
             }
         }
-        // This order keeps the ids stable. Notices that older releases also create come first, and notices that depend
-        // on user preferences come last.
+        // Notices are numbered in the order in which they are added, and their ids must not depend on the release or on
+        // user settings. So the notices that older releases also create come first, and those that depend on user
+        // settings come last.
         var collector = new RoomNotices(entry);
         roomChanges.forEach(collector::addInvitations);
         roomChanges.forEach(collector::addChanges);
@@ -68,7 +70,8 @@ final class RoomNotices {
                 List<UserId> before = expectedGuests(old);
                 invite(without(currentGuests, before), after);
                 addNotices(without(before, currentGuests), Kind.MEETING_CANCELLED, after);
-                // A guest whom the host now names by another identifier has to confirm again.
+                // A guest has to confirm again if the host now invites them by a different identifier, such as the
+                // email address instead of the student ID.
                 invite(
                         old.party().confirmedGuests().stream()
                                 .filter(after.party()::awaitsAnswerOf)
@@ -130,7 +133,10 @@ final class RoomNotices {
         }
     }
 
-    /** A series needs one request per room, because its rooms may be in different branches. */
+    /**
+     * Returns whether an approval request has already been created for the same series and room. Each room of a series
+     * needs its own request, because the rooms may be in different branches.
+     */
     private boolean hasApprovalRequest(Reservation room) {
         return notices.stream()
                 .filter(PersonalNotice::isForStaff)

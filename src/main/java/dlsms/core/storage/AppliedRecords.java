@@ -53,11 +53,11 @@ public final class AppliedRecords {
     }
 
     /**
-     * Frames the record so that a level 0 release rejects it if the cluster's level is above 0. Such a release would
-     * otherwise ignore the level and diverge from the other nodes.
+     * Encodes the record in a frame. If the cluster's level is above 0, uses a frame format that level 0 releases
+     * reject. Such a release would otherwise ignore the level and diverge from the other nodes.
      */
     public static byte[] encodeFramed(AppliedRecord record) {
-        // A level that this release doesn't know is above 0 too.
+        // An unknown level comes from a newer release, so it must be above 0.
         boolean isLevelStored = Level.of(record.getLevel())
                 .map(level -> level.has(Behaviour.STORED_LEVEL))
                 .orElse(true);

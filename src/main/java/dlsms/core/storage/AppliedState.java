@@ -35,7 +35,7 @@ public record AppliedState(
     /** The state before the first entry. */
     public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
 
-    /** Creates a state as a level 0 release writes it. */
+    /** Creates a state with only the fields that a level 0 release stores. The other fields get their defaults. */
     public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds, Retention retention) {
         this(
                 position,

@@ -74,10 +74,14 @@ public enum ColumnFamily {
     }
 
     /**
-     * Returns the number of new (level 0) tables that triggers a RocksDB compaction. Each compaction rewrites most of
-     * the next level, which holds about eight write buffers. With RocksDB's default of four and 256 clients, compaction
-     * took a quarter of a node's CPU time, nearly five times as much as with this value. The log compacts earlier: its
-     * tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
+     * Returns how many new table files (in RocksDB's level 0) trigger a compaction.
+     *
+     * <p>Compactions are expensive: each rewrites most of the next level, which is about the size of eight write
+     * buffers. With RocksDB's default of 4 files and 256 clients, they took a quarter of a node's CPU time, nearly five
+     * times as much as with 12 files.
+     *
+     * <p>The log keeps the default. Its files hardly overlap, so they are cheap to compact, and they can't be deleted
+     * as whole files until they have left level 0.
      */
     int compactionTrigger() {
         return this == LOG ? 4 : 12;

@@ -72,7 +72,8 @@ public final class ConsistentView implements AutoCloseable {
                     (key, record) -> withoutSecrets(kind.read(key, record)),
                     consumer);
             if (kind == RecordKind.RESERVATION) {
-                // Read only the records keyed by user; the entries keyed by id just point to them.
+                // A past reservation is stored under its user, with an index entry under its id. Skip the index
+                // entries.
                 forEachChunk(
                         ColumnFamily.PAST, new byte[] {PastRecords.BY_USER}, chunkSize, PastRecords::decode, consumer);
             }

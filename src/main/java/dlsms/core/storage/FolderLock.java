@@ -18,8 +18,8 @@ public final class FolderLock implements AutoCloseable {
 
     private static final String LOCK_FILE = "lock";
 
-    // The folders that this process has locked. The operating system releases a process's lock when any of its channels
-    // to the file is closed, so the lock file of such a folder must not even be opened again.
+    // The folders that this process has locked. Their lock files must not be opened a second time, because closing any
+    // channel to a file makes the operating system release the process's lock on that file.
     private static final Set<Path> LOCKED_FOLDERS = ConcurrentHashMap.newKeySet();
 
     private final Path lockedFolder;
@@ -82,7 +82,7 @@ public final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Transfers the files that this process created to the folder's owner, then releases the lock. */
+    /** Makes the folder's owner the owner of the files that this process created, then releases the lock. */
     @Override
     public void close() {
         FolderOwner.restoreOwnership(lockedFolder);

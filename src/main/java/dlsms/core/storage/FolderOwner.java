@@ -52,8 +52,8 @@ public final class FolderOwner {
                 copyOwner(file, dataDir);
             }
         } catch (IOException | UncheckedIOException e) {
-            // Ignored, because the tool's own work is done. If the node can't use a file, it reports the file and its
-            // owner.
+            // The failure is ignored, because the tool has finished its real work. If the node later can't use a file,
+            // the node's error message names the file and its owner.
             return;
         }
     }
@@ -66,7 +66,8 @@ public final class FolderOwner {
         }
         PosixFileAttributes target = attributeView(reference).readAttributes();
         PosixFileAttributes current = attributeView(file).readAttributes();
-        // If root owns the folder, as with some mounted disks, the node's files keep their owner.
+        // Change only files that root owns. Some mounted disks have a root-owned folder, and the node's files there
+        // must not be given to root.
         if (ROOT.equals(current.owner().getName()) && !target.owner().equals(current.owner())) {
             attributeView(file).setGroup(target.group());
             attributeView(file).setOwner(target.owner());

@@ -86,8 +86,8 @@ final class JournalCheck {
     }
 
     /**
-     * Checks the records in the current block. Returns whether the last record is in this block, even if the file
-     * continues.
+     * Checks the records in the current block. Returns true if the journal ends in this block, with zero padding or a
+     * torn write. The file itself may be longer.
      */
     private boolean checkBlock(boolean isFullBlock) {
         int offset = 0;

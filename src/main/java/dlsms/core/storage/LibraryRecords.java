@@ -44,7 +44,10 @@ public interface LibraryRecords {
     /** Returns at most {@code max} of a user's past reservations, in descending order of id. Thread-safe. */
     List<Reservation> pastOf(UserId user, int max);
 
-    /** Returns a user's past reservations that have a room answer, without reading the others. */
+    /**
+     * Returns the user's past reservations that contain an answer to the room question (the rule
+     * {@code ROOM_QUESTION}). Doesn't read the user's other reservations.
+     */
     List<Reservation> readPastWithRoomAnswer(UserId user);
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */

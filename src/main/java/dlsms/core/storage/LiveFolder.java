@@ -149,10 +149,10 @@ public final class LiveFolder {
     }
 
     /**
-     * Determines the live database and durably rewrites the pointer file, because an earlier write may have become
-     * visible and then failed.
+     * Determines the live database and durably rewrites the pointer file. The existing file may be readable but not
+     * durable, if an earlier switch failed while syncing it.
      *
-     * @throws CorruptDataException if the pointer names no database or a missing one, or has disappeared
+     * @throws CorruptDataException if the pointer file has disappeared, or doesn't name an existing database
      */
     void resolveAndSync() {
         generation = readPointer();

@@ -26,7 +26,10 @@ public final class MetaKey {
     /** How far the state has applied the log. */
     public static final byte[] APPLIED = ascii("applied");
 
-    /** The key of the outbox's extent, which also distinguishes a fully trimmed outbox from one that was never used. */
+    /**
+     * The key of the outbox's range and size. Without this record, an outbox whose events have all been deleted would
+     * look like one that never had events.
+     */
     public static final byte[] OUTBOX = ascii("outbox");
 
     /** A record that is written only to test the disk. */
@@ -75,7 +78,10 @@ public final class MetaKey {
     /** The prefix of the times at which calendar entries changed. */
     static final byte[] CALENDAR_CHANGES = ascii("calendar-change/");
 
-    /** The prefix of the pictures' content. It sorts last, so that compacting the other records doesn't copy it. */
+    /**
+     * The key prefix for the content of pictures. The tilde sorts these keys last, so that RocksDB can compact the
+     * other records without copying the pictures.
+     */
     static final byte[] PICTURES = ascii("~picture/");
 
     static final byte[] MESSAGE_PROGRESS = ascii("message-progress");

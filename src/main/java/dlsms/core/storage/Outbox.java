@@ -24,9 +24,10 @@ public final class Outbox {
      * All events of the log entries from {@code after} (exclusive) to {@code through} (inclusive).
      *
      * @param entries the entries that have events, in order
-     * @param after the requested index, or a greater index if the outbox has already deleted the events up to it
-     * @param through the last index covered: the applied index, or that of the last returned entry if a limit was
-     *     reached. It is less than {@code after} if this node lags behind the caller
+     * @param after the requested index; or, if some of the requested events have been deleted, the index after which
+     *     the outbox is complete
+     * @param through the index of the last applied entry, or of the last returned entry if a limit was reached. Less
+     *     than {@code after} if this node has not yet applied the requested index
      */
     public record Batch(List<OutboxEntry> entries, long after, long through) {}
 
@@ -55,9 +56,9 @@ public final class Outbox {
     }
 
     private static Batch read(RocksFolder folder, long index, int entriesMax, long bytesMax) {
-        // The main loop keeps writing, so the order matters. Read the applied index before opening the cursor, so that
-        // the cursor has all events up to it. Read the extent afterwards, because the cursor may still see events that
-        // have been deleted since.
+        // The main loop writes concurrently, so the order of these reads matters. Read the applied index before opening
+        // the cursor, so that the cursor sees all events up to that index. Read the extent after opening the cursor,
+        // because events that the cursor still sees may have been deleted in the meantime.
         long appliedIndex = AppliedRecords.read(folder).position().index();
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS)) {
             long after = Math.max(index, OutboxExtent.read(folder).completeAfter());

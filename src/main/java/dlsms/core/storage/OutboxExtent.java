@@ -18,8 +18,8 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
                 .orElseGet(() -> scan(folder));
     }
 
-    // Computes the extent by scanning the outbox, for folders written before it was stored. Events before the oldest
-    // one are unknown and count as missing.
+    // Computes the extent by scanning the outbox. Needed for data folders from releases that didn't store the extent.
+    // The outbox counts as complete only from its oldest event on, because earlier events may have been deleted.
     private static OutboxExtent scan(RocksFolder folder) {
         var total = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).seekToFirst()) {
@@ -34,7 +34,8 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
         return total;
     }
 
-    // Implemented explicitly, because generating a record's method at the first call slows down startup.
+    // Written by hand, because the JVM generates a record's default equals() at the first call, which slows down
+    // startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof OutboxExtent extent

@@ -1,13 +1,14 @@
 package dlsms.core.storage;
 
 /**
- * The limits above which the oldest events are deleted. Many are deleted at once, because each deleted range slows down
- * all readers until it is compacted.
+ * The limits above which the oldest events are deleted from the outbox. Events are deleted in large steps, because each
+ * range deletion slows down all readers until RocksDB compacts the range.
  *
  * @param entriesMax the number of log entries whose events are kept
- * @param entriesStep deletion starts when {@code entriesMax} is exceeded by this many
+ * @param entriesStep deletion starts when {@code entriesMax} is exceeded by this many entries
  * @param bytesMax the maximum uncompressed size of all records
- * @param bytesStep when {@code bytesMax} is exceeded, records are deleted until the size is this far below it
+ * @param bytesStep when {@code bytesMax} is exceeded, records are deleted until the size is at most
+ *     {@code bytesMax - bytesStep}
  */
 record OutboxLimits(long entriesMax, long entriesStep, long bytesMax, long bytesStep) {
 

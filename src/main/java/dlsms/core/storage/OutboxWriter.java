@@ -16,7 +16,8 @@ final class OutboxWriter {
     private final OutboxLimits limits;
     private OutboxExtent extent = new OutboxExtent(0, 0, 0);
 
-    // Whether the extent is stored on disk. The record is missing in new folders and in folders that predate it.
+    // Whether the extent is stored on disk. False for a new data folder, and for a folder from a release that didn't
+    // store the extent.
     private boolean isExtentStored;
     private long trimmedBeforeMicros; // no entry in the outbox has an earlier time stamp
 
@@ -61,7 +62,7 @@ final class OutboxWriter {
         }
     }
 
-    /** @param appliedIndex last entry that the state has applied after these events */
+    /** @param appliedIndex the index of the last applied log entry, as of this batch */
     void write(RocksBatch batch, List<StateChange.EntryEvents> events, long appliedIndex) {
         OutboxExtent before = extent;
         long addedBytes = 0;

@@ -23,8 +23,9 @@ final class PastRecords {
     static final byte BY_ID = 'n';
 
     /**
-     * Marks a reservation that has a room answer, so that an erasure need not read the user's whole history. The mark
-     * stays until the reservation is deleted.
+     * The key prefix of an index of the reservations that contain an answer to the room question. Erasing an account
+     * uses this index instead of reading the user's whole history. An index entry stays until its reservation is
+     * deleted.
      */
     static final byte HAS_ROOM_ANSWER = 'a';
 

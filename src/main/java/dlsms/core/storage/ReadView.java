@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.rocksdb.Snapshot;
 
 /**
- * An open RocksDB snapshot. It doesn't block closing or reopening the database; after that each use throws an
- * exception. Not thread-safe.
+ * An open RocksDB snapshot. The database can be closed or reopened while the snapshot is open, but any later use of the
+ * snapshot throws an exception. Not thread-safe.
  */
 final class ReadView implements AutoCloseable {
 

@@ -8,13 +8,14 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Writes that RocksDB applies atomically. The batch is encoded here in RocksDB's own format and passed in one call,
- * because a native call for each write would cost more than the write itself. Not thread-safe.
+ * A batch of writes that RocksDB applies atomically. The batch is encoded here in RocksDB's own format and passed in
+ * one call, because a native call for each write would cost more than the write itself. Not thread-safe.
  *
- * <p>The format: a sequence number (8 bytes; 0, because RocksDB sets it), the number of writes (4, little-endian), then
- * for each write its kind (1), the column family's id, the key, and the record or the end of the range, each prefixed
- * by its length. Ids and lengths are varints. The write-ahead log has the same format, so it stays valid as long as
- * RocksDB can read old logs.
+ * <p>The batch starts with a sequence number (8 bytes, left 0 for RocksDB to set) and the number of writes (4 bytes,
+ * little-endian). Each write consists of its kind (1 byte), the column family's id, the key, and the value: a record,
+ * or the end key of a deleted range. Keys and values are prefixed by their length. Ids and lengths are varints.
+ *
+ * <p>The write-ahead log uses the same format, so RocksDB must support the format for as long as it can read old logs.
  */
 public final class RocksBatch {
 

@@ -138,8 +138,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * Returns the folder's disk id, chosen at random when the folder was created. Two folders of one node therefore
-     * count as two disks. Thread-safe.
+     * Returns the folder's disk id, chosen at random when the folder was created. If a node's data folder is replaced,
+     * the node therefore gets a new disk id. Thread-safe.
      */
     public long disk() {
         return diskId;
@@ -177,7 +177,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * Runs {@code listener} now, and again whenever the database is reopened or replaced, on the thread that does so.
+     * Runs {@code listener} now, and again whenever the database is reopened or replaced. The later calls run on the
+     * thread that reopens or replaces the database.
      */
     void onOpen(Runnable listener) {
         openListeners.add(listener);
@@ -192,7 +193,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * Returns the ids of the clusters from which this cluster was recovered after most of their nodes were lost.
+     * Returns this cluster's former ids. A cluster gets a new id when it is recovered after losing most of its nodes.
      * Thread-safe.
      */
     public List<String> formerClusterIds() {
@@ -343,7 +344,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     /**
      * Makes the staged snapshot the live database. See docs/contributing/storage.md for the order of the steps.
      *
-     * @throws DiskException also if the snapshot is not staged
+     * @throws DiskException if the disk fails or the snapshot is not staged
      */
     @Override
     public void install(SnapshotMeta meta) {

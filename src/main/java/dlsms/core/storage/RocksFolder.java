@@ -128,7 +128,8 @@ public final class RocksFolder implements AutoCloseable {
     }
 
     /**
-     * Opens a cursor that sees only the keys before {@code end}, so that it doesn't scan the deleted keys after them.
+     * Opens a cursor that sees only the keys before {@code end}. The bound saves RocksDB from scanning deleted keys
+     * beyond {@code end}.
      */
     Cursor cursorBefore(ColumnFamily family, byte[] end, Runnable onClose) {
         var bound = new Slice(end);

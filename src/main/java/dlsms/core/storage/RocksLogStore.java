@@ -143,8 +143,9 @@ public final class RocksLogStore implements LogStore {
     private record SuffixLimit(long appliedIndex, long bytesMax, long entriesMax) {
 
         /**
-         * Returns whether the entry at {@code index} exceeds the limit, given the total size of the later applied
-         * entries.
+         * Returns whether loading, which goes from newest to oldest, must stop at the entry {@code index}.
+         *
+         * @param appliedBytes the total size of the applied entries loaded so far
          */
         boolean isReached(long index, long appliedBytes) {
             return index <= appliedIndex && (appliedBytes >= bytesMax || appliedIndex - index >= entriesMax);

@@ -40,7 +40,7 @@ public final class RocksOptions implements AutoCloseable {
 
     /**
      * A random per-node factor for the write buffer and write-ahead log sizes. All nodes write the same data, so with
-     * equal sizes they would all flush and compact at the same time, stalling every majority.
+     * equal sizes they would all flush and compact at the same time, and no majority could commit quickly.
      */
     private final double sizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
 
@@ -68,10 +68,10 @@ public final class RocksOptions implements AutoCloseable {
                 // An incomplete record at the very end was never synced, so nothing depends on it. Damage before that
                 // is an error. The default mode would silently drop everything after a damaged record.
                 .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-                // Write-ahead log files are not recycled. That would halve the time of a sync (0.12 instead of 0.25
-                // ms), but RocksDB could no longer tell a torn write from damage. State writes use the write-ahead log
-                // too, although the Raft log could restore them. This way, state and log are recovered to the same
-                // point after a crash.
+                // Two possible optimizations are deliberately not used. First, recycling write-ahead log files would
+                // halve the time of a sync (0.12 instead of 0.25 ms), but RocksDB could no longer tell a torn write
+                // from damage. Second, state writes could skip the write-ahead log, because the Raft log can restore
+                // them. But the state and the Raft log would then be recovered to different points after a crash.
                 .setAvoidFlushDuringRecovery(true)
                 .setMaxTotalWalSize((long) (sizeFactor * WAL_BYTES_MAX))
                 .setMaxOpenFiles(OPEN_FILES_MAX)
@@ -80,9 +80,9 @@ public final class RocksOptions implements AutoCloseable {
                 .setMaxFileOpeningThreads(1)
                 .setMaxBackgroundJobs(2)
                 .setBytesPerSync(1L << 20)
-                // Disable automatic resume: after a failure the node reopens the database, and RocksDB would continue
-                // from a different point. RocksDB still resumes after a full disk, but the node accepts no write until
-                // it has reopened.
+                // Disable RocksDB's automatic recovery from write errors. The node recovers by reopening the database
+                // instead, and the two methods could resume from different points. RocksDB ignores this option after a
+                // full disk, which is harmless because the node accepts no writes until it has reopened the database.
                 .setMaxBgErrorResumeCount(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_BYTES_MAX)

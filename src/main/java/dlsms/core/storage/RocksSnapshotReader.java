@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads a snapshot of the state chunk by chunk and remembers where each chunk begins. It doesn't block closing or
- * reopening the database; after that each use throws an exception. Not thread-safe.
+ * Reads a snapshot of the state chunk by chunk and remembers where each chunk begins. The database can be closed or
+ * reopened while the reader is open, but any later use of the reader throws an exception. Not thread-safe.
  */
 final class RocksSnapshotReader implements SnapshotReader {
 

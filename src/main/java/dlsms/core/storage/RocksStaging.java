@@ -134,9 +134,12 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     }
 
     /**
-     * Runs an operation on the staged database. After a failed write the database is closed, because it accepts no
-     * writes until it is reopened; the next use reads its progress again. A damaged database is deleted: it isn't this
-     * node's state, and the sender still has the snapshot.
+     * Runs an operation on the staged database.
+     *
+     * <p>If a write fails, the database is closed, because it accepts no more writes until it is reopened. The next
+     * operation reopens it and reads the transfer's progress again.
+     *
+     * <p>If the database is damaged, it is deleted. Nothing is lost, because the sender still has the snapshot.
      */
     private void withStaged(FolderAction action) {
         try {
@@ -150,7 +153,10 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         }
     }
 
-    /** Closes the staged database and forgets its progress, which the next use reads again. */
+    /**
+     * Closes the staged database and clears the cached progress of the transfer. The next operation reads the progress
+     * from disk again.
+     */
     synchronized void closeStaged() {
         openFolder.ifPresent(this::close);
         progress = Optional.empty();

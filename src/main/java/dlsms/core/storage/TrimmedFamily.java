@@ -30,10 +30,12 @@ final class TrimmedFamily {
     }
 
     /**
-     * Deletes the records before {@code firstRetainedIndex} once a full batch has accumulated. Deletes them at once if
-     * the retention cutoff for personal data has changed since the last deletion.
+     * Deletes the records before {@code firstRetainedIndex}. Normally this is deferred until a full batch of records
+     * can be deleted. If {@code retentionCutoff} has changed since the last deletion, the records are deleted
+     * immediately.
      *
-     * @param retentionCutoff that cutoff; see {@link dlsms.core.model.NameRetention}
+     * @param retentionCutoff the time before which personal data has expired; see
+     *     {@link dlsms.core.model.NameRetention}
      */
     void trim(RocksBatch batch, long firstRetainedIndex, Instant retentionCutoff) {
         if (firstRetainedIndex - firstIndex >= (retentionCutoff.equals(lastCutoff) ? TRIM_BATCH_ENTRIES : 1)) {

@@ -1,5 +1,5 @@
 /**
- * SHA-256 hashing, which pure packages may use too.
+ * SHA-256 hashing. It has no side effects, so even packages that must be deterministic may use it.
  *
  * <p>See {@link Sha256}.
  */

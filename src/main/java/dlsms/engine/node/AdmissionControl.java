@@ -10,11 +10,14 @@ import org.slf4j.LoggerFactory;
  * Limits how many requests of one kind may wait for an answer. The limit approximates the number that the node can
  * answer within the acceptable delay. Further requests are refused immediately, before any work is done.
  *
- * <p>The limit is adjusted at intervals. During a burst some requests are still answered quickly; with a standing queue
- * none are. If even the quickest answer took too long in two consecutive intervals, the limit falls. If requests were
- * refused although answers were quick, it rises. An answer takes too long if it exceeds the latency without queueing by
- * more than {@link NodeSettings.AdmissionLimits#waitMax}. A slow disk raises that baseline, so it causes refusals only
- * briefly.
+ * <p>The limit is adjusted at intervals, based on the quickest answer of each interval. This tells a short burst, in
+ * which some answers are still quick, from lasting overload, in which all are slow. If even the quickest answer was
+ * slow in two consecutive intervals, the limit falls. If requests were refused although answers were quick, the limit
+ * rises.
+ *
+ * <p>An answer is slow if its latency exceeds the baseline by more than {@link NodeSettings.AdmissionLimits#waitMax}.
+ * The baseline is the latency measured without a queue. If the disk becomes slower, requests are refused only until the
+ * baseline has adapted.
  *
  * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further requests itself.
  */
@@ -91,8 +94,8 @@ final class AdmissionControl {
     }
 
     /**
-     * Returns whether a new request must be refused while {@code waitingCount} requests wait, and counts the refusal.
-     * Thread-safe.
+     * Returns whether a new request must be refused, given that {@code waitingCount} requests are already waiting.
+     * Refusals are counted. Thread-safe.
      */
     boolean shouldRefuse(int waitingCount) {
         if (waitingCount > peakWaiting) {
@@ -201,9 +204,11 @@ final class AdmissionControl {
     }
 
     /**
-     * Computes the share of requests to refuse locally, so that the leader receives 25% more requests than it accepts
-     * (at least one more). Refusing locally is cheaper, because a refusal by the leader wastes work on two nodes. If
-     * the leader accepts all requests, the share falls.
+     * Computes the share of requests that this node refuses instead of forwarding them to an overloaded leader.
+     * Refusing locally is cheaper, because a refusal by the leader wastes work on two nodes.
+     *
+     * <p>The aim is to forward 25% more requests than the leader accepted in the last interval, and at least one more.
+     * The share therefore falls as long as the leader accepts all forwarded requests.
      */
     private static int computeShedFraction(long answerCount, long requestCount) {
         return Math.clamp(

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. Only final
- * answers, which no later turn can change, may be added. Confined to the main loop's thread.
+ * Collects the answers to callers during one turn of the main loop, and hands them to the I/O thread as one list at the
+ * end of the turn. Only final answers, which no later turn can change, may be added. Confined to the main loop's
+ * thread.
  */
 final class AnswerBatch {
 

@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * This node's clocks. The wall time is not the machine's own, but the time on which a majority of the clocks agree. A
- * follower reads the other clocks too, so that it knows the time when it becomes leader. Thread-safe, except for {@link
- * #tick}.
+ * This node's monotonic clock and wall clock. The wall time is the time on which a majority of the voters' clocks
+ * agree, rather than this machine's own time. Followers also poll the other nodes' clocks, so that a new leader already
+ * knows the agreed time. Thread-safe, except for {@link #tick}.
  */
 final class ClusterClock implements Clock {
 
@@ -107,8 +107,8 @@ final class ClusterClock implements Clock {
     }
 
     /**
-     * Polls the other clocks if due; called at each tick. Returns a leadership transfer if this node is the leader and
-     * lacks clock agreement while another node has it.
+     * Polls the other nodes' clocks if a poll is due; called at each tick. Returns a leadership transfer if this node
+     * is the leader and can't determine the agreed time, but another node can.
      */
     Optional<Input> tick(RaftStatus status) {
         boolean isLeader = status.role() == RaftStatus.RoleName.LEADER;
@@ -126,8 +126,8 @@ final class ClusterClock implements Clock {
     }
 
     /**
-     * Returns a leadership transfer if this leader has lacked clock agreement for too long. The target is the node with
-     * the longest log among those that have agreement.
+     * Returns a leadership transfer if this leader has been unable to determine the agreed time for too long. Of the
+     * nodes that know the agreed time, the one with the longest log is chosen.
      */
     private Optional<Input> transferIfNoAgreement(RaftStatus status) {
         long now = localClock.nanos();

@@ -59,8 +59,9 @@ final class Compaction {
     }
 
     /**
-     * Records that a snapshot of {@code appliedIndex} or later was requested. A repeated request may resume the first
-     * snapshot, so the first index is kept.
+     * Keeps the log entries after {@code appliedIndex} for a follower that is about to receive a snapshot. If entries
+     * are already kept for this follower, the earlier index stays in effect, because the transfer may resume with the
+     * earlier snapshot.
      */
     void onSnapshotRequested(NodeId follower, long appliedIndex) {
         long index = Optional.ofNullable(pinsByFollower.get(follower))
@@ -70,7 +71,8 @@ final class Compaction {
     }
 
     /**
-     * Records the end of a snapshot transfer. An interrupted transfer will be resumed, so its entries are still kept.
+     * Records the end of a snapshot transfer. If the transfer was interrupted, it will be resumed, so the log entries
+     * after the snapshot are still kept.
      */
     void onSnapshotSent(NodeId follower, boolean wasDelivered) {
         if (wasDelivered) {
@@ -85,8 +87,8 @@ final class Compaction {
     }
 
     /**
-     * Schedules the deletion of entries older than {@code stampMicros}, however short the log is, because they contain
-     * personal data.
+     * Schedules the deletion of entries older than {@code stampMicros}, because they contain personal data. They are
+     * deleted even if the log is below its size limits.
      */
     void setRetentionCutoff(long stampMicros) {
         cutoffMicros = stampMicros;

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The committed entries that a follower has not applied yet. While new entries keep arriving, a follower applies them
- * once per tick, which saves one disk write per batch. This doesn't delay writes, which the leader answers; only reads
- * depend on a follower's state. Confined to the main loop's thread.
+ * The committed entries that a follower has not applied yet. While new entries keep arriving, a follower applies
+ * entries only once per tick, which saves one disk write per batch. Clients' writes are not delayed, because the leader
+ * answers them from its own state. Only reads depend on a follower's state. Confined to the main loop's thread.
  */
 final class DelayedEntries {
 

@@ -12,17 +12,19 @@ import java.util.Optional;
 public interface LogStore {
 
     /**
-     * Loads the log and the hard state from disk at startup.
+     * Loads the log and the hard state from disk at startup. All entries after {@code appliedIndex} are loaded into
+     * memory, along with a limited number of the newest applied entries.
      *
-     * @param suffixBytesMax bytes of entries to load into memory, besides those after {@code appliedIndex}
-     * @param suffixEntriesMax maximum number of such entries; needed because the memory overhead of small entries
-     *     exceeds their size
+     * @param suffixBytesMax the maximum total size of the applied entries to load
+     * @param suffixEntriesMax the maximum number of applied entries to load. A size limit alone is not enough, because
+     *     small entries take much more memory than their encoded size
      */
     RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax);
 
     /**
-     * Writes everything in one synced batch. When this method returns, the data survives a power cut. The same batch
-     * first truncates the log at the first entry's index. Returns at once if there is nothing to write.
+     * Writes the hard state and the entries in one synced batch. When this method returns, the data survives a power
+     * cut. Existing entries at or after the index of the first new entry are deleted in the same batch. Returns at once
+     * if there is nothing to write.
      */
     void append(Optional<HardState> hardState, List<LogEntry> entries);
 

@@ -17,9 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of the cluster. Starts and stops the main loop's thread. All other methods are thread-safe and never block.
- * Futures complete on the {@link NodePorts#io I/O thread} or, if a request is abandoned, on the thread of the main loop
- * or the watchdog. Their callbacks must therefore not block.
+ * A member of the cluster. {@link #start} and {@link #close} start and stop the main loop's thread. All other methods
+ * are thread-safe and never block.
+ *
+ * <p>Callbacks on the returned futures must not block. They normally run on the {@link NodePorts#io I/O thread}. If the
+ * node gives up on a request, they run on the thread of the main loop or the watchdog.
  */
 public final class Node implements AutoCloseable {
 
@@ -76,10 +78,14 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Proposes a command, forwarding it if another node is the leader. Waits for a leader until the deadline, and
-     * completes at most about one tick after the deadline. If the main loop hangs, the result is Unknown, but only
-     * after the loop has hung for {@link NodeSettings.Maintenance#writeLatencyMax}. A command above {@link
-     * NodeSettings.Limits#commandBytesMax} is answered with Busy and the limit's name.
+     * Proposes a command, forwarding it if another node is the leader. If there is no leader, the proposal waits for
+     * one until the deadline.
+     *
+     * <p>The future normally completes no later than about one tick after the deadline. If the main loop hangs, it may
+     * complete later, with Unknown, because a hang is detected only after
+     * {@link NodeSettings.Maintenance#writeLatencyMax}.
+     *
+     * <p>A command larger than {@link NodeSettings.Limits#commandBytesMax} is answered with Busy and the limit's name.
      */
     public CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline) {
         return loop.proposals().propose(command, deadline, Proposal.Scope.ANY_LEADER);
@@ -107,8 +113,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Changes the membership, one change at a time (T§4.1). Completes when the change is applied. If the change is not
-     * possible now, the answer is Refused with the reason; a follower's refusal names the leader.
+     * Changes the membership, one change at a time (Raft thesis, §4.1). Completes when the change is applied. If the
+     * change is not possible now, the answer is Refused with the reason; a follower's refusal names the leader.
      */
     public CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, Deadline deadline) {
         return loop.proposals().changeMembers(change, deadline);
@@ -257,9 +263,11 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Returns a refusal, and counts it, if too many proposals are waiting. Call this before doing any work for a
-     * caller. {@link #propose} itself applies only the fixed limits, so operator commands and internal commands are
-     * accepted even under overload.
+     * Returns a refusal if too many proposals are waiting. Refusals are counted. Call this method before doing any work
+     * for a client's request.
+     *
+     * <p>{@link #propose} doesn't make this check and applies only the fixed limits. Operator commands and internal
+     * commands can therefore skip the check and are accepted even under overload.
      */
     public Optional<ProposalOutcome.Busy> checkProposalAdmission() {
         var admission = loop.proposals().admission();

@@ -36,14 +36,17 @@ public record NodeSettings(
     /**
      * Fixed limits on queues and requests.
      *
-     * @param inboxInputsMax messages, and separately callers' requests, that may wait for a turn; excess messages are
-     *     dropped, excess requests are answered with Busy
-     * @param inboxBytesMax bytes of entries in messages that wait for a turn; excess messages with entries are dropped
-     * @param inputsPerTurnMax limit per turn on each of messages, proposals and other requests
-     * @param proposalsMax proposals of this node's callers that may wait for an answer; further proposals get Busy
-     * @param proposalsBytesMax bytes of the commands in these proposals
-     * @param readsMax reads that may wait; further reads get Busy
-     * @param commandBytesMax bytes of one command; a larger command would not fit into a message and gets Busy
+     * @param inboxInputsMax the number of messages that may wait in the inbox; further messages are dropped. The same
+     *     number of callers' requests may wait; further requests get Busy
+     * @param inboxBytesMax the total size of the log entries in waiting messages; further messages with entries are
+     *     dropped
+     * @param inputsPerTurnMax the number of inputs that one turn takes, counted separately for messages, proposals and
+     *     other requests
+     * @param proposalsMax the number of proposals from this node's callers that may wait for an answer; further
+     *     proposals get Busy
+     * @param proposalsBytesMax the total size of the commands in waiting proposals
+     * @param readsMax the number of reads that may wait; further reads get Busy
+     * @param commandBytesMax the size of one command; a larger command would not fit into a message and gets Busy
      *     immediately
      */
     public record Limits(
@@ -61,12 +64,12 @@ public record NodeSettings(
     /**
      * The adaptive limits on waiting requests, separate for proposals and reads; see {@link AdmissionControl}.
      *
-     * @param waitMax the acceptable queueing delay; above it the limit falls
+     * @param waitMax the acceptable queueing delay; the limit falls if requests wait longer
      * @param interval time between two adjustments
      * @param waitingMin the lower bound of the limit
      * @param waitingInitial the initial limit
-     * @param negligibleQueueMax up to this many waiting requests don't delay each other noticeably, so latency depends
-     *     only on disk and network
+     * @param negligibleQueueMax the largest number of waiting requests that causes no noticeable queueing delay. With
+     *     so few requests, latency depends only on disk and network
      */
     public record AdmissionLimits(
             Duration waitMax, Duration interval, int waitingMin, int waitingInitial, int negligibleQueueMax) {
@@ -135,11 +138,12 @@ public record NodeSettings(
     /**
      * Settings for the maintenance of log and disk.
      *
-     * @param logEntriesMax entries in the log; above that, the oldest applied entries are deleted until a quarter is
-     *     left. Entries that a reachable follower or a snapshot transfer needs are kept, up to twice this number
+     * @param logEntriesMax the number of log entries above which the oldest applied entries are deleted, until a
+     *     quarter of this number is left. The log may grow to twice this number if a reachable follower or a snapshot
+     *     transfer still needs the entries
      * @param logBytesMax the same limit in bytes; whichever is reached first applies
-     * @param writeLatencyMax a disk is considered unhealthy if a write takes longer. A small write is then tried once a
-     *     second, and the disk is healthy again when that write completes within this time
+     * @param writeLatencyMax the longest time that a write may take on a healthy disk. An unhealthy disk is tested with
+     *     a small write once a second, and is healthy again when a test completes within this time
      */
     public record Maintenance(int logEntriesMax, long logBytesMax, Duration writeLatencyMax) {
 

@@ -4,16 +4,21 @@ import java.time.Duration;
 
 /**
  * A clock that stops while the whole process is suspended (SIGSTOP, a frozen container, a migrating virtual machine).
- * It is used to time disk writes, so that such a pause is not mistaken for a slow disk. A thread that doesn't use the
- * disk samples the clock regularly; a long gap between samples means that nothing in this process ran. Before the first
- * sample this clock equals the node's. One thread calls {@link #sample}; any thread may call {@link #nanos}.
+ * It is used to time disk writes, so that such a pause is not mistaken for a slow disk.
+ *
+ * <p>To detect pauses, one thread that doesn't use the disk calls {@link #sample} regularly. A long gap between two
+ * calls means that the process was suspended. Until the first call, this clock shows the same time as the node's clock.
+ * Any thread may call {@link #nanos}.
  */
 final class PauseAwareClock {
 
     /** The longest interval between two samples of the clock. */
     static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
 
-    /** The maximum time that is counted between two samples. Allows for small delays on a busy processor. */
+    /**
+     * The longest gap between two samples that counts as running time; any excess counts as a pause. Longer than the
+     * sample interval, to allow for small delays on a busy processor.
+     */
     static final Duration SAMPLE_GAP_MAX = Duration.ofMillis(4 * SAMPLE_INTERVAL.toMillis());
 
     /**

@@ -46,8 +46,8 @@ final class PendingProposals {
     private final ConcurrentHashMap<Long, Proposal> proposalsByTicket = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
-    // The appended proposals, ordered by index first, because committing an entry settles all proposals up to its
-    // index. Confined to the main loop's thread.
+    // The proposals that are in the log, sorted by index and then by term. When an entry is committed, the outcome of
+    // every proposal up to that index is known. Confined to the main loop's thread.
     private final TreeMap<LogPosition, Proposal> proposalsByPosition =
             new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
 
@@ -135,7 +135,10 @@ final class PendingProposals {
         }
     }
 
-    /** Reports an unknown outcome for the proposals up to {@code base}, whose entries the snapshot replaced. */
+    /**
+     * Answers the proposals at or before {@code base} with Unknown, because the snapshot has replaced their log
+     * entries.
+     */
     void onSnapshotInstalled(LogPosition base) {
         while (!proposalsByPosition.isEmpty() && proposalsByPosition.firstKey().index() <= base.index()) {
             answerNow(
@@ -162,7 +165,8 @@ final class PendingProposals {
         if (proposalsByTicket.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
             return;
         }
-        // Scans all proposals, because a separate list of parked proposals would have to be purged of answered ones.
+        // Scanning all proposals is simpler than keeping a list of the parked ones, from which answered proposals would
+        // have to be removed.
         proposalsByTicket.values().stream()
                 .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
                 .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
@@ -277,8 +281,9 @@ final class PendingProposals {
     }
 
     /**
-     * Handles a proposal on a leader that has no agreed time. If the other clocks simply haven't answered yet, the
-     * proposal waits.
+     * Handles a proposal while this node is the leader but doesn't know the cluster's agreed time. If the nodes' clocks
+     * differ too much, the answer is Busy. If too few nodes have reported their clocks so far, the proposal waits,
+     * except that an {@code ONLY_HERE} proposal is refused.
      */
     private void routeWithoutAgreedTime(Proposal proposal, ClusterClock.AgreementState agreement) {
         register(proposal);

@@ -100,7 +100,8 @@ final class PendingReads {
             case ReadLevel.AtLeast(long minIndex) -> {
                 read.countsForAdmission = minIndex <= ports.machine().appliedIndex();
                 deferUntilApplied(minIndex, List.of(read));
-                // The read doesn't need Raft's answer, but the request makes a follower learn the newest commit index.
+                // If the state is behind, ask Raft for a read index. The result isn't used, but asking makes a follower
+                // learn the newest commit index, so that it catches up sooner.
                 yield minIndex > ports.machine().appliedIndex() ? requestIndexOnce() : Optional.empty();
             }
             case ReadLevel.Linearizable linearizable -> {

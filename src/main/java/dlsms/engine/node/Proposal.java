@@ -68,9 +68,9 @@ final class Proposal implements CallerRequest {
     }
 
     /**
-     * Converts the proposal to a Raft input. A proposal that was already answered yields no input, because the answer
-     * may have promised that the command has no effect. If the caller has stopped waiting, the next tick reports the
-     * proposal as not appended.
+     * Converts the proposal to a Raft input. Returns empty if the proposal was already answered, because the caller may
+     * have been told that the command has no effect. Also returns empty if the caller has stopped waiting; the next
+     * tick then reports the proposal as not appended.
      */
     @Override
     public Optional<Input> toInput(Clock clock) {

@@ -3,7 +3,7 @@ package dlsms.engine.node;
 /** How recent the state for a read must be. */
 public sealed interface ReadLevel {
 
-    /** The read reflects every write that completed on any node before the read began (T§6.4). */
+    /** The read reflects every write that completed on any node before the read began (Raft thesis, §6.4). */
     record Linearizable() implements ReadLevel {}
 
     /** The read uses this node's state as soon as {@code minIndex} is applied; 0 means at once. */

@@ -62,7 +62,10 @@ final class SnapshotCoordinator {
         LOG.info("event=snapshot-outcome node={} to={} arrived={}", self, to, wasDelivered);
     }
 
-    /** Returns a lower bound for the last index of the newest delivered snapshot; 0 if there was none. Thread-safe. */
+    /**
+     * Returns a log index that the most recently delivered snapshot is known to include. The snapshot may include later
+     * entries too. Returns 0 if no snapshot was delivered. Thread-safe.
+     */
     long sentIndex() {
         return sentIndex;
     }

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param levelKnown the highest level that the node supports; 0 for a release that sends no reports
  * @param level the cluster's level as of {@code appliedIndex}
- * @param upgradeHold the latest upgrade hold or release known to the node, encoded as one number
+ * @param upgradeHold the latest change of the upgrade hold (set or lifted) that the node knows, encoded as one number
  * @param hashes rolling event hashes by log index; all nodes choose the same indexes, so that the hashes can be
  *     compared
  */

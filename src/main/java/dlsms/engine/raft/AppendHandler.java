@@ -95,10 +95,11 @@ final class AppendHandler {
         }
     }
 
-    // Appends the entries and returns how many of them are now in the log: all, unless the disk is full. The log is
-    // truncated only at a conflicting entry, because a delayed or duplicate request may end before entries that are
-    // already acknowledged. A NOOP is accepted even on a full disk: it is small, there is only one per election, and
-    // without it a new leader can neither commit nor serve reads.
+    // Appends the entries and returns how many of them are now in the log: all, unless the disk is full. Existing
+    // entries are deleted only from the first conflict on. Entries that merely lie beyond the request are kept, because
+    // the request may be a delayed one, and this node may have acknowledged them since. A NOOP is accepted even on a
+    // full disk, because a new leader needs it before it can commit or serve reads. NOOPs are small, and there is only
+    // one per election.
     private int storeEntries(List<LogEntry> entries) {
         RaftLog log = state.log();
         int storedCount = 0;

@@ -4,10 +4,14 @@ package dlsms.engine.raft;
 public enum DiskHealth {
     GOOD,
     /**
-     * Free space is too low to accept new data. A leader tries to transfer leadership, but keeps leading until another
-     * node takes over, because reads need a leader. A node with a full disk also accepts a NOOP, and campaigns if no
-     * leader was elected within an election timeout. A new leader's log may end with commands that a majority can't
-     * store. In that case its NOOP and all reads are blocked until space is freed.
+     * Free space is too low to accept new data.
+     *
+     * <p>A leader with a full disk tries to transfer leadership. It keeps leading until another node takes over,
+     * because reads need a leader. A follower with a full disk still accepts a NOOP, and campaigns if no leader was
+     * elected within an election timeout.
+     *
+     * <p>If a new leader's log ends with commands that a majority has no room for, the NOOP after them can't be
+     * committed. All reads are then blocked until space is freed.
      */
     FULL,
     /**

@@ -63,8 +63,9 @@ final class Election {
         }
     }
 
-    // Builds a vote request that names the voter's disk. A node that lost its disk has also lost its votes, so only the
-    // disk recorded in the membership may answer.
+    // Builds a vote request with the voter's disk id, as recorded in the membership. The voter answers only if it still
+    // has that disk. A node whose disk was replaced has forgotten its votes, and could otherwise vote twice in one
+    // term.
     private RequestVote newVoteRequest(long term, Reason reason, NodeId voter) {
         long diskId = state.membership().member(voter).map(Member::disk).orElse(0L);
         return new RequestVote(term, state.log().lastPosition(), reason, diskId);
@@ -133,7 +134,9 @@ final class Election {
         return candidateLast.compareTo(state.log().lastPosition()) >= 0;
     }
 
-    /** Counts a vote. Votes of another term or of the other kind (vote or PreVote) are ignored. */
+    /**
+     * Counts a vote. Ignores votes from another term, PreVotes during a real election, and real votes during a PreVote.
+     */
     void onVote(NodeId voter, Vote vote) {
         switch (state.role()) {
             case RaftRole.PreCandidate candidate -> {

@@ -56,7 +56,10 @@ final class Leader implements RaftRole {
         voterCount = membership.voters().size();
     }
 
-    /** Stops replicating to removed members that know of their removal, or have had {@code ticks} to learn of it. */
+    /**
+     * Stops replicating to each removed member once it has been told of its removal, or at the latest {@code ticks}
+     * ticks after the removal was committed.
+     */
     void dropRemovedPeers(MembershipAt committedMembership, int ticks, long nowTick) {
         peers.removeIf(peer -> peer.isRemoved() && peer.mayBeDropped(committedMembership.index(), ticks, nowTick));
     }
@@ -96,10 +99,12 @@ final class Leader implements RaftRole {
     }
 
     /**
-     * Returns whether a majority of the voters answered within the last {@code ticks}; this node counts if it is a
-     * voter. A peer that has never answered this leader gets twice as long: it may have just started, and still be
-     * connecting or reading its log. The extra time doesn't delay an election, because the followers that are in
-     * contact with this leader wait just as long.
+     * Returns whether a majority of the voters answered within the last {@code ticks} ticks. This node counts as having
+     * answered if it is a voter.
+     *
+     * <p>The timeout is doubled for a peer that has never answered this leader. Such a peer may have just started, and
+     * may still be connecting or reading its log. The longer timeout doesn't delay the election of a new leader,
+     * because this leader's followers would wait just as long before campaigning.
      */
     boolean hasActiveMajority(int ticks, long nowTick) {
         int activeCount = isVoter ? 1 : 0;
@@ -146,7 +151,8 @@ final class Leader implements RaftRole {
     }
 
     /**
-     * Returns whether TimeoutNow must be sent to the transfer target, for the first time or again after {@code ticks}.
+     * Returns whether TimeoutNow must be sent to the transfer target: either it has not been sent yet, or {@code ticks}
+     * ticks have passed since it was last sent.
      */
     boolean isTimeoutNowDue(int ticks, long nowTick) {
         return timeoutNowSentTick < 0 || nowTick - timeoutNowSentTick >= ticks;

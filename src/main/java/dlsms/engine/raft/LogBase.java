@@ -16,7 +16,8 @@ public record LogBase(LogPosition position, long chain) {
         return position.index();
     }
 
-    // Written out, because the default record method is generated at its first call, which slows down startup.
+    // Written by hand, because the JVM generates a record's default implementation at the first call, which slows down
+    // startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogBase base && position.equals(base.position) && chain == base.chain;

@@ -22,7 +22,8 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return byTerm == 0 ? Long.compare(index, other.index) : byTerm;
     }
 
-    // Written out, because the default record method is generated at its first call, which slows down startup.
+    // Written by hand, because the JVM generates a record's default implementation at the first call, which slows down
+    // startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogPosition position && term == position.term && index == position.index;

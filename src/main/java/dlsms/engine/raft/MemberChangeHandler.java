@@ -50,9 +50,10 @@ final class MemberChangeHandler {
         };
     }
 
-    // Returns the reason why a membership change can't start now, if any. The old and new majorities are guaranteed to
-    // overlap only if the memberships differ by one voter and the old membership is known to be committed. The leader
-    // knows this once it has committed an entry of its own term (T§4.1, and its 2015 correction).
+    // Returns the reason why a membership change can't start now, if any. A change is safe only if every majority of
+    // the old voters overlaps every majority of the new voters. So only one voter may change at a time, and the
+    // previous change must be committed. A new leader can be sure of the commit only after it has committed an entry of
+    // its own term (T§4.1, and its 2015 correction).
     private Optional<String> checkCanChangeNow(Leader leader) {
         if (state.log().commitIndex() < leader.firstIndex()) {
             return Optional.of("the leader has not committed an entry of its own term yet; try again");
@@ -176,9 +177,8 @@ final class MemberChangeHandler {
         }
     }
 
-    // Returns the member's new description if its disk or role must change. A voter that lost its disk has lost its
-    // votes and acknowledged entries. It therefore rejoins like a new member, and becomes a voter again under the same
-    // conditions.
+    // Returns the updated member if its recorded disk id or role must change. A voter that lost its disk has also lost
+    // its votes and the entries that it acknowledged. Like a new member, it must therefore catch up before it may vote.
     private Optional<Member> updatedMember(Progress peer) {
         Member member = peer.member();
         boolean hasNewDisk = peer.diskId() > 0 && peer.diskId() != member.disk();

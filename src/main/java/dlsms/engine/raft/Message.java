@@ -15,8 +15,8 @@ public sealed interface Message {
      * RequestVote (§5.2). A PreVote (T§9.6) only asks whether the vote would be granted. For a leadership transfer
      * (T§3.10), voters grant the vote even while they are in contact with a leader.
      *
-     * @param voterDisk the voter's disk according to the candidate's membership; a voter with a different disk doesn't
-     *     answer; 0 for any
+     * @param voterDisk the voter's disk id as recorded in the candidate's membership, or 0 to accept any disk. A voter
+     *     with a different disk id doesn't answer
      */
     record RequestVote(long term, LogPosition last, Reason reason, long voterDisk) implements Message {
 
@@ -39,8 +39,9 @@ public sealed interface Message {
      * AppendEntries (§5.3); without entries, a heartbeat.
      *
      * @param previousChain rolling hash up to {@code previous}; 0 if the leader doesn't have it in memory
-     * @param round number of the leader's latest round, echoed in the answer. A round confirms leadership for reads
-     *     (T§6.4), or confirms that a member has a different disk
+     * @param round a counter that the follower echoes, so that the leader can tell fresh answers from delayed ones. The
+     *     leader starts a new round to confirm its leadership for reads (T§6.4), or to confirm that a member's disk id
+     *     has changed
      */
     record Append(
             long term, LogPosition previous, long previousChain, List<LogEntry> entries, long leaderCommit, long round)

@@ -19,7 +19,8 @@ public record NodeId(String value) implements Comparable<NodeId> {
         return value.compareTo(other.value);
     }
 
-    // Written out, because the default record method is generated at its first call, which slows down startup.
+    // Written by hand, because the JVM generates a record's default implementation at the first call, which slows down
+    // startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId id && value.equals(id.value);

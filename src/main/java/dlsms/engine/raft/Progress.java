@@ -29,7 +29,8 @@ final class Progress {
     private boolean isRemoved; // removed from the membership, but still sent messages until it learns of its removal
     private long removalCommitTick = Long.MAX_VALUE;
     private long diskId = UNKNOWN_DISK_ID; // id of the disk from which the peer last answered
-    // A new disk id is accepted only in an answer to this round or a later one; 0 if no such check is pending.
+    // The round that was started to confirm a change of the peer's disk id; 0 if no confirmation is pending. The new id
+    // is accepted only from an answer to this round or a later one.
     private long diskCheckRound;
     private State state = State.PROBING;
     private long matchIndex; // last index known to be durable on the peer's disk
@@ -118,9 +119,11 @@ final class Progress {
     }
 
     /**
-     * Records an answer from the peer. A new disk id means that everything the old disk acknowledged is lost, but the
-     * answer may also be an old, delayed message. So a new round is started, and the new id is accepted only in an
-     * answer to that round.
+     * Records an answer from the peer.
+     *
+     * <p>An unexpected disk id can mean that the peer's disk was replaced, so that all entries that the peer
+     * acknowledged are lost. But it can also come from an old, delayed message. To tell the two cases apart, the leader
+     * starts a new round and accepts the id only from an answer to that round.
      *
      * @param round the round that the answer echoes
      * @return false if the answer must be ignored until the disk id is confirmed
@@ -219,8 +222,8 @@ final class Progress {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // A rejection gives no new information here: a REFUSING peer is known to have the requested position, and a
-            // SNAPSHOT peer is known to have no usable log.
+            // In these states a rejection tells the leader nothing new. The leader already knows how far the log of a
+            // REFUSING peer matches, and that a SNAPSHOT peer needs a snapshot.
             case REFUSING, SNAPSHOT -> false;
         };
     }
@@ -282,8 +285,8 @@ final class Progress {
 
     /** Returns whether a snapshot transfer should start now. After each transfer there is a delay before the next. */
     boolean mayBeginSnapshot(int electionTicks, long nowTick) {
-        // The peer must first have answered in this term, so that it won't acknowledge the snapshot to an earlier
-        // leader.
+        // Wait until the peer has answered this leader, which a known disk id shows. Otherwise the peer might send its
+        // acknowledgement of the snapshot to an earlier leader.
         boolean awaitsSnapshot = state == State.SNAPSHOT && !isRemoved && diskId != UNKNOWN_DISK_ID;
         return awaitsSnapshot && nowTick >= nextSnapshotTick && isActiveWithin(electionTicks, nowTick);
     }

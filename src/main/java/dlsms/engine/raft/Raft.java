@@ -116,9 +116,9 @@ public final class Raft {
         }
     }
 
-    // Returns whether a message from this sender is processed. This node's membership may be outdated, so Appends and
-    // vote requests are accepted from any node (§6). Other messages must come from a member. A removed member may still
-    // answer while the leader sends to it, but its term is never adopted.
+    // Returns whether a message from this sender is processed. Appends and vote requests are accepted from any node,
+    // because this node's membership may be outdated (§6). Other messages must come from a member or the leader. A
+    // leader also accepts answers from a removed member to which it still replicates, unless they carry a newer term.
     private boolean accepts(NodeId from, Message message) {
         boolean acceptedFromAnyNode = message instanceof Message.Append || message instanceof Message.RequestVote;
         if (acceptedFromAnyNode
@@ -132,9 +132,10 @@ public final class Raft {
         return isFromLeader || (isReplicationTarget && message.term() <= state.term());
     }
 
-    // Returns whether a newer term in this message must be adopted. The rule is "If RPC request or response contains
-    // term T > currentTerm: set currentTerm = T" (figure 2), with two exceptions. A PreVote and its granted answer
-    // carry a term that has not started. A candidate's term is adopted only without a live leader (see Election).
+    // Returns whether a newer term in this message must be adopted, as figure 2 of the Raft paper requires. There are
+    // two exceptions. The term in a PreVote request or a granted PreVote is never adopted, because that term has not
+    // started. The term in a real vote request is left to Election, which adopts it only if this node has no live
+    // leader.
     private static boolean forcesTermUpdate(Message message) {
         return switch (message) {
             case Message.RequestVote request -> false;

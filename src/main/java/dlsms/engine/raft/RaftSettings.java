@@ -50,12 +50,13 @@ public record RaftSettings(
     /**
      * Limits on messages and memory.
      *
-     * @param appendBytesMax bytes of entries in one Append; a larger entry is sent alone
-     * @param inflightMessagesMax unanswered Appends with entries to one peer
-     * @param inflightBytesMax total size of those Appends
-     * @param uncommittedBytesMax bytes of uncommitted entries, above which a leader refuses proposals
-     * @param suffixBytesMax bytes of committed and applied entries that stay in memory for slow followers
-     * @param suffixEntriesMax number of such entries; needed because small entries use more memory than their size
+     * @param appendBytesMax the total size of the entries in one Append; a larger entry is sent alone
+     * @param inflightMessagesMax the number of unanswered Appends per peer, not counting empty Appends
+     * @param inflightBytesMax the total size of the unanswered Appends per peer
+     * @param uncommittedBytesMax the total size of uncommitted entries above which a leader refuses proposals
+     * @param suffixBytesMax the total size of the applied entries that stay in memory for slow followers
+     * @param suffixEntriesMax the number of applied entries that stay in memory. A size limit alone is not enough,
+     *     because small entries take much more memory than their encoded size
      */
     public record Limits(
             int appendBytesMax,

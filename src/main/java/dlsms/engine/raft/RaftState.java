@@ -38,8 +38,8 @@ final class RaftState {
         this.hardState = recoveredState.hardState();
         boolean hasOnlySnapshot = log.lastPosition().equals(log.base().position());
         if (log.lastPosition().term() > hardState.term() && hasOnlySnapshot) {
-            // The node crashed after installing a snapshot but before writing the term, so it has not acted in that
-            // term.
+            // The node crashed after installing a snapshot but before storing the snapshot's term. It can't have voted
+            // in that term, so it can safely adopt the term without a vote.
             hardState = new HardState(log.lastPosition().term(), Optional.empty());
             isHardStateDirty = true;
         }
@@ -77,8 +77,9 @@ final class RaftState {
     }
 
     /**
-     * Returns whether this node may campaign now. A node with a full disk campaigns only if no other node was elected
-     * within a whole timeout; it still has space for a vote and a NOOP, and reads need a leader.
+     * Returns whether this node may campaign now. A node with a full disk campaigns only as a last resort, if no other
+     * node was elected within a whole election timeout. Such a node can still store a vote and a NOOP, and as the
+     * leader it keeps reads available.
      */
     boolean mayCampaign() {
         return switch (health) {
@@ -93,11 +94,11 @@ final class RaftState {
         return health == DiskHealth.GOOD && mayLead();
     }
 
-    // Returns whether this node may become leader. Voters may, and so may two kinds of non-voter: a node whose removal
-    // isn't committed yet, and a member that an outdated candidate has asked for its vote. Such a node may have entries
-    // that no other node has, which makes it the only electable node (T§4.2.2). It counts neither towards its own
-    // election nor towards commits. A voter whose disk differs from the recorded disk must not lead, because it would
-    // wrongly count towards majorities.
+    // Returns whether this node may become leader. A voter may, but only with its recorded disk: with a different disk
+    // it would wrongly count towards majorities. A non-voter may lead in two cases: its removal isn't committed yet, or
+    // a candidate with an outdated log has asked for its vote. In both cases it may have entries that all other nodes
+    // lack, so that no other node can be elected (T§4.2.2). A non-voter doesn't count towards the majority for its own
+    // election or for commits.
     private boolean mayLead() {
         if (membership().isVoter(self())) {
             return isVoter();
@@ -249,8 +250,8 @@ final class RaftState {
         }
     }
 
-    // Returns this node's place in the campaign order. All nodes notice a lost leader at the same time, so with random
-    // timeouts two of four would often campaign at once and split the vote.
+    // Returns this node's place in the campaign order. A fixed order is used because all nodes notice a lost leader at
+    // the same time. With random timeouts, two nodes would often campaign at once and split the vote.
     private int campaignRank(NodeId lostLeader) {
         List<NodeId> voters = List.copyOf(membership().voters());
         int distance = voters.indexOf(self()) - voters.indexOf(lostLeader);
@@ -334,9 +335,9 @@ final class RaftState {
         randomizeTimeout(role instanceof RaftRole.Candidate);
     }
 
-    // Picks a random election timeout for each campaign (§9.3). A sole voter need not wait. A node that lost its leader
-    // uses short timeouts; they are a little longer after it has voted or campaigned, because an election takes two
-    // writes and two messages.
+    // Picks a random election timeout for each campaign (§9.3). The only voter of a cluster need not wait. A node that
+    // lost its leader uses short timeouts. While an election is running, the short timeout is extended to leave time
+    // for the election's two writes and two messages.
     private void randomizeTimeout(boolean isElectionRunning) {
         if (membership().voters().size() == 1 && isVoter()) {
             timeoutTicks = 1;

@@ -30,8 +30,8 @@ final class ReadIndex {
     private long currentRound; // number of the current round or batch; 0 if there is none
     private long roleEpoch; // the epoch in which the round or batch began; a later epoch invalidates it
 
-    // Leader only: the followers that requested an index, with their batch numbers, and the members that confirmed the
-    // round.
+    // These fields are used only on the leader. The two maps hold the batch number of each follower that requested a
+    // read index. The set holds the members that have confirmed the current round.
     private SortedMap<NodeId, Long> waitingFollowers = new TreeMap<>();
     private SortedMap<NodeId, Long> inFlightFollowers = new TreeMap<>();
     private final SortedSet<NodeId> confirmedBy = new TreeSet<>();
@@ -79,9 +79,9 @@ final class ReadIndex {
     }
 
     /**
-     * Counts a follower's answer to an Append in this term as a confirmation of {@code round}, because the follower
-     * knew of no newer leader when it answered. An answer from an unexpected disk proves nothing, because the follower
-     * may have known of a newer leader before losing its old disk.
+     * Counts a follower's answer to an Append in this term as a confirmation of {@code round}. The answer shows that
+     * the follower knew of no newer leader. An answer with an unexpected disk id is not counted, because a follower
+     * whose disk was replaced may have forgotten a newer leader.
      */
     void confirm(NodeId follower, long round, long diskId) {
         dropIfEpochChanged();

@@ -130,8 +130,9 @@ final class Replication {
         });
     }
 
-    // Moves the peer's next index back, a whole term at a time (§5.3). If the hint is in this log and not before the
-    // rejected index, the logs match and the peer merely refused the entries.
+    // Handles a rejected Append. Normally the logs differ, and the peer's next index is moved back, a whole term at a
+    // time (§5.3). But if the peer's hint shows that the logs match up to the rejected index, the peer has only refused
+    // to store the new entries.
     private void backtrack(Progress peer, AppendRejected answer) {
         boolean wasRefused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
         if (wasRefused && peer.state() != Progress.State.SNAPSHOT) {
@@ -254,7 +255,8 @@ final class Replication {
     }
 
     private Append newAppend(Progress peer, List<LogEntry> entries) {
-        // If the peer needs a snapshot, use the log's base, which will match once the snapshot is installed.
+        // If the peer's next entry has been compacted, send the log's base as the previous position. The peer's log
+        // will match that position once the peer has installed a snapshot.
         long previousIndex = Math.max(peer.nextIndex() - 1, log.base().index());
         return new Append(
                 state.term(),

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The time on which a majority of the clocks agree, as an offset from the local monotonic clock.
  *
- * @param clocks number of clocks that agree, including those that don't report their time
+ * @param clocks the number of clocks that agree. Nodes whose release doesn't report its clock are counted as agreeing
  */
 public record ClockAgreement(long offsetMicros, int clocks) {
 
@@ -29,12 +29,12 @@ public record ClockAgreement(long offsetMicros, int clocks) {
     }
 
     /**
-     * Finds the agreed time with Marzullo's algorithm. Each reading is an interval that contains the true time if that
-     * clock is correct. The true time lies where the most intervals overlap, provided that they form a majority. The
-     * result is the median clock, so a clock at the edge of the overlap has no influence.
+     * Finds the agreed time with Marzullo's algorithm. Each reading is an interval that contains the true time if the
+     * clock is correct. The clocks agree if the intervals of a majority overlap. The agreed time is then the median of
+     * the readings, so an outlier has no influence.
      *
-     * <p>A clock that doesn't report its time counts as agreeing with the largest group. If two groups are equally
-     * large and both need such clocks for a majority, the group with the node's own clock wins.
+     * <p>Nodes whose release doesn't report its clock are counted towards the largest group of overlapping intervals.
+     * If two groups are equally large, the group with this node's own clock is chosen.
      *
      * @param skewMicrosMax clocks that differ by more than this don't agree
      */
@@ -49,15 +49,16 @@ public record ClockAgreement(long offsetMicros, int clocks) {
         if (agreeingReadings.isEmpty() || agreeingCount <= clocks.voters() / 2) {
             return Optional.empty();
         }
-        // Every node computes the same median over all clocks, and that median lies within the agreeing majority.
+        // If the agreeing readings alone form a majority, use the median of all readings. It is the same on every node,
+        // and always lies within the range of the agreeing readings.
         boolean hasReportingMajority = agreeingReadings.size() > clocks.voters() / 2;
         return Optional.of(
                 new ClockAgreement(median(hasReportingMajority ? allReadings : agreeingReadings), agreeingCount));
     }
 
     /**
-     * Returns the largest group of overlapping readings. The overlap begins at the start of some interval, so only
-     * those points are tried.
+     * Returns the largest group of readings whose intervals overlap. An overlap always begins where one of its
+     * intervals begins, so it is enough to test the start of each interval.
      */
     private static List<ClockReading> largestOverlap(
             List<ClockReading> allReadings, Optional<ClockReading> own, long toleranceMicros) {

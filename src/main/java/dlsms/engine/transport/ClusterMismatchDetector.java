@@ -25,7 +25,8 @@ final class ClusterMismatchDetector {
     }
 
     /**
-     * @param formerClusterIds clusters from which this node's cluster was recovered; reports of their nodes are ignored
+     * @param formerClusterIds the ids that this node's cluster had before it was recovered; refusals from nodes that
+     *     still use such an id are ignored
      */
     ClusterMismatchDetector(MemberAddresses members, Supplier<List<String>> formerClusterIds) {
         this.members = members;

@@ -7,8 +7,9 @@ import java.util.Optional;
 public sealed interface DiscoveryOutcome {
 
     /**
-     * The members were found: either the founders or the members of an existing cluster. They must be stored before the
-     * node starts. If they include this node's disk, the node is a member; otherwise it joins.
+     * The members were found: either the founders of a new cluster or the members of an existing one. The membership
+     * must be stored before the node starts. If it lists this node with its current disk id, the node is already a
+     * member; otherwise the node must join.
      *
      * @param clusterId id of the existing cluster, if it has one
      */

@@ -83,8 +83,8 @@ final class InboundCalls {
     }
 
     /**
-     * Answers a pending vote request. A rejection carries the voter's own term, so it may answer a request for another
-     * term.
+     * Answers a pending vote request. The term of a rejection need not match the term of the request, because a
+     * rejection carries the voter's own term.
      */
     void answer(NodeId to, Message.Vote vote) {
         removeMatchingVote(to, vote).ifPresent(pending -> {

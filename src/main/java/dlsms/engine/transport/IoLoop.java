@@ -110,7 +110,7 @@ public final class IoLoop implements IoThread, AutoCloseable {
         return loop;
     }
 
-    /** Stops the thread. Must be called after all its users are closed. */
+    /** Stops the thread. All servers and channels that use the thread must be closed first. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);

@@ -74,9 +74,9 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the next address to try for a member that is unreachable at {@code address}. Addresses are tried in this
-     * order: from the log, from the options, as reported by the member. A wrong address only costs time, because each
-     * call also names its target.
+     * Returns the next address to try for a member that is unreachable at {@code address}. The order is: the address in
+     * the log, the address in this node's options, and the address that the member reported. Trying a wrong address
+     * only costs time: each call names the intended node, and any other node refuses the call.
      */
     Optional<InetSocketAddress> nextAddress(NodeId id, InetSocketAddress address) {
         List<InetSocketAddress> candidates = Stream.of(

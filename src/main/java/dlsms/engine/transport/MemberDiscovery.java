@@ -28,10 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Discovers the members when a node starts with an empty data folder. The node asks all nodes in its options, and
- * answers their requests in turn. A node that knows the members returns them. If none does, the nodes in the options
- * become the founders as soon as all of them have reported their disks. Must be closed before the node opens its own
- * {@link PeerServer} on the same port.
+ * Discovers the cluster's members when a node starts with an empty data folder. The node queries all nodes listed in
+ * its options, and answers their queries too. If one of those nodes knows the members, it returns them. Otherwise the
+ * listed nodes found a new cluster, as soon as each has reported the id of its data folder.
+ *
+ * <p>This object must be closed before the node opens its own {@link PeerServer}, which uses the same port.
  */
 public final class MemberDiscovery implements AutoCloseable {
 
@@ -98,8 +99,8 @@ public final class MemberDiscovery implements AutoCloseable {
     }
 
     /**
-     * Returns a future for the outcome, which may not be known until the last founder starts. {@link #close} cancels
-     * it.
+     * Returns a future for the outcome of the discovery. In a new cluster, the future may not complete until all
+     * founding nodes have started. {@link #close} cancels the future.
      */
     public CompletableFuture<DiscoveryOutcome> outcome() {
         return outcome.copy();
@@ -176,9 +177,11 @@ public final class MemberDiscovery implements AutoCloseable {
     }
 
     /**
-     * Answers other nodes before this node has joined the cluster. It also answers readClock, reporting that it has no
-     * agreed time. If readClock were unimplemented, a founder that is already leader would assume that this node runs
-     * an old release, and would count its clock as agreeing. No other method is available.
+     * Answers other nodes before this node has joined the cluster. Only hello and readClock are available.
+     *
+     * <p>The answer to readClock says that this node has no agreed time yet. The method is needed because another
+     * founding node may already be the leader. If readClock were unimplemented, that leader would assume that this node
+     * runs an old release, and would count this node's clock as agreeing without having read it.
      */
     private final class HelloService extends RaftServiceGrpc.RaftServiceImplBase {
 

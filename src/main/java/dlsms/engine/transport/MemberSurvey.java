@@ -36,8 +36,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * The name that this tool sends in a Hello. It can't use the node's name, because founders record each sender's
-     * disk id and the tool has no disk.
+     * The sender's name in the survey's Hello requests. Nodes that are founding a cluster record the disk id of each
+     * sender. The survey sends only a dummy disk id, which must not be recorded under the stopped node's name.
      */
     private static final String SENDER_NAME = "survey";
 
@@ -47,8 +47,9 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     /**
      * The answer of a running node.
      *
-     * @param cluster id of its cluster
-     * @param isSuccessor whether its cluster was recovered from the asking node's cluster without that node
+     * @param cluster id of the running node's cluster
+     * @param isSuccessor whether that cluster was created by a recovery of the stopped node's cluster, and the recovery
+     *     left out the stopped node
      */
     public record Answer(MembershipAt members, String cluster, boolean isSuccessor) {}
 
@@ -102,8 +103,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
         }
     }
 
-    // Returns whether the node's cluster was recovered from the stopped node's cluster. A node reveals this only when
-    // it refuses a call from that former cluster.
+    // Returns whether the cluster of node `id` was created by a recovery of the stopped node's cluster. The only way to
+    // find out is to call the node with the stopped node's cluster id, and to inspect the refusal.
     private boolean isSuccessor(ManagedChannel channel, NodeId id) {
         try {
             sendHello(channel, id, cluster);

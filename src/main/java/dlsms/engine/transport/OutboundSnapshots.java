@@ -38,7 +38,7 @@ final class OutboundSnapshots implements AutoCloseable {
     private final AtomicLong sentBytes = new AtomicLong();
     private final OncePerMinute logThrottle = new OncePerMinute();
 
-    // The fields below are guarded by this object's lock. A peer is never in both {@code waiting} and {@code sending}.
+    // The fields below are guarded by this object's lock. A peer is never in both waitingPeers and sendersByPeer.
     private final Map<NodeId, InetSocketAddress> waitingPeers = new LinkedHashMap<>();
     private final SortedMap<NodeId, Sender> sendersByPeer = new TreeMap<>();
     private final SortedMap<NodeId, ResumableSnapshot> resumableSnapshots = new TreeMap<>();

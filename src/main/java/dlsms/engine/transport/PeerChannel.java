@@ -116,8 +116,8 @@ final class PeerChannel implements AutoCloseable {
         if (isStarted.get() && !isReady) {
             backoff.reset();
             if (managedChannel.getState(false) == ConnectivityState.CONNECTING && isStuck()) {
-                // The peer's machine was down, so the first packet was lost, and TCP would wait a second to retransmit
-                // it.
+                // Restart the stuck attempt. Its first packet was probably lost while the peer's machine was down, and
+                // TCP would wait a second before retransmitting the packet.
                 managedChannel.enterIdle();
             }
             managedChannel.getState(true);

@@ -41,8 +41,8 @@ final class PeerIdentity implements ServerInterceptor {
     static final Metadata.Key<String> OTHER_CLUSTER_ID = key("x-dlsms-other-cluster-id");
 
     /**
-     * The trailer that tells a caller that its cluster was recovered without it. Nodes of the recovered cluster add it
-     * to their refusals.
+     * The trailer that tells a calling node that it was left out when its cluster was recovered. Nodes of the recovered
+     * cluster add this trailer when they refuse the call.
      */
     static final Metadata.Key<String> SUPERSEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 

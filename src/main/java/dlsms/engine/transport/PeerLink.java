@@ -130,8 +130,9 @@ final class PeerLink {
     }
 
     /**
-     * Closes an unresponsive stream together with its connection, because TCP may take minutes to detect a dead peer.
-     * Also closes a stream that was opened before this node knew its cluster id, so that the peer can compare the ids.
+     * Closes the AppendEntries stream in two cases. If the peer has stopped answering, both the stream and the
+     * connection are closed, because TCP may take minutes to detect a dead peer. If this node has learned its cluster
+     * id since opening the stream, the stream is closed so that the next one carries the id for the peer to check.
      */
     void checkStream() {
         long silenceNanos = settings.limits().timeouts().idle().toNanos();

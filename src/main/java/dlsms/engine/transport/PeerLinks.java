@@ -158,8 +158,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /**
-     * Asks a peer to run its health checks. The result is empty if its release has none, and the future fails if it
-     * doesn't answer.
+     * Asks a peer to run its health checks. The result is empty if the peer's release has no health checks. The future
+     * fails if the peer doesn't answer.
      */
     public CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout) {
         return Optional.ofNullable(links.get(new NodeId(peer)))
@@ -167,7 +167,10 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
     }
 
-    /** Asks a peer for its record of the daily health checks. The result is empty if its release has none. */
+    /**
+     * Asks a peer for its record of the daily health checks. The result is empty if the peer's release keeps no such
+     * record.
+     */
     public CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout) {
         return Optional.ofNullable(links.get(new NodeId(peer)))
                 .map(link -> link.peer.readHealth(timeout))
@@ -186,8 +189,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /**
-     * Returns a future that completes with the id of another cluster if a majority of the members belong to it. This
-     * node then has the wrong data and must stop.
+     * Returns a future that completes if a majority of the members turn out to belong to a different cluster than this
+     * node. The result is that cluster's id. This node then has the wrong data and must stop.
      */
     public CompletableFuture<String> foreignMajority() {
         return mismatchDetector.whenInWrongCluster();

@@ -7,10 +7,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reports the loss of a peer only once, although a dead peer breaks both the incoming and the outgoing connection. The
- * peer counts as recovered when a message from it arrives while the outgoing connection is up. Only then can it be
- * reported again. A message alone is not enough, because it may have been sent before the loss. For a peer that is
- * never reachable, only the first loss is reported. Thread-safe.
+ * Ensures that the loss of a peer is reported only once, although a dead peer breaks two connections: the incoming and
+ * the outgoing one. Thread-safe.
+ *
+ * <p>Another loss is reported only after the peer has recovered, that is, after a message from the peer has arrived
+ * while the outgoing connection is up. A message alone doesn't prove recovery, because it may have been sent before the
+ * loss. So if this node can never connect to a peer, only the first loss of that peer is reported.
  */
 final class PeerLossDetector {
 

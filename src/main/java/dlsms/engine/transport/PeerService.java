@@ -251,8 +251,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
         }
 
         /**
-         * Handles a cancelled stream. A live peer completes its stream rather than cancelling it, so the peer may be
-         * dead.
+         * Handles a cancelled stream. A running peer always ends its stream normally, so a cancellation suggests that
+         * the peer has died.
          */
         private void onCancelled() {
             boolean wasNewestStream = unregister();

@@ -11,12 +11,12 @@ import java.util.function.Supplier;
 /**
  * The nodes' identities and addresses, and the limits of their connections.
  *
- * @param members peer address of every member, including this node; used until the log names the members, and later for
- *     members whose address is not in the log. Names are resolved at each connection, so the addresses may be
- *     unresolved
- * @param clusterId id in this node's data, if it has one; called by any thread
- * @param formerClusterIds ids of the clusters from which this node's cluster was recovered after most nodes were lost;
- *     called by any thread
+ * @param members the peer address of every member, including this node. Once the log lists the members, this map
+ *     supplies only the addresses that the log lacks. The addresses may be unresolved, because host names are resolved
+ *     at each connection
+ * @param clusterId supplies the cluster id stored in this node's data, if any; may be called by any thread
+ * @param formerClusterIds supplies the ids that this cluster had before it was recovered from the loss of most of its
+ *     nodes; may be called by any thread
  * @param peerMetadata metadata that the nodes add to their calls
  */
 public record TransportSettings(
@@ -70,8 +70,9 @@ public record TransportSettings(
          * @param commandBytesMax bytes of the largest command
          */
         public static Limits of(int appendBytesMax, int commandBytesMax) {
-            // The largest Append is smaller than appendBytesMax plus commandBytesMax. An entry's counted size includes
-            // a fixed overhead for its fields. The encoded fields can be 4 bytes larger, which an extra eighth covers.
+            // The largest Append is smaller than appendBytesMax plus commandBytesMax. But appendBytesMax limits an
+            // estimate, which assumes a fixed size for each entry's fields. On the wire, the fields can take 4 bytes
+            // more per entry, so add an eighth as a margin.
             int entryBytesMax = Math.addExact(appendBytesMax, appendBytesMax / 8);
             int messageBytesMax = Math.addExact(Math.addExact(entryBytesMax, commandBytesMax), 64 << 10);
             return new Limits(

@@ -92,7 +92,7 @@ final class WireMessages {
         return new Message.Vote(requireNonNegative(wire.getTerm(), "term"), wire.getPreVote(), wire.getVoteGranted());
     }
 
-    /** @param entryCache caches encoded entries, because several followers get the same ones in one turn */
+    /** @param entryCache caches encoded entries, because the same entries are sent to several followers at a time */
     static AppendEntriesRequest encodeAppendRequest(
             Message.Append append, String self, IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> entryCache) {
         var wire = AppendEntriesRequest.newBuilder()

@@ -167,7 +167,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                         }));
     }
 
-    // The HTTP port deletes the browser's cookie, so the call succeeds even if the cluster doesn't answer.
+    // Reports success even if the cluster doesn't answer. The browser is signed out in any case, because the HTTP layer
+    // deletes the session cookie.
     @Override
     public void deleteSession(DeleteSessionRequest request, StreamObserver<Empty> to) {
         Replies.send(
@@ -216,8 +217,8 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     /**
-     * Requires a recent sign-in for changing another user's credentials. Users who change their own credentials
-     * authenticate in the same call.
+     * Requires a recent sign-in for changing another user's credentials. Users who change their own credentials are
+     * exempt, because the request itself must prove their identity.
      */
     private static Result<Inputs.Success> requireRecentSignInForOthers(CallContext incoming, UserId user) {
         return incoming.actor().user().equals(user) || incoming.actor().rights().isNone()
@@ -268,8 +269,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     /**
-     * Returns the requested assignment. If the request has no role, the user keeps their current role, except that an
-     * administrator becomes a manager. A client that is unaware of roles therefore can't promote anybody by accident.
+     * Returns the staff assignment (role and branches) that the request asks for. Clients that are unaware of roles
+     * send branches without a role. The user then keeps their current role. As an exception, an administrator becomes a
+     * manager, so that such a client can't grant administrator rights by accident.
      */
     private CompletableFuture<Result<Optional<Assignment>>> resolveAssignment(
             CallContext incoming, UserId user, UpdateUserRequest request) {

@@ -84,7 +84,10 @@ final class AccountLists {
                         new Result.Ok<>(AccountSearch.findWithSharedCard(users, afterId, limit), result.basis()))));
     }
 
-    /** Returns the programs and devices with a valid key that a person has issued, ordered by number. */
+    /**
+     * Returns the accounts of the programs and devices that have a valid key issued by {@code issuer}, ordered by
+     * account number.
+     */
     CompletableFuture<Result<List<User>>> findByKeyIssuer(Call call, UserId issuer, UserId afterId, int limit) {
         return Inputs.check(Inputs.allowedIf(Accounts.mayBrowseAccounts(call)))
                 .then(valid -> gateway.read(call, state -> List.copyOf(state.users())))

@@ -118,7 +118,10 @@ public final class AccountMaintenance {
                 : gateway.propose(Call.bySystem("", TIMEOUT), command, CommandAnswer::outcome);
     }
 
-    /** Returns a call that reads this node's local state. Stale data is harmless, because the rules check again. */
+    /**
+     * Returns a call that reads this node's local state. Stale data is harmless, because any command based on the data
+     * is validated against the current state when it is applied.
+     */
     private static Call localCall() {
         return Call.bySystem("", TIMEOUT).withLocalRead(0);
     }

@@ -73,7 +73,10 @@ public final class Accounts {
         this.lists = new AccountLists(gateway);
     }
 
-    /** Sends the emails that are still held back. Call it when the node stops. */
+    /**
+     * Sends at once the password emails that are still waiting for the recipient's language to become known. Call this
+     * method when the node stops.
+     */
     public void sendPendingMails() {
         passwordMails.sendPending();
     }
@@ -111,7 +114,10 @@ public final class Accounts {
         return gateway.has(behaviour);
     }
 
-    /** Checks that the cluster can store the assignment, and returns it with the stored names of its branches. */
+    /**
+     * Checks that the cluster's level supports the staff assignment and that the assigned branches exist. Returns the
+     * assignment with each branch name spelled as it is stored.
+     */
     CompletableFuture<Result<Assignment>> validateAssignment(Call call, Assignment input) {
         return Inputs.check(gateway.checkLevel(input.requiredBehaviour()))
                 .then(valid -> gateway.read(
@@ -193,8 +199,8 @@ public final class Accounts {
     }
 
     /**
-     * Returns the account from the request's first attempt, so that a retry finds it even if it has since been erased
-     * or given another student ID.
+     * If the call is a retry, returns the account that the first attempt acted on. A lookup by student ID could fail,
+     * because the account may since have been erased or given another student ID.
      */
     private Optional<UserId> userOfFirstAttempt(Call call) {
         return gateway.machine()
@@ -408,8 +414,9 @@ public final class Accounts {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
                 .thenCompose(result -> result.then(user -> {
-                    // The code depends on its issuer. Otherwise an administrator could obtain a code that full staff
-                    // issued by guessing its request id.
+                    // The code is derived from both the request id and the issuer. Without the issuer, an administrator
+                    // could reproduce a code issued by full staff, by guessing the request id and sending the same
+                    // request.
                     String issuer = gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                             ? "by " + call.actor().user() + "\n"
                             : "";
@@ -488,10 +495,10 @@ public final class Accounts {
     }
 
     /**
-     * Returns whether an earlier attempt of this request set the current password. A caller who retries after a lost
-     * response can no longer present a valid old password or code.
+     * Returns whether an earlier attempt of this request set the current password. This check lets a retry succeed
+     * after a lost response, although the first attempt has invalidated the old password or code in the request.
      *
-     * @param user empty for an unknown user; the check takes just as long
+     * @param user empty for an unknown user, for whom the check takes as long as for a known user
      */
     CompletableFuture<Result<Boolean>> wasPasswordSetBy(Call call, Optional<User> user, String password) {
         if (call.requestId().isEmpty()) {

@@ -48,11 +48,11 @@ public final class ApiKeys {
     }
 
     /**
-     * Creates a key. If the program already has an account, its role and assignment are replaced. This also affects its
-     * earlier keys.
+     * Creates a key. If the program already has an account, the account's role and assignment are replaced, which also
+     * changes the rights of the program's earlier keys.
      *
      * @param issuer the person who creates the key, directly or with another key
-     * @param assignment empty to leave it unchanged, which scripts that renew a key rely on
+     * @param assignment the new assignment, or empty to keep the current one, as scripts that renew a key expect
      * @param days the key's lifetime in days; 0 for one year
      */
     public CompletableFuture<Result<ApiKey>> create(

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the accounts of people who have a permanent identity at the university. Each account is linked to one person,
- * and only that person can sign in to it through the university. The rules decide which account to link. Thread-safe.
+ * and only that person can sign in to the account through the university. The account to link is chosen when the
+ * {@link LibraryCommand.LinkPerson} command is applied. Thread-safe.
  */
 final class LinkedUsers {
 
@@ -38,8 +39,8 @@ final class LinkedUsers {
         OwnershipProof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
 
         /**
-         * Returns the hash of the account's password or code if the person entered it, for {@link
-         * LibraryCommand.LinkPerson}.
+         * If the person entered the account's password or sign-in code, returns the stored hash of that password or
+         * code. The hash serves as the proof in {@link LibraryCommand.LinkPerson}.
          */
         CompletableFuture<Result<String>> hash(User account);
     }

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 final class PasswordMails {
 
     /**
-     * The maximum delay of the email about a first password. The email waits for the user's language, which the browser
-     * reports after the sign-in.
+     * The maximum delay of the email that announces an account's first password. The email is delayed until the user's
+     * language is known, which the browser reports only after the sign-in.
      */
     static final Duration LANGUAGE_WAIT_MAX = Duration.ofMinutes(1);
 
@@ -79,7 +79,8 @@ final class PasswordMails {
         }
     }
 
-    // Takes only the language from the current account, because an intruder may have replaced the address by now.
+    // Rereads the account to get the user's language. The email still goes to the address in `owner`, because an
+    // intruder may have changed the account's address in the meantime.
     private void readLanguage(User owner, Instant deadline) {
         gateway.read(Call.bySystem("", READ_TIMEOUT), state -> state.user(owner.id()))
                 .whenComplete((result, error) -> onLanguageRead(owner, result, deadline));

@@ -32,7 +32,10 @@ public final class PasswordResets {
         this.sender = sender;
     }
 
-    /** Returns why resets are unavailable, if they are. They need level 3, because older nodes reject the codes. */
+    /**
+     * Returns the reason why password resets are unavailable, or empty if they are available. Resets need cluster level
+     * 3, because older nodes reject reset codes.
+     */
     Optional<Failure> checkAvailable() {
         PasswordSignInScope passwords = access.logIns().signInMethods().passwords();
         if (passwords == PasswordSignInScope.NOBODY || passwords == PasswordSignInScope.STAFF) {
@@ -44,8 +47,8 @@ public final class PasswordResets {
     }
 
     /**
-     * Emails a reset code if the account is eligible. The result is the same for every account, and is returned without
-     * waiting for the email.
+     * Emails a reset code if the account is eligible. To reveal nothing about the account, the result is the same
+     * whether or not an email is sent, and is returned without waiting for the email.
      */
     CompletableFuture<Result<Inputs.Success>> request(Call call, CallOrigin origin, String studentId) {
         return Inputs.check(

@@ -25,7 +25,7 @@ public final class SecondFactors {
 
     private static final String CHANGED_MAIL_TEMPLATE = "second-factor-changed";
 
-    /** Limits the size of the QR code. */
+    /** The maximum length of the library's name in the setup QR code, which keeps the QR code small. */
     private static final int LIBRARY_NAME_CHARS_MAX = 40;
 
     private static final int SETUP_ID_CHARS_MAX = 100;
@@ -125,15 +125,16 @@ public final class SecondFactors {
     }
 
     /**
-     * Returns a call with a random request id. With the caller's id, a retry would accept a used code again, and
-     * several guesses with the same id would be counted only once.
+     * Returns a call with a random request id, so that no attempt is deduplicated as a retry. If the caller's request
+     * id were used, a repeated request would succeed with an already used code, and several guesses with the same id
+     * would count as one.
      */
     private static Call newAttemptCall(Call call, User user) {
         return call.withActor(Actor.of(user).with(Rights.NONE))
                 .withRequestId(UUID.randomUUID().toString());
     }
 
-    /** Removes a second factor. Its owner needs a current code. */
+    /** Removes a second factor. Users who remove their own must enter a current code from the authenticator app. */
     CompletableFuture<Result<User>> remove(Call call, User user, String code) {
         return (call.actor().user().equals(user.id())
                         ? verifyOrAdd(call, user, new Input(code, ""))

@@ -108,7 +108,10 @@ public final class SignInFlow {
                 .thenApply(result -> result.flatMap(user -> issueSession(new AuthenticatedUser(user, true), origin)));
     }
 
-    /** Also checks the account's second factor, if it has one. A password or code alone can't link such an account. */
+    /**
+     * Checks the account's second factor, if it has one. To link such an account to a university identity, the password
+     * or sign-in code alone is not enough.
+     */
     private CompletableFuture<Result<String>> checkSecondFactor(
             Call call, User account, Result<String> proof, String code) {
         return proof.then(hash -> hash.isEmpty()
@@ -119,8 +122,9 @@ public final class SignInFlow {
     }
 
     /**
-     * Looks up a person in the university's directory if the sign-in service supplied only a name, as Kerberos does.
-     * The person needs the permanent identity from the directory to use an account that is linked to it.
+     * Looks up a person in the university's directory if the sign-in service supplied only a user name, as Kerberos
+     * does. The directory supplies the person's permanent identity, which is required for signing in to a linked
+     * account.
      */
     private CompletableFuture<Result<Person>> completeFromDirectory(CallOrigin origin, Person person) {
         var unchanged = CompletableFuture.completedFuture(Result.ok(person));
@@ -250,7 +254,10 @@ public final class SignInFlow {
         };
     }
 
-    /** Creates a student account and signs it in. Screens may always register, because they can only read. */
+    /**
+     * Creates a student account and signs it in. Accounts for public screens can be created even if registration is
+     * disabled, because they have read-only access.
+     */
     public CompletableFuture<Result<UserSession>> register(
             Call call, CallOrigin origin, Accounts.Registration registration) {
         if (MachineAccountIds.isProgram(
@@ -292,9 +299,13 @@ public final class SignInFlow {
     }
 
     /**
-     * Returns whether the password can be reset by email, which requires a local account with a usable address. Staff
-     * are excluded, because somebody with fewer rights may have set the address before a promotion. If the university
-     * signs people in, accounts without a password are excluded too, because a password would bypass that sign-in.
+     * Returns whether the password can be reset by email, which requires a local account with a usable email address.
+     *
+     * <p>Staff accounts are excluded: somebody with fewer rights may have set the address before the user became staff,
+     * and could then take over the account.
+     *
+     * <p>If sign-in through the university is configured, accounts without a password are excluded too. Setting a
+     * password would let the user bypass the university's sign-in.
      */
     boolean mayResetByEmail(User user) {
         Profile profile = user.details().profile();
@@ -331,7 +342,8 @@ public final class SignInFlow {
     /** @param proof as in {@link LibraryCommand.SetPassword} */
     private record Redemption(User user, String proof) {}
 
-    // A valid code is never throttled. It has 60 random bits, and its owner has often just tried many passwords.
+    // A valid code is accepted even while sign-ins are throttled, because its owner has often just tried many wrong
+    // passwords. This is safe because a code has 60 random bits, too many to guess.
     private Optional<Redemption> validateCode(User user, String code) {
         if (accounts.isValidCode(user, code)) {
             return user.details().signInCode().map(stored -> new Redemption(user, stored.hash()));
@@ -341,7 +353,8 @@ public final class SignInFlow {
                 : Optional.empty();
     }
 
-    // The password is checked first, so that a refused one doesn't use up a code from the app.
+    // The new password is validated before the second factor. Each code from the authenticator app works only once, and
+    // would be wasted if the password were refused afterwards.
     private CompletableFuture<Result<User>> setPassword(
             Call call, Redemption valid, String password, String secondFactorCode) {
         User user = valid.user();
@@ -387,8 +400,9 @@ public final class SignInFlow {
     }
 
     /**
-     * Succeeds only if an earlier attempt of this request has set the password. If an account has a second factor, an
-     * ended session and the old password are not enough to set a new one.
+     * Succeeds only if an earlier attempt of this request has already set the password. Used if the caller's session
+     * has ended and the account has a second factor. In that case, the old password alone must not be enough to set a
+     * new password.
      */
     private CompletableFuture<Result<User>> acceptOnlyRetry(Call call, User known, String password) {
         return accounts.wasPasswordSetBy(call, Optional.of(known), password)

@@ -65,8 +65,8 @@ public final class Terms {
     }
 
     /**
-     * Checks that the pages are available in this language or a regional variant of it. Otherwise the translation would
-     * never be shown.
+     * Checks that the web pages are available in this language or a regional variant of it. A translation of the terms
+     * into any other language would never be shown.
      */
     private Optional<Failure> validateLanguageAvailable(String tag) {
         Set<String> availableLanguages = gateway.translations().names().keySet();

@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds or creates the accounts of people whom the university's account service or directory has authenticated. The
- * university identifies a person only by an ID, which may coincide with that of somebody else's account here. A
- * university sign-in therefore never gives access to a staff account that has a password. Nor does it grant rights to
- * an account with a password, which somebody else may know. Thread-safe.
+ * Finds or creates the accounts of people whom the university's account service or directory has authenticated.
+ * Thread-safe.
+ *
+ * <p>The university identifies a person only by an ID, and a local account with the same ID may belong to somebody
+ * else. Two safeguards therefore apply. A university sign-in never gives access to a staff account that has a password.
+ * It also never adds rights to an account that has a password, because somebody else may know that password.
  */
 final class UniversityUsers {
 
@@ -148,7 +150,10 @@ final class UniversityUsers {
         return hasAddress ? Optional.empty() : person.email();
     }
 
-    /** Returns the staff role that the university reports, unless the account has it already or has a password. */
+    /**
+     * Returns the staff role that the university reports. The result is empty if the account already has that role, or
+     * if the account has a password.
+     */
     static Optional<Assignment> newAssignment(Person person, Optional<User> existingUser) {
         return person.assignment()
                 .filter(next -> existingUser.stream()
@@ -162,8 +167,8 @@ final class UniversityUsers {
     }
 
     /**
-     * Reverts a role change if, concurrently, the account was given a password or the only other administrator lost
-     * that role.
+     * Reverts a role change that a concurrent change has made unsafe. There are two cases: the account now has a
+     * password, or the user was demoted and no other administrator is left.
      */
     private CompletableFuture<Result<User>> revertIfUnsafe(Call call, Role oldRole, User updatedUser) {
         var ok = CompletableFuture.completedFuture(Result.ok(updatedUser));

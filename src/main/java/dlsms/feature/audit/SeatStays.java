@@ -153,7 +153,8 @@ public final class SeatStays {
     }
 
     /**
-     * Derives how a stay ended from its status. This is unknown for a cancelled reservation, which keeps its full slot.
+     * Derives how a stay ended from the reservation's status. The ending of a cancelled reservation is unknown, because
+     * a cancellation leaves the reserved period unchanged.
      */
     private static Ending inferEnding(Reservation.Status status) {
         return switch (status) {

@@ -79,7 +79,8 @@ public final class SeatVisitors {
                 .forEach(addIfMatching);
         var oldestPerBatch = new ArrayList<Instant>();
         var scannedCount = new AtomicLong();
-        // Don't stop at the first old reservation: imported reservations are old but have high numbers.
+        // The scan runs from the highest reservation number down. It can't stop at the first reservation that is too
+        // old, because imported reservations have high numbers even if they are old.
         PastReservations.scan(
                 gateway.machine(), seatData.lastReservationId(), ReservationList.HISTORY_SEARCH_MAX, batch -> {
                     batch.forEach(addIfMatching);

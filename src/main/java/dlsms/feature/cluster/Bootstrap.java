@@ -32,9 +32,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Initializes a cluster: its id and secret, sample data if it is empty, and the first staff account. Each command has
- * its own request id, so a leader change is harmless. Normally the leader proposes the data. A follower does so only if
- * its options request data that the leader has not added. Runs on its own thread.
+ * Initializes a cluster: creates the cluster's id and secret, sample data if the cluster is empty, and the first staff
+ * account. Commands are deduplicated by request id, so they can safely be repeated after a leader change.
+ *
+ * <p>Normally the leader proposes the data. A follower does so only if the follower's options request data that the
+ * leader has not added. Runs on its own thread.
  */
 public final class Bootstrap implements AutoCloseable {
 
@@ -155,7 +157,8 @@ public final class Bootstrap implements AutoCloseable {
             when missing.isEmpty() -> completion.complete(null);
             case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored)
             when gateway.node().isLeader() || missing.size() == previousMissingCount -> propose(missing, 0);
-            // Give the leader time to add the data, then check again: its options may request less than ours.
+            // Give the leader time to add the data, then check again. Some data may still be missing then, because the
+            // leader's options may request less data than this node's.
             case Result.Ok<List<SampleData.MissingRecord>>(var missing, var ignored) -> {
                 previousMissingCount = missing.size();
                 leaderChange
@@ -232,7 +235,8 @@ public final class Bootstrap implements AutoCloseable {
                 .filter(staff -> state.userByStudentId(staff.studentId()).isEmpty())
                 .map(staff ->
                         new LibraryCommand.Register(staff.studentId(), staff.name(), staff.passwordHash(), Role.STAFF))
-                // Include the last user number, so that re-creating an erased account counts as a new request.
+                // The request id is derived from this name. Include the highest account number, so that re-creating an
+                // erased account isn't mistaken for a retry of the original request.
                 .ifPresent(command -> missing.add(new SampleData.MissingRecord(
                         "staff " + command.studentId() + " " + state.lastIds().user(), command)));
         missing.removeIf(each -> refusedRecords.contains(each.name()));

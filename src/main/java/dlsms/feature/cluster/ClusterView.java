@@ -110,8 +110,8 @@ public final class ClusterView {
     }
 
     /**
-     * Reads the newest log entries from disk. Lines about erased users are anonymized. If that check times out, all
-     * lines are anonymized.
+     * Reads the newest log entries from disk. Lines about erased users are anonymized. If the lookup of erased users
+     * times out, all lines are anonymized.
      */
     private CompletableFuture<Result<List<LogLine>>> readNewestLines(int count) {
         NodeView node = gateway.node().view();

@@ -22,10 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Triggers no-shows, the completion of reservations, daily draws and the deletion of old history. When one is due, the
- * leader proposes an ordinary command, one at a time. The command's timestamp determines its effect, so all nodes get
- * the same result. A leader that was stalled may have been replaced, so it first confirms its leadership with a
- * majority. Runs on its own thread.
+ * Triggers the timed actions: no-shows, the completion of reservations, daily draws and the deletion of old history.
+ * When an action is due, the leader proposes an ordinary command, with at most one in flight. The command's timestamp
+ * determines its effect, so all nodes get the same result.
+ *
+ * <p>A leader that was stalled may have been replaced, so it confirms its leadership with a majority before proposing.
+ * Runs on its own thread.
  */
 public final class ExpiryScheduler implements AutoCloseable {
 

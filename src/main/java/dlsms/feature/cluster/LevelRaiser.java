@@ -45,8 +45,8 @@ public final class LevelRaiser implements AutoCloseable {
     private Optional<Long> initializedNanos = Optional.empty();
 
     /**
-     * The index that all nodes must apply before the level is raised, so that no upgrade hold is missed; empty if no
-     * upgrade is pending.
+     * The log index that all nodes must have applied before the level is raised, or empty if no upgrade is pending.
+     * Waiting for this index ensures that an operator's command to hold the upgrade is not overlooked.
      */
     private Optional<Long> requiredIndex = Optional.empty();
 
@@ -60,9 +60,9 @@ public final class LevelRaiser implements AutoCloseable {
     }
 
     /**
-     * Raises the level of a new cluster quickly, because all founding nodes are running and users want the features of
-     * the newest level. The node checks frequently and stays unready until then. Call only on a node that starts
-     * without a cluster.
+     * Raises the level of a new cluster as soon as possible, so that the newest features are available from the start.
+     * This is normally quick, because all founding nodes are running. The node checks frequently, and reports itself as
+     * not ready while it waits. Call only on a node that starts without a cluster.
      */
     public void raiseNewCluster() {
         isAwaitingRaise = true;
@@ -131,8 +131,9 @@ public final class LevelRaiser implements AutoCloseable {
     }
 
     /**
-     * Proposes the new level without forwarding, because a new leader runs its own check. If the proposal fails, the
-     * next check retries.
+     * Proposes the new level. If this node is no longer the leader, the proposal is not forwarded, because the new
+     * leader decides for itself whether to raise the level. If the proposal fails, {@link #raiseIfPossible} tries again
+     * later.
      */
     private void raise(Level level, long checkedIndex) {
         if (gateway.machine().upgradeHold().held()) {

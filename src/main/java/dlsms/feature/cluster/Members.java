@@ -103,7 +103,8 @@ public final class Members {
         return view(0);
     }
 
-    // Returns the membership. A change up to {@code appliedIndex} counts as committed even if the node's view lags.
+    // Returns the membership. A membership change at or before `appliedIndex` is reported as committed, even if the
+    // NodeView, which may be slightly out of date, doesn't say so yet.
     private View view(long appliedIndex) {
         NodeView node = gateway.node().view();
         boolean committed = node.members().committed() || node.members().index() <= appliedIndex;

@@ -66,8 +66,9 @@ final class SampleData {
     record MissingRecord(String name, LibraryCommand command) {}
 
     /**
-     * Lists the sample records to add, in order: all of them if the cluster never had a seat or an account, or the
-     * remaining ones if an earlier leader began. Records that people later delete or change are not added again.
+     * Lists the sample records to add, in order. If the cluster has never had a seat or an account, all records are
+     * listed. If an earlier leader added only some of the records, the rest are listed. Records that people later
+     * delete or change are not added again.
      */
     static List<MissingRecord> findMissing(LibraryState state, String passwordHash) {
         int accountCount = state.lastIds().user(); // includes erased accounts

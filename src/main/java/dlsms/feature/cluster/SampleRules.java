@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adds sample booking rules, labels and floor plans to the sample data, as soon as a new cluster's level allows them. A
- * cluster that got its sample data before an upgrade gets none. Only one thread may call {@link #proposeMissing}.
+ * Adds sample booking rules, labels and floor plans to the sample data, as soon as a new cluster's level supports them.
+ * Nothing is added to an upgraded cluster that already had its sample data. Only one thread may call
+ * {@link #proposeMissing}.
  */
 public final class SampleRules {
 

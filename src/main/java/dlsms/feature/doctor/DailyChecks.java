@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Diagnoses the cluster once a day and emails new findings to the operator. No leader is needed: the task falls to the
- * first node by name that is reachable and can send emails. One thread calls {@link #runIfDue} at each {@link
- * #INTERVAL}.
+ * Diagnoses the cluster once a day and emails new findings to the operator. No leader is needed: of the nodes that are
+ * reachable and can send emails, the one whose name sorts first runs the checks. A single thread calls
+ * {@link #runIfDue} once per {@link #INTERVAL}.
  */
 public final class DailyChecks {
 
@@ -33,7 +33,8 @@ public final class DailyChecks {
     private final Optional<Operator> operator;
     private boolean hasRun;
     /**
-     * The keys of the last diagnosis's findings if a new finding must be confirmed by a second run; otherwise empty.
+     * A new finding is emailed only after a second diagnosis confirms it. While such a confirmation is pending, this
+     * set holds the keys of all findings of the last diagnosis. Otherwise it is empty.
      */
     private Set<String> unconfirmedKeys = Set.of();
 
@@ -44,12 +45,12 @@ public final class DailyChecks {
 
         Diagnosis diagnose();
 
-        /** Returns the records of the other members that answer, by name. */
+        /** Returns the other members' {@link Health} records, by node name. Members that don't answer are omitted. */
         SortedMap<String, Health> fetchPeerHealth();
 
         boolean isMember();
 
-        /** Returns whether the cluster's level allows the file in the data folder. */
+        /** Returns whether the cluster's level allows a node to write the {@link HealthFile} to its data folder. */
         boolean allowsHealthFile();
     }
 
@@ -80,8 +81,8 @@ public final class DailyChecks {
         SortedMap<String, Health> peers = cluster.fetchPeerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
-            // A node becomes responsible again after another node or an email has failed, so it should then diagnose at
-            // once.
+            // Reset, so that this node runs the checks at once when its turn comes again. That happens after another
+            // node or an email has failed, so there is probably something to report.
             hasRun = false;
             unconfirmedKeys = Set.of();
         } else if (isDue(now)) {
@@ -94,8 +95,9 @@ public final class DailyChecks {
     }
 
     /**
-     * Returns whether this node is the first by name that can send emails. If no node can, the first node is
-     * responsible, so that the staff pages still show a diagnosis.
+     * Returns whether this node should run the checks. Of the nodes that can send emails, the one whose name sorts
+     * first is responsible. If no node can send emails, the first of all nodes is responsible, so that the staff pages
+     * still show a diagnosis.
      */
     private boolean isResponsible(SortedMap<String, Health> peers) {
         SortedMap<String, Health> precedingPeers = peers.headMap(self);
@@ -125,7 +127,8 @@ public final class DailyChecks {
         }
         var newFindings = new NewFindings(diagnosis, history.current().reportedKeys());
         hasRun = true;
-        // A new finding is checked again at the next call, because a node may only be restarting.
+        // A new finding is reported only if the next run confirms it, because the cause may be temporary, such as a
+        // node that is restarting.
         boolean isFirstCheck = unconfirmedKeys.isEmpty();
         NewFindings confirmedFindings = newFindings.confirmedBy(unconfirmedKeys);
         unconfirmedKeys = confirmedFindings.unreportedLines().equals(newFindings.unreportedLines())

@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 /** The findings of all nodes, sorted by topic and severity. Equal findings are merged into one line. */
 public record Diagnosis(List<Line> lines) {
 
-    /** The findings to show if no node reports on their topic. For these topics, one reporting node is enough. */
+    /**
+     * The findings to show if no node reports on backups, or none on certificates. Each of these topics needs to be
+     * configured on only one node.
+     */
     private static final List<Finding> DEFAULT_FINDINGS = List.of(
             CheckTopic.BACKUPS.warning(
                     "No node reports a backup. Enable dlsms-backup.timer or the backup service of compose,"
@@ -41,8 +44,8 @@ public record Diagnosis(List<Line> lines) {
     }
 
     /**
-     * Reports a problem if a feature is off on one node but used by others, because it would stop working whenever that
-     * node is the leader or handles the call.
+     * Reports a problem if a feature is off on one node but on elsewhere. The feature would stop working whenever the
+     * node that lacks it is the leader or handles the call.
      */
     private static Finding flagInconsistentConfig(Finding finding, Set<CheckTopic> enabledTopics) {
         return finding.severity() == Finding.Severity.OFF && enabledTopics.contains(finding.topic())

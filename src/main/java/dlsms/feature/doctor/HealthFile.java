@@ -7,7 +7,10 @@ import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the {@link Health} across restarts. Losing the file only repeats an email, so errors aren't fatal. */
+/**
+ * Keeps the {@link Health} across restarts. Errors aren't fatal: if the file is lost, the operator merely gets the same
+ * email again.
+ */
 final class HealthFile {
 
     private static final String FILE_NAME = "health";

@@ -49,8 +49,9 @@ final class KeyFindings {
     }
 
     /**
-     * Returns whether the program has keys but no record of them. Every program is created with a key, so this holds if
-     * it has no records and was never signed out. A sign-out revokes all keys and deletes their records.
+     * Returns whether the program has only keys that were issued before keys were recorded. Every program is created
+     * with a key, and a sign-out revokes all keys and deletes their records. So a program that has no key records and
+     * was never signed out must have an unrecorded key.
      */
     private static boolean hasOnlyUnrecordedKeys(User program) {
         return program.security().keys().isEmpty()

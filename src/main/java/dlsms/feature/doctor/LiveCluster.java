@@ -15,7 +15,10 @@ public record LiveCluster(Gateway gateway, Doctor doctor, Peers peers) implement
     /** Reads another node's {@link Health}. */
     public interface Peers {
 
-        /** The result is empty if the peer's release has none. The future fails if the peer doesn't answer. */
+        /**
+         * Returns the peer's encoded {@link Health}, or empty if the peer's release has no daily checks. The future
+         * fails if the peer doesn't answer.
+         */
         CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout);
     }
 

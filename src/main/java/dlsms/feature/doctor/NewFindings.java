@@ -33,7 +33,10 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reportedKeys) {
         return new NewFindings(diagnosis, omittedKeys);
     }
 
-    /** Returns the reported keys that still apply. Keeps the keys of unreachable nodes, whose state is unknown. */
+    /**
+     * Returns the keys of the findings that were already emailed and still apply. Findings about an unreachable node
+     * are assumed to still apply, because that node can't be checked.
+     */
     SortedSet<String> stillReportedKeys() {
         SortedSet<String> current = currentKeys();
         List<String> unreachableNodes = diagnosis.lines().stream()
@@ -55,8 +58,8 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reportedKeys) {
     }
 
     /**
-     * Returns whether a finding is emailed to the operator. Warnings about messages are not, because any student's full
-     * mailbox or unreachable phone causes one.
+     * Returns whether a finding is emailed to the operator. Warnings about undelivered messages are not emailed,
+     * because any student's full mailbox or unreachable phone causes such a warning.
      */
     private static boolean isReportable(Finding finding) {
         return finding.severity() == Finding.Severity.PROBLEM
@@ -69,7 +72,8 @@ record NewFindings(Diagnosis diagnosis, Collection<String> reportedKeys) {
      */
     private static Stream<String> keys(Diagnosis.Line line) {
         Finding finding = line.finding();
-        // The first clause of a finding about sign-in only names the service.
+        // A key normally contains only the first clause of the finding's text. A finding about sign-in needs two
+        // clauses, because the first only names the service.
         List<String> clauses = CLAUSE_END
                 .splitAsStream(finding.text())
                 .limit(finding.topic() == CheckTopic.SIGN_IN ? 2 : 1)

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Evaluates a node's measurements. A problem is reported no later than the corresponding Prometheus alert fires, if
- * there is one.
+ * Turns a node's measurements into findings. Where a Prometheus alert covers the same measurement, the threshold here
+ * is at least as strict as the alert's.
  */
 public final class NodeFindings {
 

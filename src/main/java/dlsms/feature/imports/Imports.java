@@ -89,7 +89,10 @@ public final class Imports {
                 state -> state.calendars().at(Scope.ALL).toLocal(gateway.now()).toLocalDate());
     }
 
-    /** Reads the table in a file without a mapping from the user, skipping remark lines such as totals. */
+    /**
+     * Reads the table in a file, recognizing the columns by their titles rather than by a user-supplied mapping. Skips
+     * lines that aren't data, such as totals.
+     */
     public static SheetFile read(ImportTable<?, ?> table, byte[] file, Optional<Charset> encoding) {
         return switch (table.source().read(file, encoding, Mapping.NONE)) {
             case SheetFile.Unreadable why -> why;
@@ -100,7 +103,9 @@ public final class Imports {
         };
     }
 
-    /** Returns the unused one-time codes from one of the caller's imports, on whichever node it ran. */
+    /**
+     * Returns the unused one-time codes that one of the caller's imports created. The import may have run on any node.
+     */
     public CompletableFuture<Result<List<ImportReport.AccountCode>>> codes(Call call, String importId) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> gateway.runAsync(() -> result.map(

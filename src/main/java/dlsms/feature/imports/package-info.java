@@ -1,6 +1,6 @@
 /**
- * Imports and exports spreadsheets. The subpackage {@code table} has what all tables share, and the others have one
- * kind of table each.
+ * Imports and exports spreadsheets. The subpackage {@code table} contains the code that all tables share. Each of the
+ * other subpackages handles one kind of table.
  *
  * <p>Start with {@link ImportApi}, and follow an import of people or seats through {@link Imports}.
  */

@@ -32,7 +32,10 @@ public final class Allocations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Allocations.class);
 
-    /** The maximum length of a pasted number: enough for a complete response of the drand randomness service. */
+    /**
+     * The maximum length of a draw's public number as staff enter it: enough to paste a complete response of the drand
+     * randomness service.
+     */
     private static final int NUMBER_CHARS_MAX = 2_000;
 
     private final Gateway gateway;
@@ -51,7 +54,7 @@ public final class Allocations {
     public record Query(
             int allocation, Optional<Application.Status> status, String searchText, int afterRank, int max) {}
 
-    /** The staff members' entries of the draw's current public number. */
+    /** The values that staff members have entered so far for the draw's current public number. */
     public record NumberEntryList(boolean drawn, List<EnteredNumber> entries) {}
 
     /** @param number the entered number; empty unless the caller made the entry */
@@ -108,7 +111,7 @@ public final class Allocations {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ALLOCATION_UNKNOWN)));
     }
 
-    /** Runs a query about an allocation, if the caller's rights apply to its branch. */
+    /** Runs a query about an allocation, if the caller has staff rights for the allocation's branch. */
     private <R> CompletableFuture<Result<R>> readAsStaff(
             Call call, int allocation, BiFunction<LibraryState, Allocation, R> query) {
         return read(

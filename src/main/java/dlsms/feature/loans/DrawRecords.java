@@ -46,8 +46,9 @@ public final class DrawRecords {
     }
 
     /**
-     * A cache entry. It references its loan book, because installing a snapshot replaces the book and resets the
-     * version.
+     * A cache entry, which is valid only for the same {@link LoanBook} instance at the same version. Comparing the
+     * version alone is not enough, because installing a snapshot creates a new {@code LoanBook} whose versions start
+     * over.
      */
     private record CacheEntry(WeakReference<LoanBook> book, long version, Draw draw) {}
 

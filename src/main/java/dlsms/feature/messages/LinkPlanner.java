@@ -132,8 +132,8 @@ final class LinkPlanner {
     }
 
     /**
-     * Returns the slots to try, longest first: the waitlist entry's own slot, or else stays of up to the default
-     * length.
+     * Returns the slots to try, longest first. If the waitlist entry has an end time, the only slot ends at that time.
+     * Otherwise the slots have various lengths, up to the default length of a stay.
      */
     private List<Slot> candidateSlots(WaitlistEntry entry) {
         Instant start = entry.desired().filter(now::isBefore).orElse(now);

@@ -113,7 +113,10 @@ public final class LinkedActions {
                         .orElseGet(() -> planFromHistory(call, text, found.link()))));
     }
 
-    /** Plans a link whose reservation has left the state. Another reservation may continue its stay. */
+    /**
+     * Returns the plan for a link whose reservation is now only in the history. The link may still work, because after
+     * a move or an undo the stay continues under another reservation.
+     */
     private CompletableFuture<Result<LinkPlan>> planFromHistory(Call call, String text, ActionLink link) {
         return gateway.runAsync(() -> gateway.machine()
                         .readPastReservation(new ReservationId(link.target()))

@@ -87,7 +87,10 @@ public final class MessageQueues {
         return mailSender.isPresent();
     }
 
-    /** Connects to the mail server, if one is configured, and returns why this node can't send emails. */
+    /**
+     * Connects to the mail server, if one is configured. Returns the reason why this node can't send emails, or empty
+     * if no problem was found.
+     */
     public CompletableFuture<Optional<String>> mailProblem() {
         return mailSender
                 .map(MailSender::checkServer)
@@ -162,7 +165,8 @@ public final class MessageQueues {
                             request.toWebhook(oldWebhook, gateway.machine().level(), gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
                 }))
-                // A retry generates a new secret that is never stored, so return the stored webhook instead.
+                // If this call is a retry, the secret generated above was not stored. Return the stored webhook, which
+                // has the secret from the first attempt.
                 .thenCompose(result -> result.basis().replayed()
                         ? result.thenRead(unused -> findWebhook(call.withLocalRead(result.index()), request.name()))
                         : CompletableFuture.completedFuture(result));

@@ -125,7 +125,7 @@ public final class MessageSettings {
     }
 
     /**
-     * Sets the caller's email address if the code is the one that was sent to it.
+     * Sets the caller's email address if the code matches the confirmation code that was sent to that address.
      *
      * @param email empty to remove the address
      * @param hasEnteredPassword whether the caller has entered their password. Only then may the new address be used
@@ -157,7 +157,10 @@ public final class MessageSettings {
         }
     }
 
-    /** Returns the sender of warnings. It skips accounts without a working address. */
+    /**
+     * Returns the mailer that sends security warnings to account owners. It skips accounts without a working email
+     * address.
+     */
     public AccountOwnerMailer ownerMailer() {
         return (owner, text) -> {
             Profile profile = owner.details().profile();

@@ -202,7 +202,8 @@ public final class NoticeFeed implements AutoCloseable {
         if (subscriptions.isEmpty()) { // skip entries written while nobody was listening
             lastReadIndex = appliedIndex;
         }
-        // A position beyond the applied index must predate a restore, so ignore it.
+        // Ignore a resume position beyond the applied index. The client must have got that position before the cluster
+        // was restored from a backup.
         NoticeId now = NoticeId.after(appliedIndex);
         NoticeId from =
                 resumeFrom.filter(position -> position.compareTo(now) < 0).orElse(now);

@@ -43,7 +43,7 @@ public final class NoticeList {
     /** The default number of notices listed for one user. */
     public static final int LISTED_MAX = 50;
 
-    /** The maximum number of unread log entries for which {@link #isNearlyLoaded} holds. */
+    /** {@link #isNearlyLoaded} returns true if at most this many log entries remain to be read. */
     private static final int BACKLOG_ENTRIES_MAX = 20_000;
 
     private final Gateway gateway;
@@ -53,7 +53,8 @@ public final class NoticeList {
     private final Deque<PersonalNotice> cache = new ArrayDeque<>();
     private long lastReadIndex;
 
-    // The cached notices of each user, newest first, complete up to the log index below. Only writers need the lock.
+    // The cached notices of each user, newest first. The cache covers the log up to lastCachedIndex. Changing the map
+    // requires the lock, but reading it does not.
     private final Map<UserId, Deque<PersonalNotice>> noticesByUser = new ConcurrentHashMap<>();
     private volatile long lastCachedIndex;
     private final AtomicBoolean isLoading = new AtomicBoolean();
@@ -75,8 +76,8 @@ public final class NoticeList {
     }
 
     /**
-     * Lists the notices for a reader that was captured by an earlier read. The state is read again only if notices are
-     * found.
+     * Lists a user's notices, using the {@link Reader} that an earlier call to {@link #reader} returned. The state is
+     * read a second time only if the user has notices.
      */
     public CompletableFuture<Result<List<PersonalNotice>>> list(Call call, Result<Optional<Reader>> read, int max) {
         return read.then(reader -> reader.map(this::load)
@@ -90,8 +91,8 @@ public final class NoticeList {
     }
 
     /**
-     * Captures the state needed to list a user's notices. Must be called within a read. An erased account has no
-     * notices, because their reasons may identify the person.
+     * Captures the state needed to list a user's notices. Must be called within a read of the state. Returns empty for
+     * an erased account, because the reason given in a notice could identify the person.
      */
     public Optional<Reader> reader(LibraryState state, UserId user) {
         return state.user(user)

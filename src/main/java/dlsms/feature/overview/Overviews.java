@@ -46,7 +46,7 @@ public final class Overviews {
     /** The options of {@code GetOverviewRequest}. */
     record Query(Scope place, boolean prefersReserved, boolean ownOnly) {}
 
-    /** @param ownPlaces the areas of the reservations and waitlist entries */
+    /** @param ownPlaces the areas in which the user has reservations or waitlist entries */
     record UserState(
             NoticeList.Reader reader,
             List<Reservations.Detail> reservations,

@@ -56,7 +56,7 @@ record PlaceView(
         return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreas);
     }
 
-    /** Returns whether the day is unchanged since this view was created. */
+    /** Returns whether it is still the same day as when this view was created. */
     boolean isCurrent(LibraryState state, Instant now) {
         return today.equals(calendar.day(now)) && ruleDay.equals(state.rules().effectiveDay(area, now));
     }

@@ -22,7 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells door locks whether a card may open their room, and checks the group in. Thread-safe. */
+/**
+ * Decides whether a card may open a room's door lock, and checks in the room's reservation if it is due. Thread-safe.
+ */
 final class Doors {
 
     private static final Logger LOG = LoggerFactory.getLogger(Doors.class);
@@ -69,7 +71,10 @@ final class Doors {
         });
     }
 
-    /** Checks in as the card's holder, so that the rules refuse a guest who was removed since the read. */
+    /**
+     * Checks in the room's reservation if necessary. The command runs as the card's holder, so it is refused if the
+     * holder was removed from the guest list after the access check.
+     */
     private CompletableFuture<Result<DoorAccess.Reason>> checkIn(Call call, AccessCheck accessCheck) {
         DoorAccess access = accessCheck.access();
         if (access.toCheckIn().isEmpty()) {

@@ -35,7 +35,8 @@ public final class Gates {
     private static final Logger LOG = LoggerFactory.getLogger(Gates.class);
 
     /**
-     * The maximum clock skew allowed for a gate. A future timestamp would make the card's later passages look stale.
+     * The maximum clock skew allowed for a gate. If a passage were stored with a time far in the future, the card's
+     * next passages would appear older and be treated as outdated.
      */
     private static final Duration CLOCK_SKEW_MAX = Duration.ofMinutes(5);
 
@@ -137,8 +138,9 @@ public final class Gates {
     }
 
     /**
-     * Handles a passage. It is stored only if it can affect a seat, to avoid recording people's movements needlessly.
-     * From level 3 on, this includes every entry, because reservations that the user makes while inside are checked in.
+     * Handles a passage. To avoid recording people's movements needlessly, a passage is stored only if it can affect a
+     * seat. From level 3 on, every entry can affect a seat, because reservations that a user makes while inside the
+     * branch are checked in automatically.
      */
     private CompletableFuture<Result<Effect>> recordPassage(
             Call call, PassageContext context, User user, PassageReport report) {

@@ -34,7 +34,8 @@ public final class ScreenMonitor {
 
     private final Gateway gateway;
 
-    // When this node first saw that each area needs a screen. The two-minute screen timeout never starts before then.
+    // For each area, the time at which this node first noticed that the area needs a screen. SCREEN_TIMEOUT counts from
+    // this time or from the screen's last heartbeat, whichever is later.
     private final Map<Scope, Instant> screenNeededSince = new HashMap<>();
     private CompletableFuture<Result<Areas>> pendingRead = new CompletableFuture<>();
     private Instant lastReadAt = Instant.EPOCH;

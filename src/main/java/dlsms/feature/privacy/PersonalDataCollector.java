@@ -38,8 +38,8 @@ public final class PersonalDataCollector {
     public static final int RESERVATIONS_MAX = 5_000;
 
     /**
-     * The scan limit for a user's own request. Finding past invitations requires a scan, because past reservations are
-     * not indexed by guest.
+     * The maximum number of records to scan when users request their own data. Finding past invitations requires a
+     * scan, because past reservations are not indexed by guest.
      */
     private static final int USER_SCAN_MAX = 200_000;
 

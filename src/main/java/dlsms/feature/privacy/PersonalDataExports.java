@@ -18,8 +18,9 @@ public final class PersonalDataExports {
     public static final int AUDIT_ROWS_MAX = 10_000;
 
     /**
-     * The limit of concurrent exports per node, because each searches the disk and the whole audit log. It applies
-     * separately to users and to staff, so that students cannot prevent staff from answering a request.
+     * The maximum number of concurrent exports per node. Exports are expensive, because each one searches the disk and
+     * the whole audit log. Users and staff have separate limits, so that students' exports cannot block an export by
+     * staff.
      */
     private static final int CONCURRENT_EXPORTS_MAX = 1;
 
@@ -57,7 +58,10 @@ public final class PersonalDataExports {
                         .thenApply(audit -> new Result.Ok<>(new Export(found, audit), result.basis()))));
     }
 
-    /** Returns the user's audit rows. The outbox is not searched for an erased user, because it still has the name. */
+    /**
+     * Returns the audit log rows about the user. If the user has been erased, the outbox is skipped, because the events
+     * there still contain the user's name.
+     */
     private CompletableFuture<AuditLog.PersonalRows> readAuditRows(Call call, User user) {
         return auditLog.findRowsAbout(
                 user.id(), user.isErased() ? 0 : PersonalDataCollector.scanLimitFor(call), AUDIT_ROWS_MAX);

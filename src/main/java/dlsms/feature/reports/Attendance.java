@@ -44,7 +44,10 @@ public final class Attendance {
 
     Attendance() {}
 
-    /** Counts a reservation for its user. Reservations that survive only as totals have no user and are not counted. */
+    /**
+     * Adds a reservation to its user's counts. Old reservations of which only anonymous totals remain have no user and
+     * are not counted.
+     */
     void add(Reservation reservation) {
         if (reservation.isContinued()) {
             return;

@@ -230,7 +230,8 @@ public final class BranchReport {
     }
 
     /**
-     * Adds a reservation unless already counted. A reservation that ends while the report is built may be passed twice.
+     * Adds a reservation, unless it has already been counted. This method may be called twice for a reservation that
+     * ends while the report is being built.
      */
     void add(Reservation reservation) {
         Seat seat = seats.get(reservation.seat());
@@ -325,7 +326,9 @@ public final class BranchReport {
         return anonymousCount;
     }
 
-    /** Sums a reservation count over all areas, from the first to the last day inclusive. */
+    /**
+     * Returns the sum of {@code figure} over all areas and over the days from {@code first} to {@code last}, inclusive.
+     */
     int count(Figure figure, LocalDate first, LocalDate last) {
         return countsByDay.subMap(first, last.plusDays(1)).values().stream()
                 .mapToInt(counts -> counts.getOrDefault(figure, 0L).intValue())

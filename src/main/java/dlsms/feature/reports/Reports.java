@@ -48,8 +48,9 @@ public final class Reports {
     private static final int RETRIES_MAX = 3;
 
     /**
-     * How many days before a period are searched for daily totals. If any exist, totals were already being kept, so the
-     * period's deleted reservations have been counted.
+     * How many days before a report's period are searched for daily totals. Finding any shows that the cluster already
+     * kept totals when the period began. Reservations that were deleted from the period are then known to be included
+     * in the totals.
      */
     private static final int TOTALS_LOOKBACK_DAYS = 14;
 
@@ -216,8 +217,8 @@ public final class Reports {
                 isIncomplete);
     }
 
-    // Returns whether retention may have deleted reservations without adding them to the totals, as it did below level
-    // 2.
+    // Returns whether old reservations of the period may have been deleted without being added to the totals. This
+    // happened while the cluster was below level 2.
     private boolean mayHaveUncountedDeletions(Period period, Instant now) {
         int kept = period.input().retentionDays();
         if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {

@@ -52,7 +52,7 @@ public record UseSummary(
 
     /**
      * Returns the seats in use as a percentage of the seats provided, to one decimal, or empty if no seat was open. ISO
-     * 11620 samples this rate; here it is the mean over all open minutes.
+     * 11620 measures this rate by sampling, whereas this method averages it over all open minutes.
      */
     public Optional<Double> occupancyPercent() {
         return openMinutes == 0

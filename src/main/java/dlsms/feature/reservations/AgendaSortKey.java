@@ -6,8 +6,11 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * The sort key of a reservation in a user's own list: upcoming reservations by start, then past ones, newest first.
- * Page tokens hold this key rather than a reservation id, because cancelling moves a reservation to the past ones.
+ * The sort key of a reservation in a user's own list. Upcoming reservations come first, ordered by start time. Past
+ * reservations follow, newest first.
+ *
+ * <p>Page tokens hold this key because a reservation id would not mark a stable position: a reservation that is
+ * cancelled moves to the past part of the list.
  */
 public record AgendaSortKey(boolean isPast, Instant start, int id) implements Comparable<AgendaSortKey> {
 

@@ -13,13 +13,13 @@ import java.util.UUID;
 /**
  * Assigns the UIDs of calendar events. A stay has the same UID in all feeds and emails, for the host and the guests.
  *
- * @param installation identifies the installation across restores
- * @param lastNumbered the highest stay id that keeps its number-based UID, which an earlier release may already have
- *     published
+ * @param installation an id of the installation that does not change when a backup is restored
+ * @param lastNumbered stays up to this id keep the old, number-based form of UID, because an earlier release may
+ *     already have published their UIDs
  */
 public record CalendarIds(String installation, int lastNumbered) {
 
-    /** The UIDs below level 3. */
+    /** Gives every stay a number-based UID. Used while the cluster is below level 3. */
     public static final CalendarIds NUMBERED = new CalendarIds("", Integer.MAX_VALUE);
 
     public static CalendarIds from(LibraryState state) {

@@ -128,8 +128,8 @@ public final class DailyDraws {
     }
 
     /**
-     * Returns a place's draw for a day. If its areas are drawn at different times, the draw is open until the last of
-     * them.
+     * Returns the draw for a place and a day. If the place's areas have different draw times, the draw counts as open
+     * until the latest of these times.
      */
     private Draw describeDraw(LibraryState state, Scope place, LocalDate day) {
         DrawBook book = state.draws();

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Limits how often a user can invite the same person. Invitations by staff are exempt, and so are those to somebody who
- * has confirmed another meeting of the host. Each node counts separately. Thread-safe.
+ * Limits how often a host can invite the same person. The limit does not apply to invitations by staff, or if the guest
+ * has confirmed another meeting with this host. Each node counts separately. Thread-safe.
  */
 final class InvitationLimit {
 
@@ -25,8 +25,8 @@ final class InvitationLimit {
     private static final int TRACKED_PAIRS_MAX = 100_000;
 
     /**
-     * The key of the limit. A guest's student ID and email address are counted separately, because a refusal would
-     * otherwise reveal that they belong to the same person.
+     * The key under which invitations are counted. Invitations by student ID and by email address are counted
+     * separately. With a shared count, a refusal would reveal that an ID and an address belong to the same person.
      */
     private record HostAndGuest(UserId host, Guest guest) {}
 
@@ -38,7 +38,10 @@ final class InvitationLimit {
         this.gateway = gateway;
     }
 
-    /** Runs a write that invites the guests, unless one has been invited too often. Only successful writes count. */
+    /**
+     * Runs a write that invites the guests, unless the host has invited any of them too often. Only successful writes
+     * count towards the limit.
+     */
     <T> CompletableFuture<Result<T>> runLimited(
             Call call, UserId host, List<Guest> guests, Supplier<CompletableFuture<Result<T>>> write) {
         if (guests.isEmpty() || !call.actor().rights().isNone()) {

@@ -183,8 +183,8 @@ public final class PersonalCalendars {
     }
 
     /**
-     * Returns the language tag for a right-to-left title. Other titles get no tag, because programs may rely on their
-     * plain form.
+     * Returns the language tag for a calendar event's title if the language is written right to left. Returns an empty
+     * string for other languages, because programs that read the calendar may expect titles without a tag.
      */
     public static String titleLanguage(Language texts) {
         return texts.isRightToLeft() ? texts.tag() : "";

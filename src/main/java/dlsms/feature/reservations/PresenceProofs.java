@@ -91,9 +91,11 @@ public final class PresenceProofs {
     }
 
     /**
-     * Checks the code or, without a code, the caller's address. Skips reading the state if no proof is needed.
+     * Determines the proof of presence from the code or, if no code is given, from the caller's network address. The
+     * state is not read if there is no code and no rule requires a proof.
      *
-     * @param areaRules finds the presence rules, on the main loop; returns empty if the command will be refused anyway
+     * @param areaRules a function that looks up the presence rules on the main loop. It returns empty if the command
+     *     will be refused anyway
      */
     CompletableFuture<Result<Optional<Proof>>> determineProof(
             Call call, String code, Function<LibraryState, Optional<AreaRules>> areaRules) {
@@ -115,8 +117,9 @@ public final class PresenceProofs {
     }
 
     /**
-     * Returns the refusal unless the call is a retry. A retry gets the first attempt's response and so needs no proof;
-     * its code may have expired in the meantime.
+     * Returns {@code refusal}, unless the call is a retry of a request that has already been processed. The check-in
+     * code may have expired since the first attempt. A retry needs no valid code, because it only receives the first
+     * attempt's response.
      */
     private CompletableFuture<Result<Optional<Proof>>> refuseUnlessRetry(Call call, Result<Optional<Proof>> refusal) {
         return gateway.read(

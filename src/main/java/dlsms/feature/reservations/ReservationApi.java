@@ -399,7 +399,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 answer -> answer);
     }
 
-    // Builds a page whose token is an end time. End times are unique because a seat's open reservations never overlap.
+    // Builds a page of a seat's reservations. The page token is a reservation's end time, which is unique because a
+    // seat's open reservations never overlap.
     private static ListSeatReservationsResponse seatPage(Page page, List<Reservations.Detail> found) {
         return ListSeatReservationsResponse.newBuilder()
                 .addAllReservations(

@@ -141,8 +141,8 @@ public final class ReservationList {
             this.max = max;
         }
 
-        // Adds a reservation. One that ended during the search is found both in memory and on disk; the version added
-        // first is kept.
+        // Adds a reservation, unless it has already been added. A reservation that ends during the search can be found
+        // twice, in memory and on disk.
         void add(Reservation reservation) {
             if (statuses.isEmpty() || statuses.contains(reservation.status())) {
                 matches.putIfAbsent(reservation.id(), reservation);
@@ -152,7 +152,10 @@ public final class ReservationList {
             }
         }
 
-        /** Returns whether the list is full and every reservation in it has a higher number, so the search can stop. */
+        /**
+         * Returns whether the list is full and all ids in it are greater than {@code number}. If so, the search can
+         * stop.
+         */
         boolean isFullWithIdsAbove(int number) {
             return matches.size() == max && matches.firstKey().value() > number;
         }

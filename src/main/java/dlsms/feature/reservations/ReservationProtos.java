@@ -87,7 +87,10 @@ public final class ReservationProtos {
         return message.build();
     }
 
-    /** Converts a reservation for a guest, who sees the host's name, but no student ID, answer or other guests. */
+    /**
+     * Converts a reservation for one of its guests. The result includes the host's name. It omits the host's student
+     * ID, the proof of presence, the host's answer to the room's question, and the other guests.
+     */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
         Reservation.Builder message =
                 of(detail).toBuilder().clearStudentId().clearProof().clearRoomAnswer();

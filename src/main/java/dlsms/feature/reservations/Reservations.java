@@ -312,8 +312,9 @@ public final class Reservations {
 
         static UserSnapshot of(LibraryState state, UserId user) {
             LiveReservations inMemory = LiveReservations.of(state, user);
-            // Keep a separate guest list for each reservation. With a shared list, a host could invite a student ID and
-            // then see that user's email address in a past reservation.
+            // Keep the guests' accounts separately for each reservation. If all reservations shared one list of
+            // accounts, a host could invite somebody by student ID, and that person's email address could then show up
+            // in one of the host's past reservations.
             Map<ReservationId, List<User>> guests = new TreeMap<>();
             inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
             return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
@@ -354,9 +355,12 @@ public final class Reservations {
         }
 
         /**
-         * Merges in past reservations and returns all that existed at that moment, ordered by number. The disk is read
-         * later than the state, so its newer versions and newer reservations are ignored. Otherwise a caller could see
-         * one change but miss an earlier one.
+         * Returns the live reservations together with {@code past}, ordered by number. The result reflects the moment
+         * at which this record was created.
+         *
+         * <p>{@code past} is read from disk after that moment, so it can contain newer reservations and newer versions
+         * of the live ones. Both are ignored, because a caller could otherwise see a later change but miss an earlier
+         * one.
          */
         public List<Reservation> mergeWith(List<Reservation> past) {
             SortedMap<ReservationId, Reservation> all = new TreeMap<>();

@@ -156,8 +156,8 @@ public final class RoomCalendars {
         }
 
         /**
-         * Creates an event. Its UID differs from the one in the host's calendar, so that an app with both feeds doesn't
-         * merge them.
+         * Creates a calendar event for a reservation. The same reservation has a different UID in the host's personal
+         * calendar, so that an app that subscribes to both feeds doesn't merge the two events.
          */
         private CalendarFile.Event event(
                 String id, int revision, Instant modifiedAt, Slot slot, String title, boolean isTentative) {

@@ -85,9 +85,11 @@ public final class Rooms {
     record DryRunParty(PartyRequest party, List<String> entered) {}
 
     /**
-     * Finds the accounts of guests and runs a write that invites them, unless the host has invited one too often.
+     * Looks up the guests' accounts and runs a write that invites them. Fails if the host has invited any of the guests
+     * too often.
      *
-     * @param toResult turns the outcome of an earlier attempt into the result; see {@link Gateway#orOriginalOutcome}
+     * @param toResult used if the call is a retry, to convert the first attempt's outcome to a result; see
+     *     {@link Gateway#orOriginalOutcome}
      */
     <T> CompletableFuture<Result<T>> invite(
             Call call,
@@ -134,8 +136,9 @@ public final class Rooms {
     }
 
     /**
-     * Returns the entries of the new guest list. Below level 3 each user has only one entry, and an existing entry
-     * keeps its identifier.
+     * Returns the entries of the new guest list. Below level 3, a user who was named by both student ID and email
+     * address gets only one entry, and a user who was already invited stays listed under the ID or address of the
+     * earlier invitation.
      */
     private List<Guest> toGuestList(List<ResolvedGuest> found, Party previousParty) {
         List<Guest> guests = found.stream().map(ResolvedGuest::guest).toList();
@@ -277,8 +280,9 @@ public final class Rooms {
     }
 
     /**
-     * Keeps the guests who have declined, so that they don't count towards the number of people and can't be invited
-     * again. They are kept even if the host omits them, unless the list is full.
+     * Returns the requested guest list, with the entries of guests who have already declined carried over. These guests
+     * don't count towards the number of people, and keeping their entries prevents a second invitation. An entry that
+     * the host has omitted is carried over only if the list has room for it.
      */
     private static PartyRequest keepDeclinedGuests(int people, List<Guest> requestedGuests, Party previousParty) {
         var all = new LinkedHashMap<Guest, Guest>();

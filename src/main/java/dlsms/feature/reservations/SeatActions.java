@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Determines which actions a user can take at a seat now, and why the others are refused. It runs the same rules as the
- * real requests, so the two never disagree. Thread-safe.
+ * Determines which actions a user can take at a seat now, and why the other actions are refused. The answers come from
+ * the same rules that decide real requests, so they match what a real request would get. Thread-safe.
  */
 public final class SeatActions {
 

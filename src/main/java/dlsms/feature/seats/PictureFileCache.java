@@ -17,10 +17,10 @@ final class PictureFileCache {
     private final LongSupplier version;
     private final Map<String, Copy> entriesByHash = new HashMap<>();
 
-    /** @param version the version at which the file was known to be on disk */
+    /** @param version the value of the cache's version counter when the file was last found on disk */
     private record Copy(WeakReference<HttpBody> file, long version) {}
 
-    /** @param version changes whenever a file may have been deleted */
+    /** @param version supplies a counter that changes whenever a picture file may have been deleted from disk */
     PictureFileCache(Function<String, Optional<Picture.Content>> diskReader, LongSupplier version) {
         this.diskReader = diskReader;
         this.version = version;

@@ -122,8 +122,8 @@ public final class Pictures {
     }
 
     /**
-     * Returns a picture's file. Needs no majority if this node has the file, because a hash always identifies the same
-     * content.
+     * Returns a picture's file. If this node has the file, it answers without contacting a majority of the cluster. Its
+     * copy cannot be outdated, because a hash always identifies the same content.
      */
     CompletableFuture<Result<HttpBody>> readFile(Call call, String hash) {
         if (!HASH.matcher(hash).matches()) {

@@ -115,7 +115,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     }
 
     /**
-     * Finds the changed branch in the list, or builds it if absent (branches with only retired seats are not listed).
+     * Returns the updated branch from {@code found}. A branch whose seats are all retired is missing from that list,
+     * and is built from {@code savedDetails} instead.
      */
     private static Branch changedBranch(List<Branch> found, PlaceDetails savedDetails) {
         String id = savedDetails.scope().branch();

@@ -43,14 +43,15 @@ public final class SeatFeed implements AutoCloseable {
     static final Duration UPDATE_INTERVAL_MIN = Duration.ofMillis(100);
 
     /**
-     * Each watcher costs one write per update, so the update interval grows by a millisecond per watcher, up to this
-     * number of watchers.
+     * The maximum number of watchers that count towards the update interval. Each watcher lengthens the interval by a
+     * millisecond, because every update must be written to each watcher.
      */
     private static final int COUNTED_WATCHERS_MAX = 400;
 
     /**
-     * For every this many seats in an update, the delay per watcher grows by a millisecond. Under peak load nobody can
-     * follow individual seats anyway.
+     * Makes the update interval longer after a large update: each time the number of changed seats grows by this
+     * amount, the interval grows by another millisecond per watcher. The delay is acceptable, because nobody can follow
+     * individual seats when so many change.
      */
     private static final int SEATS_PER_DELAY_STEP = 20;
 
@@ -64,7 +65,7 @@ public final class SeatFeed implements AutoCloseable {
 
     private static final int GROUPS_MAX = 3;
 
-    /** The maximum number of watchers at which a new subscription triggers an immediate update. */
+    /** A new subscription triggers an immediate update only if there are at most this many watchers. */
     private static final int IMMEDIATE_UPDATE_WATCHERS_MAX = 20;
 
     /**
@@ -231,8 +232,9 @@ public final class SeatFeed implements AutoCloseable {
     /** A new watcher that waits until the feed has reached a log index. */
     private record PendingWatch(long index, Runnable begin) {}
 
-    // With many watchers, a new one waits for the next regular update. Otherwise, each arrival in a rush would cause an
-    // update for everybody, and would need its own list of all seats.
+    // Runs `begin` once the feed has reached minIndex. If there are many watchers, the new watcher waits for the next
+    // regular update instead of triggering one. Otherwise, when many users connect at once, each would trigger an
+    // update for all watchers, and the full seat list would be built separately for each.
     private void startWhenCaughtUp(long minIndex, Runnable begin) {
         if (hasReached(minIndex)) {
             begin.run();
@@ -339,7 +341,8 @@ public final class SeatFeed implements AutoCloseable {
             List<SeatSchedule> changedSeats = current.seats().changedSince(previous.seats());
             lastSnapshot = Optional.of(current);
             catchUpCache.clear();
-            // Record invisible changes too: a watcher from another node may have seen an intermediate state.
+            // Also record the seats that look the same as in the previous read. A watcher that reconnects from another
+            // node may have seen them in a different state between the two reads.
             addToHistory(current.index(), changedSeats);
             filterVisibleChanges(changedSeats, previous)
                     .forEach(seat -> byBranch.computeIfAbsent(seat.seat().branch(), name -> new ArrayList<>())
@@ -371,8 +374,8 @@ public final class SeatFeed implements AutoCloseable {
         }
     }
 
-    // Returns the watched seats whose visible data changed. Under peak load, most new reservations are too far ahead
-    // to be shown.
+    // Returns the watched seats whose change is visible to watchers. This filters out most changes under peak load,
+    // when most new reservations are too far in the future to be shown.
     private List<SeatSchedule> filterVisibleChanges(List<SeatSchedule> changedSeats, Snapshot previous) {
         var views = new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars());
         return changedSeats.stream()
@@ -400,7 +403,8 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private Change changesSince(String branch, long after) {
-        // An index ahead of this node's must predate a restore, so send all seats.
+        // If the watcher's index is higher than this node's, the watcher got it before a backup was restored. Send all
+        // seats in that case too.
         boolean complete = after <= 0
                 || after < historyStartIndex
                 || after > lastSnapshot.orElseThrow().index();

@@ -164,7 +164,8 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
         }
     }
 
-    // Decodes a seat list. Although a node signed the bytes, their counts are not trusted for preallocation.
+    // Decodes a seat list. As a precaution, the element counts in the input are not used to preallocate memory, even
+    // though a node has signed the input.
     private static SeatList readSeats(DataInputStream in) throws IOException {
         var areas = new ArrayList<Area>();
         for (int remaining = in.readInt(); remaining > 0; remaining--) {

@@ -27,13 +27,14 @@ final class SeatLists {
     private static final int INLINE_SEATS_MAX = 200;
 
     /**
-     * The minimum interval between computations of the same long list. Callers with enough time wait for the end of the
-     * interval and share the next result, which leaves processor time for reservations.
+     * The minimum interval between computations of the same long list. Callers whose timeout allows it wait until the
+     * interval ends and then share one result. This leaves processor time for reservations.
      */
     static final int COOLDOWN_MILLIS = 250;
 
     /**
-     * The timeout of a shared read. A caller whose remaining time after the cooldown is shorter gets a separate read.
+     * The timeout of a read that several callers share. A caller who would have less than this time left after the
+     * cooldown gets a separate read.
      */
     private static final Duration SHARED_READ_TIMEOUT = Duration.ofSeconds(1);
 

@@ -25,7 +25,10 @@ sealed interface SeatQuery {
 
     record Branches() implements SeatQuery {}
 
-    /** Returns the query with place names in their stored spelling. The original system's queries match exactly. */
+    /**
+     * Returns the query with place names in their stored spelling. Queries from the original system's API are returned
+     * unchanged, because that API requires the exact spelling.
+     */
     default SeatQuery withStoredNames(PlaceNames names) {
         return this instanceof Find find && find.includesTimes()
                 ? new Find(find.filter().withStoredNames(names), find.window(), true)

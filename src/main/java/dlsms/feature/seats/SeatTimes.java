@@ -75,7 +75,8 @@ public record SeatTimes(
                         : Optional.empty());
     }
 
-    // Searches beyond the listed periods, which is needed only for a window far in the future.
+    // Returns when the seat is next taken after freeFrom, if `next` was truncated before that time. This happens only
+    // for a window far in the future.
     private static Optional<Instant> nextTakenBeyondList(SeatSchedule seat, Instant freeFrom, List<TakenPeriod> next) {
         return next.size() <= TAKEN_PERIODS_MAX
                 ? Optional.empty()
@@ -109,7 +110,10 @@ public record SeatTimes(
         return closures.isEmpty() ? Optional.empty() : Optional.of(closures.getLast());
     }
 
-    /** Returns the periods in which the seat is unavailable outside its reservations. */
+    /**
+     * Returns the periods in which the seat is unavailable although it is not reserved: it is closed, lent, offered to
+     * a user on the waitlist, or in use after an early check-in.
+     */
     static Stream<TakenPeriod> blockedPeriods(SeatSchedule seat) {
         SeatDetails details = seat.seat().details();
         Stream<TakenPeriod> unreservable = Stream.concat(

@@ -146,7 +146,8 @@ public final class Seats {
                 .orElseGet(() -> find(call, found));
     }
 
-    // Refuses a window that the user could never reserve, so that no seat appears free for it.
+    // Refuses a time window that the user could never reserve. Otherwise the search would show seats as free that the
+    // user cannot get.
     private CompletableFuture<Result<Slot>> requireReservable(Call call, Scope scope, Slot window) {
         return gateway.read(call, state -> checkWindow(state, call.actor(), scope, window))
                 .thenApply(result -> result.flatMap(refused -> unlessRefused(refused, () -> window)));

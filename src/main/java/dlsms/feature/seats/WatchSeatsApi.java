@@ -93,7 +93,8 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
         }
     }
 
-    // A notice carries the last seat update's index, so that a client that resumes from it misses no seat changes.
+    // Sends a notice with the index of the last seat update, so that a client that reconnects with this index misses no
+    // seat changes.
     private void send(PersonalNotice notice) {
         send(SeatsChange.newBuilder()
                 .setIndex(lastIndex)

@@ -96,7 +96,8 @@ public final class LibraryTexts {
         var updatedTexts = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
         Map<String, LocalizedText> changedTexts = groupNonEmptyTexts(entries);
         var command = new TreeMap<>(entries);
-        // Derive the command from the request alone, so that a retry with the same request id is identical.
+        // Build the command from the request alone, without looking at the stored texts. A retry with the same request
+        // id then produces an identical command.
         LocalizedText.groupByBaseKey(entries).keySet().forEach(key -> {
             updatedTexts.remove(key);
             LocalizedText.possibleKeys(key).forEach(form -> command.putIfAbsent(form, ""));
@@ -132,7 +133,10 @@ public final class LibraryTexts {
         return LocalizedText.groupByBaseKey(nonEmptyEntries);
     }
 
-    /** Keeps only the texts that differ from the defaults, so that later releases can still improve the others. */
+    /**
+     * Builds a command that stores only the texts that differ from the defaults. The remaining texts keep following the
+     * defaults, which a later release may improve.
+     */
     private static Result<LibraryCommand.SetTexts> buildReplaceCommand(
             LanguageState languageState, Map<String, LocalizedText> file) {
         Map<String, LocalizedText> defaults =

@@ -105,7 +105,10 @@ public final class Places {
                         .map(failure -> withField(PlaceNameField.fieldOf(tag), failure)));
     }
 
-    /** Makes a validation failure refer to the translated name's field; the validator always reports {@code branch}. */
+    /**
+     * Returns the failure with its field name replaced by {@code name}. Needed for translated names, because their
+     * validator always reports the field as {@code branch}.
+     */
     private static Failure withField(String name, Failure failure) {
         return failure
                         instanceof

@@ -152,8 +152,9 @@ public final class RuleTrials {
             var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
             RuleTerms terms = proposal.terms();
             BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
-            // If the proposal is for a future period, it was extended to the trial's days. Extend the saved rules that
-            // it replaces in the same way, so that the two are comparable.
+            // Proposed rules for a future period have been extended to cover the trial's days (see
+            // extendToTrialPeriod). For a fair comparison, do the same with the saved rules that the proposal would
+            // replace.
             var baselineCommand = new LibraryCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
@@ -203,7 +204,8 @@ public final class RuleTrials {
      * Extends a proposal for a future period to all days of the trial, because the future period has too few
      * reservations to replay. Other proposals are returned unchanged.
      *
-     * @param position the number of earlier proposals, which keeps their periods distinct
+     * @param position the proposal's index in the list. The first day is shifted by this number, so that no two
+     *     proposals get the same period
      */
     private LibraryCommand.SetBookingRules extendToTrialPeriod(
             LibraryState state, LibraryCommand.SetBookingRules proposal, Instant since, int position) {

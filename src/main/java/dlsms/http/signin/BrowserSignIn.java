@@ -89,8 +89,8 @@ final class BrowserSignIn {
                     SessionCookie.moveTokenToCookie(context, (Session) session);
                     String target = next.targetUrl(Optional.of((Session) session), withQuery(page, "signed-in"));
                     if (((Session) session).getIdleMinutes() > 0) {
-                        // Ask for the password at the next sign-in, or the session at the university would bypass the
-                        // idle timeout.
+                        // Ask for the password at the next sign-in. Otherwise, after the idle timeout, anybody at this
+                        // browser could sign in again through the session that is still open at the university.
                         SignInCookie.LEFT.set(context);
                     }
                     redirect(context, target);

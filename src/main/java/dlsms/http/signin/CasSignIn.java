@@ -16,9 +16,10 @@ import java.util.Optional;
 /**
  * Redirects browsers to the university's CAS server and handles their return with a ticket.
  *
- * <p>When a CAS session ends, the CAS server sends a request to every URL for which it issued a ticket. After a
- * sign-in, the browser therefore fetches a second ticket for a URL that identifies the session. That second ticket is
- * never read.
+ * <p>When a CAS session ends, the CAS server sends a sign-out request to every URL for which it issued a ticket. The
+ * URL of the sign-in ticket doesn't say which DL-SMS session to end. After a sign-in, the browser therefore fetches a
+ * second ticket, for a URL that identifies the new DL-SMS session. This only registers the URL with the CAS server; the
+ * second ticket is never read.
  */
 final class CasSignIn {
 
@@ -100,7 +101,10 @@ final class CasSignIn {
         return SignInAttemptCookies.isKiosk(page) || SignInCookie.LEFT.isSet(context);
     }
 
-    /** Returns the URL that fetches the second ticket, or empty if the session should outlast the CAS session. */
+    /**
+     * Returns the URL that fetches the second ticket (see the class comment). Returns empty if the DL-SMS session
+     * should outlast the CAS session, as when the user stays signed in.
+     */
     private Optional<String> sessionUrl(Session session, String page) {
         if (access.tokens().verify(session.getToken()) instanceof TokenStatus.Valid token && !token.staysSignedIn()) {
             return access.tokens()
@@ -113,8 +117,9 @@ final class CasSignIn {
     }
 
     /**
-     * Handles a sign-out request from the CAS server. It revokes only the named session, because the server sends the
-     * same request when its own session expires. The URL is secret, so the request needs no other authentication.
+     * Handles a sign-out request from the CAS server by revoking the session named in the URL. The user's other
+     * sessions stay valid, because the CAS server also sends this request when a CAS session merely expires. The URL is
+     * secret, so the request needs no other authentication.
      */
     private void handleSingleLogout(RoutingContext context) {
         access.tokens()

@@ -32,8 +32,8 @@ final class OidcSignOut {
     private static final String TOO_LONG_MARKER = "-";
 
     /**
-     * How long the kiosk's sign-in result is kept during the sign-out. After that, the user may have left, so the kiosk
-     * returns to its start screen.
+     * How long the result of a sign-in at the kiosk is kept while the browser signs out of the account service. If the
+     * sign-out takes longer, the user may have left, so the kiosk returns to its start screen.
      */
     private static final Duration KIOSK_SIGN_OUT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -93,9 +93,11 @@ final class OidcSignOut {
     }
 
     /**
-     * Ends the session that a sign-in at the kiosk has created at the account service. The browser is sent there only
-     * if the service is known to redirect back without a prompt; otherwise this node calls the service. Returns the
-     * redirect that must follow the sign-in.
+     * Signs a kiosk user out of the account service right after the sign-in. If the service is known to redirect back
+     * without a prompt, the browser is sent to the service's sign-out page. Otherwise this node calls the service
+     * directly.
+     *
+     * @return the redirect that must follow the sign-in
      */
     CompletableFuture<Redirect> signOutKiosk(RoutingContext context, SignInResult result, String page) {
         SignInCookie.LEFT.set(context);

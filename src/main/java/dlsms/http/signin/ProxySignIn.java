@@ -11,11 +11,12 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Signs in users who have been authenticated by a reverse proxy in front of the nodes, and signs them out there.
+ * Signs users in and out through an authenticating reverse proxy in front of the nodes.
  *
- * <p>The proxy's SAML module needs a session of its own to end the identity provider's session. The module's session
- * can be lost through a timeout, a restart or many other sign-ins. So a sign-out first visits a path that requires
- * authentication, where the module gets a new session from the provider if necessary.
+ * <p>The proxy's SAML module can sign a user out of the identity provider only while the module itself has a session
+ * for that user. The module may have lost this session through a timeout, a restart or many other sign-ins. A sign-out
+ * therefore first sends the browser to a path that requires authentication, which makes the module get a new session
+ * from the provider if necessary.
  */
 final class ProxySignIn {
 
@@ -42,7 +43,8 @@ final class ProxySignIn {
     private void handleSignIn(RoutingContext context) {
         String page = SignInRoutes.targetPage(context);
         if (SignInCookie.LEAVING.isSet(context)) {
-            // A page of the provider interrupted the sign-out, so this may still be the previous user's session.
+            // An earlier sign-out stopped at a page of the identity provider, so the previous user may still be signed
+            // in there. Finish that sign-out first.
             finishSignOut(context, SignInProxy.SIGN_IN_PATH + SignInRoutes.forwardedQuery(context));
         } else if (!SignInAttemptCookies.isKiosk(page)) {
             signOut.markSignedIn(context, signIn.sessionLifetime(context, page));

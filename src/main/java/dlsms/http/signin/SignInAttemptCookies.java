@@ -51,8 +51,9 @@ final class SignInAttemptCookies {
     }
 
     /**
-     * Returns whether the user wants to stay signed in. The first request of a sign-in has the parameter {@code stay},
-     * and the {@code state} carries it through the university's service.
+     * Returns whether the user wants to stay signed in. The first request of a sign-in has this choice in the parameter
+     * {@code stay}. When the browser returns from the university's service, the choice is part of the parameter
+     * {@code state}.
      */
     static boolean wantsToStaySignedIn(RoutingContext context, String page) {
         String state = context.request().getParam("state");

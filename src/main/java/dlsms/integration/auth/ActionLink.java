@@ -7,7 +7,8 @@ import java.time.Instant;
  * An action that one user can perform through a link in a message.
  *
  * @param target the id of the reservation or the offered seat
- * @param targetTime the reservation's end time when the message was written, or when the user joined the waitlist
+ * @param targetTime for a reservation, the end time that it had when the message was written; for an offered seat, the
+ *     time at which the user joined the waitlist
  * @param expiresAt the link's expiry time
  */
 public record ActionLink(Action action, UserId user, int target, Instant targetTime, Instant expiresAt) {

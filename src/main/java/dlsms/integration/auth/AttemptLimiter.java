@@ -58,8 +58,8 @@ public final class AttemptLimiter {
         /** Requests for reset codes from one address. */
         RESETS_PER_ADDRESS("passwordResetsPerAddressMax", 30, Duration.ofMinutes(1)),
         /**
-         * Concurrent password checks from one address. An account that has been used from that address is counted
-         * separately.
+         * Concurrent password checks from one address. An account that has been used from the address before gets its
+         * own count instead of sharing the address's count.
          */
         PASSWORDS_PER_ADDRESS("passwordsPerAddressMax", 12, Duration.ZERO);
 

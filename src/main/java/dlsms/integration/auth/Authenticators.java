@@ -35,8 +35,8 @@ public final class Authenticators {
     private final Function<UserId, List<byte[]>> secrets;
 
     /**
-     * @param secrets returns the cluster's secret, followed by those from before a restore that are still valid for the
-     *     user
+     * @param secrets returns the cluster secrets that are valid for a user: first the current secret, then any secrets
+     *     from before a backup was restored
      */
     public Authenticators(Function<UserId, List<byte[]>> secrets) {
         this.secrets = secrets;
@@ -99,7 +99,10 @@ public final class Authenticators {
         }
     }
 
-    /** Returns empty if the seed was made with a secret that the cluster no longer has. */
+    /**
+     * Derives the authenticator app's secret from the seed. Returns empty if the seed was created with a cluster secret
+     * that is no longer available.
+     */
     private Optional<byte[]> deriveSecret(UserId user, String seed) {
         return secrets.apply(user).stream()
                 .filter(secret -> seed.startsWith(seedPrefix(secret)))

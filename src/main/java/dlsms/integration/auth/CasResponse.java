@@ -96,7 +96,8 @@ final class CasResponse {
     }
 
     private Map<String, Object> result() throws Refused {
-        // Two user names mean that the server copied user input into its response without escaping it.
+        // Require exactly one user name. A second name could only have been injected through user input that the server
+        // copied into its response without escaping.
         if (userNames.size() != 1 || userNames.getFirst().isEmpty()) {
             throw new Refused(
                     "the answer of --cas names " + userNames.size() + " people. Is it a CAS server's address?");

@@ -36,8 +36,8 @@ public final class CasServer implements SignInCheck {
 
     /**
      * @param serverUrl the base URL of the CAS server
-     * @param siteUrl the URL of this site. It must not be taken from a request: a ticket is valid for one site, and
-     *     another site could replay the tickets that it receives
+     * @param siteUrl the configured URL of this site, against which tickets are validated. It must not be taken from a
+     *     request, or another site could pass its own URL and sign in here with tickets that were issued for that site
      * @param socketFactory a socket factory that trusts the server's certificate, or empty for Java's default trust
      *     store
      */

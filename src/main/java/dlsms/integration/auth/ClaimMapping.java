@@ -91,8 +91,8 @@ public final class ClaimMapping {
     }
 
     /**
-     * Returns the names of the mapped claims. Omits role claims, because in {@code CLAIM:VALUE} the name may end at any
-     * colon.
+     * Returns the names of the mapped claims, except for the claims that grant roles. These are configured as
+     * {@code CLAIM:VALUE}, and because both parts may contain colons, it is unknown where the name ends.
      */
     Set<String> mappedClaimNames() {
         return Stream.of(STUDENT_ID, NAME, SUBJECT, GROUP, EMAIL)
@@ -232,7 +232,8 @@ public final class ClaimMapping {
             return Optional.of(Role.STAFF);
         }
         boolean isDistributed = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
-        // If the staff claim denies the role, the user loses it even when the operator claim is missing.
+        // If the staff claim is present but doesn't grant the staff role, the user loses that role, even when the
+        // operator claim is missing.
         boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !settingsByKey.containsKey(STAFF);
         if (isDistributed || isMissing) {
             logUnchanged("role", isDistributed, studentId);
@@ -272,8 +273,9 @@ public final class ClaimMapping {
     }
 
     /**
-     * Returns whether the service refers to another source for the claim (OpenID Connect Core, section 5.6.2). For
-     * users with more than 200 groups, Entra ID does this or sends only {@code hasgroups}.
+     * Returns whether the service has sent a reference to another source instead of the claim's value (OpenID Connect
+     * Core, section 5.6.2). For users with more than 200 groups, Entra ID sends either such a reference or only the
+     * claim {@code hasgroups}.
      */
     private static boolean isDistributedClaim(Map<String, Object> claims, String claim) {
         return claims.get("_claim_names") instanceof Map<?, ?> claimSources && claimSources.containsKey(claim)

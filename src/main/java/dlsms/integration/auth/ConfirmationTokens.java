@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Issues and verifies tokens attesting that a university sign-in service has authenticated a person. CreateSession
- * accepts them in place of an ID token, so all sign-in methods create sessions the same way. They are signed with keys
- * derived from the token secrets, so every node can verify them but they can't be used as API tokens. Thread-safe.
+ * Issues and verifies confirmation tokens, which attest that a university sign-in service has authenticated a person.
+ * CreateSession accepts such a token in place of an ID token, so all sign-in methods create sessions the same way.
+ *
+ * <p>The signing keys are derived from the secrets of API tokens. Every node can therefore verify a confirmation token,
+ * but because the keys differ, it is not valid as an API token. Thread-safe.
  */
 public final class ConfirmationTokens {
 

@@ -45,8 +45,8 @@ public final class OidcAuthenticator {
     private static final Logger LOG = LoggerFactory.getLogger(OidcAuthenticator.class);
 
     /**
-     * The maximum age of a forced re-authentication. Allows for clock skew and for pages that the user must read before
-     * returning.
+     * How long ago the user may have entered the password, if the service was told to ask for it again. Allows for
+     * clock skew and for pages that the service shows before it redirects back.
      */
     private static final Duration REAUTHENTICATION_AGE_MAX = Duration.ofMinutes(10);
 

@@ -71,8 +71,8 @@ final class OidcProviderClient {
     }
 
     /**
-     * Returns whether the service supports {@code prompt=login}. Google doesn't, but also doesn't list its supported
-     * prompts, so it is special-cased.
+     * Returns whether the service supports {@code prompt=login}. Google is a special case: it lacks this support, but
+     * its metadata has no list of supported prompts that would say so.
      */
     boolean supportsReauthentication() throws GeneralException, IOException {
         List<Prompt.Type> supportedPrompts = metadata().getPromptTypes();
@@ -161,8 +161,8 @@ final class OidcProviderClient {
     }
 
     /**
-     * Returns a key selector that accepts only the service's asymmetric keys, because only the service has the private
-     * keys.
+     * Returns a key selector that accepts only signatures made with the service's asymmetric keys. Unlike a shared
+     * secret, such a key proves that the service itself signed the token.
      */
     private JWSVerificationKeySelector<SecurityContext> keySelector(JWT token, String description) throws Exception {
         if (token.getHeader().getAlgorithm() instanceof JWSAlgorithm algorithm

@@ -112,7 +112,7 @@ public final class Passwords implements AutoCloseable {
 
     /**
      * Normalizes a password before hashing, so that full-width letters and trailing spaces don't matter. The first
-     * release hashed passwords exactly as typed.
+     * release hashed passwords exactly as typed, so {@link #matches} tries both forms.
      */
     private static String normalize(String password) {
         String clean = TypedText.clean(password);

@@ -52,8 +52,9 @@ public record Person(
     }
 
     /**
-     * Returns this person merged with data from a second service. The identity and student ID come from {@code
-     * existingPerson}, and so do any other values that are missing here.
+     * Merges two services' descriptions of the same person. The identity and student ID always come from
+     * {@code existingPerson}. Every other value comes from this record if present, and otherwise from
+     * {@code existingPerson}.
      */
     public Person mergeWith(Person existingPerson) {
         return new Person(

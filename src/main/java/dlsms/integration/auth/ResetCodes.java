@@ -8,8 +8,9 @@ import java.time.Instant;
 import java.util.stream.LongStream;
 
 /**
- * Creates and checks the emailed codes for a forgotten password. Nothing is stored, so every node can check a code, and
- * a request doesn't change the account. A code depends on the password hash, so it works only once. Thread-safe.
+ * Creates and checks the emailed codes for a forgotten password. Codes are computed rather than stored, so every node
+ * can check them, and requesting a code doesn't change the account. A code is derived from the current password hash,
+ * so it stops working once it has been used to set a new password. Thread-safe.
  */
 public final class ResetCodes {
 
@@ -32,13 +33,15 @@ public final class ResetCodes {
 
     /**
      * @param secret the cluster's secret
-     * @param includesChangeCounters whether a code stays invalid after a change of email address or role is reverted.
-     *     Requires level 4, because nodes at lower levels compute different codes
+     * @param includesChangeCounters whether codes also depend on the account's past changes. If true, a code that was
+     *     invalidated by a change of email address or role stays invalid when that change is undone. Requires level 4,
+     *     because nodes at lower levels compute different codes
      */
     public ResetCodes(byte[] secret, boolean includesChangeCounters) {
         this.includesChangeCounters = includesChangeCounters;
-        // Use a separate key. Administrators choose the request ids from which sign-in codes are derived, so with a
-        // shared key they could reproduce a reset code.
+        // Don't use the same key as for sign-in codes. A sign-in code is derived from a request id that an
+        // administrator chooses. With the same key, an administrator could choose an id that yields a user's reset
+        // code.
         this.codes = new OneTimeCodes(Hmac.of(secret, "password reset"));
     }
 
@@ -51,7 +54,8 @@ public final class ResetCodes {
                 user.details().signedOutTime().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / TIME_STEP.toSeconds()));
         AccountAccess access = user.details().access();
-        // A demotion to student changes rightsLostAt, so a code from before the promotion stays invalid.
+        // Include rightsLostAt, which changes with a demotion to student. If a student is promoted and later demoted
+        // again, a code from before the promotion then stays invalid.
         String changeCounters = "\n" + access.idChanges() + " " + access.emailChanges() + " "
                 + user.security().revokedSessions().rightsLostAt();
         return codes.create(includesChangeCounters ? inputs + changeCounters : inputs, user.studentId());

@@ -97,8 +97,9 @@ public record SignInProxy(
     }
 
     /**
-     * Returns a header that the proxy must set exactly once for every user. The proxy forwards the browser's own
-     * headers, so a header that it sets only for some users could be forged.
+     * Returns a header's value, and refuses the sign-in unless the header occurs exactly once. The proxy must set the
+     * header for every user, even if the value is empty. Otherwise a browser could send a forged header, and the proxy
+     * would forward it.
      */
     private static String requireSingleHeader(String name, Function<String, List<String>> headers) throws Refused {
         List<String> found = headers.apply(name);

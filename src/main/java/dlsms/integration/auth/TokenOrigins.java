@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Decides which tokens a restored cluster accepts from other clusters. Two clusters that were restored from one backup
- * assign the same user ids to different people, so a token counts only if its account is the same in both.
+ * may later assign the same user id to different people. A token is therefore accepted only if its user id means the
+ * same account in the issuing cluster and in this one.
  */
 final class TokenOrigins {
 
@@ -42,8 +43,9 @@ final class TokenOrigins {
         if (hasValidSignature) {
             return isForSameAccount(cluster, token, content);
         }
-        // Secrets from before a restore count only while the cluster's own secret is in use. Replacing it with a
-        // configured secret revokes them too.
+        // The token may be signed with a secret from before a restore. Such secrets are accepted only while the
+        // cluster's own secret is in use. An operator who replaces the cluster's secret with a configured one thus
+        // revokes the older secrets too.
         return keys.keys().stream().anyMatch(key -> Arrays.equals(key.secret(), cluster.tokenSecret()))
                 && isPreRestoreApiKey(cluster, token, content);
     }
@@ -61,8 +63,8 @@ final class TokenOrigins {
                         .anyMatch(clusterClaim::equals);
     }
 
-    // Only API keys are accepted, not sessions. The restore may have lost a session's sign-out, and users can simply
-    // sign in again.
+    // Returns whether the token is an API key from before a restore. Session tokens from that time are not accepted:
+    // the user may have signed out after the backup was made, and can simply sign in again.
     private static boolean isPreRestoreApiKey(Cluster cluster, SignedJWT token, TokenStatus.Valid content)
             throws JOSEException {
         if (!MachineAccountIds.isProgram(content.studentId())) {

@@ -148,9 +148,11 @@ public final class Tokens {
     }
 
     /**
-     * Renews the token of a persistent session or a session with an idle timeout. The new token keeps the origin of the
-     * old one. It is therefore revoked by the same sign-outs, including any that this node has not applied yet. Returns
-     * empty if there is no secret yet.
+     * Renews the token of a persistent session or a session with an idle timeout. Returns empty if there is no secret
+     * yet.
+     *
+     * <p>The new token has the same {@link TokenStatus.Origin} as the old token. Any sign-out that revokes the old
+     * token therefore also revokes the new one, even a sign-out that this node has not applied yet.
      */
     public Optional<String> renew(TokenStatus.Valid session) {
         return sign(
@@ -193,8 +195,8 @@ public final class Tokens {
     }
 
     /**
-     * Returns the content of a valid token. Also accepts an expired renewable token, because its session may continue
-     * with a newer token.
+     * Returns the content of a token whose session may still be active. A renewable token qualifies even after it has
+     * expired, because its session may have continued with a renewed token.
      */
     public Optional<TokenStatus.Valid> findLiveSession(String token) {
         return keys().map(currentKeys -> authenticate(currentKeys, token)).orElse(null)
@@ -340,7 +342,7 @@ public final class Tokens {
                 .orElse(expires.toInstant().minus(LIFETIME));
         Optional<Instant> renewedAt =
                 Optional.ofNullable(claims.getDateClaim(RENEWED_CLAIM)).map(Date::toInstant);
-        // The limit may have been lowered since the token was issued.
+        // The maximum lifetime of persistent sessions may have been lowered since the token was issued.
         Instant end = renewedAt.isPresent() ? capExpiry(expires.toInstant(), signedInAt) : expires.toInstant();
         return new TokenStatus.Valid(
                 actor,

@@ -139,8 +139,8 @@ final class RedisStore implements AutoCloseable {
             writeBreaker.recordSuccess();
             counter.ifPresent(LongAdder::increment);
         } else if (isWrongType(error.get())) {
-            // Another program has overwritten our index with a value of another type, so index commands fail while SET
-            // still works.
+            // Another program has overwritten our index with a value of another type. Redis itself still works, so
+            // don't count a failure. Delete the value, so that the next write can recreate the index.
             writeBreaker.recordSuccess();
             counters.invalidValues.increment();
             connections

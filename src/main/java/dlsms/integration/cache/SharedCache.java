@@ -53,8 +53,8 @@ final class SharedCache<T> implements AutoCloseable {
     }
 
     /**
-     * Returns whether a lookup in Redis is worthwhile. A scope that has just changed may change again before anybody
-     * could use the stored answer.
+     * Returns whether the key's scope has been unchanged long enough for Redis to be worth using. A scope that has just
+     * changed may change again before anybody could use a stored answer.
      */
     boolean isStable(CacheKey key) {
         boolean isStable = stableScopes.isStable(key);

@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 /**
- * Distinguishes scopes that have been stable for a while from those that change constantly. Storing an answer in Redis
- * that will be outdated immediately costs more than computing it. Thread-safe.
+ * Distinguishes scopes that have been stable for a while from those that change constantly. If an answer will be
+ * outdated almost immediately, computing it on each node is cheaper than sharing it through Redis. Thread-safe.
  */
 final class StableScopes {
 
@@ -36,7 +36,8 @@ final class StableScopes {
         }
         LastChange lastChange = lastChangeByScope.compute(key.scope(), (scope, previous) -> {
             if (previous == null) {
-                // A scope that is new to this process may have been stable for days.
+                // Treat a scope that this process sees for the first time as stable, because its last change may have
+                // been days ago.
                 return new LastChange(key.version(), now - settleNanos);
             }
             return previous.version() < key.version() ? new LastChange(key.version(), now) : previous;

@@ -55,7 +55,10 @@ public final class Language {
         return direction().equals("rtl");
     }
 
-    /** Marks a line of plain text as right-to-left if needed, because it may begin with a Latin seat label. */
+    /**
+     * Prefixes a line of plain text with a right-to-left mark if this language is written right to left. Without the
+     * mark, a line that begins with a seat label in Latin letters would be displayed left to right.
+     */
     public String withDirectionMark(String line) {
         return isRightToLeft() && !line.isEmpty() ? RIGHT_TO_LEFT_MARK + line : line;
     }

@@ -17,8 +17,8 @@ public final class TranslationValidator {
     private static final int NAME_CHARS_MAX = 50;
 
     /**
-     * A text needs the plural forms for the integers from 0 to this number. Other forms, such as the French form for
-     * millions, are optional.
+     * A text must have every plural form that its language uses for the counts from 0 to this number. Other forms, such
+     * as the French form for millions, are optional.
      */
     private static final int PLURAL_COUNT_MAX = 200;
 
@@ -116,7 +116,8 @@ public final class TranslationValidator {
         }
         Set<String> knownPlaceholders =
                 LocalizedText.findPlaceholders(String.join(" ", english.forms().values()));
-        // Email texts must use all placeholders, because the placeholders decide whether a line is shown.
+        // An email text must use all placeholders of the English text. A line of an email is omitted when one of its
+        // placeholders has no value, so leaving out a placeholder would change when the line is shown.
         Set<String> missing =
                 LocalizedText.findPlaceholders(english.key().startsWith("email:") ? english.defaultForm() : "");
         if (english.isPlural()) {

@@ -71,7 +71,10 @@ public final class Translations {
         return withCustomTexts(custom, "");
     }
 
-    /** @param defaultLanguage the language for readers whose own is unknown or unavailable; empty for English */
+    /**
+     * @param defaultLanguage the language to use if a reader's preferred language is unknown or unavailable; empty for
+     *     English
+     */
     public static Translations withCustomTexts(Map<String, Map<String, String>> custom, String defaultLanguage) {
         return custom.isEmpty() && defaultLanguage.isEmpty() ? bundled() : new Translations(custom, defaultLanguage);
     }
@@ -117,7 +120,10 @@ public final class Translations {
         return language(findClosestTag(preferredTags).orElse(defaultLanguage));
     }
 
-    /** Returns a language as it would be without the library's own file for it. The language need not exist. */
+    /**
+     * Returns the texts that a language would have if the library had no custom texts for that language. The tag need
+     * not be one of the available languages.
+     */
     public Language defaults(String tag) {
         return mergeTexts(tag, false);
     }
@@ -138,8 +144,9 @@ public final class Translations {
         if (!candidates.isEmpty() && namesByTag.containsKey(candidates.getFirst())) {
             return Optional.of(namesByTag.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
         }
-        // ICU never matches a tag with a different script. Add each tag's variants, because a different script is still
-        // better than a different language.
+        // ICU never matches tags whose scripts differ, such as zh-Hans and zh-Hant. So follow each preferred tag with
+        // the available tags of the same base language: readers prefer their own language in another script to a
+        // different language.
         List<ULocale> locales = candidates.stream()
                 .flatMap(tag -> Stream.concat(Stream.of(tag), findVariants(tag)))
                 .map(ULocale::forLanguageTag)

@@ -56,9 +56,9 @@ final class PersonEntryFinder {
     }
 
     /**
-     * Returns the entry of the person to whom the connection is bound. Asks the directory ("Who am I?", RFC 4532)
-     * instead of trusting the typed name. A person has several names, and one person's sign-in name may be another's
-     * account name.
+     * Returns the entry of the person to whom the connection is bound. The typed name is not enough to find this entry,
+     * because one person's sign-in name may be another person's account name. This method therefore asks the directory
+     * with the "Who am I?" operation (RFC 4532).
      *
      * @param loginName the name used for the bind
      */

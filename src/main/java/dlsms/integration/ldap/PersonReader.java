@@ -29,8 +29,9 @@ final class PersonReader {
     private static final String OBJECT_GUID = "objectGUID";
 
     /**
-     * The permanent id attributes, in order of preference. FreeIPA has the last three and 389 Directory Server the last
-     * two, some only after an upgrade. The fixed order keeps a person's id stable.
+     * The attributes that can hold a person's permanent id, in order of preference. An entry may have several: 389
+     * Directory Server has nsUniqueId and entryUUID, and FreeIPA also has ipaUniqueID. An upgrade of the directory can
+     * add some of them, and the fixed order keeps a person's id the same when that happens.
      */
     private static final List<String> PERMANENT_ID_ATTRIBUTES =
             List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
@@ -71,8 +72,8 @@ final class PersonReader {
     }
 
     /**
-     * Returns the student ID. If the attribute has several values, which are unordered, uses the value in the entry's
-     * RDN.
+     * Returns the student ID. If the attribute has several values, returns the value that appears in the entry's RDN.
+     * Taking the first value would be unreliable, because LDAP values have no order.
      */
     private String readStudentId(SearchResultEntry entry) throws LDAPException, AmbiguousIdentityException {
         List<String> names = mapping.idAttribute().map(List::of).orElse(ID_ATTRIBUTES);
@@ -91,7 +92,10 @@ final class PersonReader {
         throw new AmbiguousIdentityException("the entry " + entry.getDN() + " has several values of " + id.getName());
     }
 
-    /** Returns the person's group. Returns empty if the attribute has several values, because they are unordered. */
+    /**
+     * Returns the person's group. Returns empty if the attribute has several values, because LDAP values have no order
+     * that would say which to use.
+     */
     private Optional<String> readGroup(SearchResultEntry entry) {
         return mapping.groupAttribute()
                 .flatMap(name -> firstAttribute(entry, List.of(name)))

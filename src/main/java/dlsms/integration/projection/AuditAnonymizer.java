@@ -18,7 +18,10 @@ final class AuditAnonymizer {
 
     private static final int BATCH_ROWS_MAX = 2_000;
 
-    /** Updates all clusters, so that a restored cluster also anonymizes the rows of its predecessors. */
+    /**
+     * Advances the cutoff of every cluster that has written to this database. A cluster that was restored from a backup
+     * therefore also anonymizes the rows written before the restore.
+     */
     private static final String ADVANCE_CUTOFF =
             "UPDATE projection.clusters SET names_dropped_before = greatest(names_dropped_before, :before)";
 
@@ -26,7 +29,8 @@ final class AuditAnonymizer {
             SELECT number, nameless_index FROM projection.clusters WHERE names_dropped_before IS NOT NULL
             ORDER BY number FOR NO KEY UPDATE""";
     /**
-     * Selects the next rows and whether they have expired. Skips gap rows, whose time stamp is only the detection time.
+     * Selects the next rows, and for each row whether it has expired. Skips "Gap" rows, which stand for missing events,
+     * because their time stamp only tells when the gap was detected.
      */
     private static final String SELECT_NEXT_BATCH = """
             SELECT log_index, at < (SELECT names_dropped_before FROM projection.clusters WHERE number = :cluster)

@@ -65,7 +65,10 @@ public record AuditEntry(
                 .or(() -> intField(record, "seat_id"));
     }
 
-    /** Returns the loan place that the event is about, or that the applicant had before the event. */
+    /**
+     * Returns the number of the loan place that the event is about. If the event took a place away from an applicant,
+     * returns that place.
+     */
     public Optional<Integer> loanPlace() {
         JsonObject record = latestRecord();
         return intField(record, record.has("out_of_order") ? "id" : "place_id")

@@ -52,7 +52,8 @@ final class AuditSealWriter {
     record NumberedSeal(long number, byte[] seal) {}
 
     /**
-     * Prepares to write these rows. Some may already exist, because the other tables can be older than the audit log.
+     * Prepares to seal these rows by finding out which of them already exist. A row can be written twice when the other
+     * tables lag behind the audit log and have to catch up.
      */
     void prepare(List<AuditRow> rows) {
         existingRowKeys = new HashSet<>(handle.createQuery(SELECT_EXISTING_KEYS)

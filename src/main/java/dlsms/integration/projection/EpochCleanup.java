@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Deletes the rows of obsolete epochs in batches. An epoch is one generation of rows; see {@link Rebuild}. */
+/**
+ * Deletes the rows of obsolete epochs in batches. Each {@link Rebuild} writes a new generation of rows, called an
+ * epoch.
+ */
 final class EpochCleanup {
 
     private static final List<String> TABLES = Stream.concat(

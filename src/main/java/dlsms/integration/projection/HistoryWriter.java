@@ -50,7 +50,10 @@ final class HistoryWriter {
     private final int cluster;
     private final Optional<AuditSealWriter> sealWriter;
 
-    /** @param auditSealer empty while an older release, which doesn't seal rows, may still write to the audit log */
+    /**
+     * @param auditSealer computes the seals (HMACs) of the rows. It is empty as long as an older release, which doesn't
+     *     seal rows, may still write to the audit log
+     */
     HistoryWriter(Handle handle, int cluster, Optional<AuditSealer> auditSealer) {
         this.handle = handle;
         this.cluster = cluster;

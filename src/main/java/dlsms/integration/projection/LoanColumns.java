@@ -32,8 +32,8 @@ final class LoanColumns {
             flag("out_of_order", LoanPlace::outOfOrder));
 
     /**
-     * The columns of an allocation. The public numbers that staff have entered are omitted, so that nobody can copy a
-     * colleague's number. Only their count is stored.
+     * The columns of an allocation. Several staff members each enter the draw's public number. The table stores how
+     * many have done so but not the values, so that nobody can copy a colleague's value.
      */
     static final List<RecordColumn<Allocation>> ALLOCATION = List.of(
             text("title", each -> each.terms().title()),

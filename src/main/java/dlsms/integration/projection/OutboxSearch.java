@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 /** Searches the node's outbox as a substitute for the audit log when PostgreSQL is not used. Reads the disk. */
 public final class OutboxSearch {
 
-    /** The chunk size for disk reads. A single import entry has hundreds of events. */
+    /**
+     * The number of bytes to read from disk at a time. Entries can be large: one log entry of an import has hundreds of
+     * events.
+     */
     private static final long CHUNK_BYTES = 128 << 10;
 
     private final Outbox outbox;
@@ -95,7 +98,7 @@ public final class OutboxSearch {
         return outbox.after(afterIndex, 1, Long.MAX_VALUE).entries().stream().findFirst();
     }
 
-    /** Returns the entries from {@code lastIndex} down to {@code after + 1}. Chunks are read lazily. */
+    /** Returns the entries from {@code lastIndex} down to {@code afterIndex + 1}. Chunks are read lazily. */
     private Stream<OutboxEntry> readNewestFirst(long afterIndex, long lastIndex) {
         if (lastIndex <= afterIndex) {
             return Stream.empty();
@@ -109,7 +112,8 @@ public final class OutboxSearch {
     }
 
     private static List<AuditEntry> matchingRows(OutboxEntry entry, AuditQuery query, Predicate<Integer> isErased) {
-        // The reason may identify an erased user, and it applies to all events of the entry.
+        // All events of an entry share one reason. If any event is about an erased user, hide the reason, because it
+        // may identify that user.
         boolean isAboutErasedUser =
                 entry.events().stream().flatMap(OutboxSearch::affectedUserIds).anyMatch(isErased);
         String reason = isAboutErasedUser ? "" : entry.actor().reason();

@@ -43,8 +43,8 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
             ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
 
     /**
-     * The events whose reason the user may read. A command's reason is copied to all its events. The events not listed
-     * here, such as the offer of a freed seat, may result from a command about somebody else.
+     * The events whose reason the user may read. Other events, such as the offer of a freed seat, may result from a
+     * command about somebody else. They carry that command's reason, so it must stay hidden.
      */
     private static final Set<String> EVENTS_WITH_VISIBLE_REASON = Stream.of(
                     Cause.USER_CHANGED,

@@ -112,7 +112,7 @@ final class PositionTable {
     }
 
     /**
-     * Requests a rebuild because the position is older than the outbox.
+     * Requests a rebuild because the outbox no longer contains the entries that follow the position.
      *
      * @return false if another writer has changed the position
      */

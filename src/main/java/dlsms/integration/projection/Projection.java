@@ -70,7 +70,8 @@ public final class Projection implements AutoCloseable {
                 status.problem());
     }
 
-    // Returns the lag. If the oldest pending entry is unknown, the time since the first failure is a lower bound.
+    // Returns how long the oldest pending entry has waited. If PostgreSQL is unavailable and that entry is unknown,
+    // returns the time since the first failure instead, as a lower bound.
     private static Duration computeLagTime(Projector.StatusSnapshot status, Instant now) {
         Optional<Instant> pendingSince = status.oldestPendingTime();
         if (pendingSince.isEmpty() && status.state() == ProjectionState.AWAY) {

@@ -69,7 +69,8 @@ final class Projector implements AutoCloseable {
      * Records that PostgreSQL rejected overlapping reservations for a seat. Only a rebuild can resume the projection.
      *
      * @param epoch the epoch that readers see
-     * @param rebuildEpoch the epoch that a rebuild was writing; a new rebuild request removes it from the position
+     * @param rebuildEpoch the epoch that a rebuild was writing, or empty if no rebuild was running. If the position no
+     *     longer names this epoch, a new rebuild has been requested
      */
     private record OverlapStop(long epoch, Optional<Long> rebuildEpoch, String problem) {
 
@@ -116,7 +117,8 @@ final class Projector implements AutoCloseable {
     private void runOnceOrBackOff() throws InterruptedException {
         try {
             boolean hasMoreWork = runOnce();
-            // Only a complete run ends a failure, because a read-only or full database still answers reads.
+            // Reset the backoff only after a whole run has succeeded. A successful read is not enough, because a
+            // read-only or full database still answers reads.
             backoff = BACKOFF_MIN;
             failingSinceNanos = Optional.empty();
             if (!hasMoreWork && !isClosing()) {

@@ -21,7 +21,7 @@ record ProjectorContext(
     private static final String SELECT_BRANCHES = """
             SELECT id, branch FROM projection.seats WHERE epoch = :epoch AND id IN (%s)""";
 
-    /** Returns the branches that {@code changes} changes, each with the index of its last change. */
+    /** Returns the branches affected by {@code changes}, each with the log index of its last change. */
     static SortedMap<String, Long> findChangedBranches(Handle handle, long epoch, RowChanges changes) {
         SortedMap<String, Long> lastChangeByBranch = new TreeMap<>();
         if (!changes.changedSeats().isEmpty()) {

@@ -35,8 +35,8 @@ final class Rebuild {
     private final ProjectorContext context;
     private final ProjectionPosition startPosition;
 
-    // The snapshot's rows that later events have changed or deleted. Rows added after the snapshot are tracked only if
-    // deleted.
+    // The ids of the rows that events have changed or deleted since the snapshot was taken. The rebuild skips these
+    // rows when it copies the snapshot. A row added after the snapshot is listed only if it was deleted again.
     private final Map<RecordTable, Set<Integer>> changedIds = new HashMap<>();
     private int firstKeptReservationId;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);

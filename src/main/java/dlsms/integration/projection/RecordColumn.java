@@ -27,8 +27,8 @@ record RecordColumn<R>(String name, boolean isTimestamp, Function<R, Optional<?>
     }
 
     /**
-     * Includes the column in an audit row only if the record matches. All other rows then have the same content, and
-     * the same HMAC, as in earlier releases.
+     * Returns a copy of this column that appears in an audit row only if the record meets the condition. The audit rows
+     * of all other records keep the same content, and so the same HMAC, as in earlier releases.
      */
     RecordColumn<R> auditedOnlyIf(Predicate<R> condition) {
         return new RecordColumn<>(name, isTimestamp, value, condition);

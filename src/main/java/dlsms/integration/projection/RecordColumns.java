@@ -240,7 +240,10 @@ final class RecordColumns {
             pictureColumn(PlaceDetails::picture),
             descriptionsColumn(PlaceDetails::picture)));
 
-    /** The texts themselves are omitted, because each change would copy a whole language to the audit log twice. */
+    /**
+     * The columns of a language's custom texts. Only the number of texts is stored. Otherwise each change would copy
+     * all of the language's texts to the audit log twice, as the old and the new value.
+     */
     static final List<RecordColumn<CustomTexts>> CUSTOM_TEXTS = List.of(
             text("language", CustomTexts::language),
             number("text_count", customTexts -> customTexts.texts().size()));
@@ -254,7 +257,10 @@ final class RecordColumns {
                 .reduce((one, other) -> one + "\n" + other);
     }
 
-    /** Appends the library's terms, links and colour. The logo is too large to be logged with each change. */
+    /**
+     * Appends the columns for the library's terms of use, links and colour. The logo has no column, because it is too
+     * large to copy to the audit log with each change.
+     */
     private static List<RecordColumn<PlaceDetails>> appendLibraryColumns(List<RecordColumn<PlaceDetails>> columns) {
         Stream<RecordColumn<PlaceDetails>> details = Stream.of(
                         LibraryDetail.COLOUR,

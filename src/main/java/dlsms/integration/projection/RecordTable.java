@@ -120,7 +120,10 @@ final class RecordTable {
         return columns.stream().map(column -> prefix + column.name()).collect(Collectors.joining(separator));
     }
 
-    /** Returns the SQL that inserts or updates a row. It needs {@code epoch} and the values of {@link #bind}. */
+    /**
+     * Returns the SQL that inserts or updates a row. The caller must set the parameter {@code epoch}, and call
+     * {@link #bind} to set the other parameters.
+     */
     String upsertSql() {
         return upsertSql;
     }

@@ -80,7 +80,10 @@ final class RowWriter {
         executeBatch(sql, ids, (row, id) -> row.bind("id", id));
     }
 
-    /** @param records records of one kind, ordered by id because of the constraint on the reservations table */
+    /**
+     * @param records records of one kind. They must be ordered by id, because PostgreSQL checks for overlapping
+     *     reservations after each row that is written
+     */
     void write(Collection<StateRecord> records) {
         if (records.isEmpty()) {
             return;

@@ -64,8 +64,9 @@ final class SchemaMigrator implements AutoCloseable {
                 .defaultSchema("projection")
                 .createSchemas(true)
                 .locations(migrationLocations.toArray(String[]::new));
-        // A transactional lock would be held by a transaction that is idle while the migrations run. PostgreSQL ends
-        // such a session after five seconds, so a longer migration would restart forever.
+        // Make Flyway use a session lock. Its transactional lock needs a separate transaction that stays idle while the
+        // migrations run. PostgreSQL ends an idle transaction after five seconds, so a longer migration would restart
+        // forever.
         configuration
                 .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
                 .setTransactionalLock(false);

@@ -13,11 +13,11 @@ import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
 
 /**
- * Creates or replaces the views in the transaction of this release's newest migration. A node never applies a migration
- * to the database of a later release, so it never replaces that release's views.
+ * Creates or replaces the views, in the same transaction as this release's newest migration. An older node therefore
+ * never overwrites the views of a later release: it finds no migration left to apply.
  *
- * <p>A repeatable migration would not work. An older node would apply its own version again, and release 0.1 refuses a
- * database with a repeatable migration that it doesn't know.
+ * <p>Flyway's repeatable migrations can't be used for this. An older node would reapply its own version of the views,
+ * and release 0.1 refuses a database that has an unknown repeatable migration.
  */
 final class ViewUpdateCallback implements Callback {
 

@@ -78,8 +78,9 @@ public final class CalendarFile {
     }
 
     /**
-     * Returns the sequence number for a change. It is derived from the time, so that feeds and emails agree without a
-     * common counter. The value range covers a reservation's maximum lifetime.
+     * Returns the sequence number of an event that was changed at {@code changedAt}. The number is derived from the
+     * event's age, so that feeds and emails agree without a shared counter. It doesn't overflow within a reservation's
+     * maximum lifetime.
      */
     public static int revision(Instant createdAt, Instant changedAt) {
         long age = Duration.between(createdAt, changedAt).toMillis() / MILLIS_PER_REVISION;
@@ -96,7 +97,8 @@ public final class CalendarFile {
         calendar.setName(name);
         // Google, Apple and Outlook don't support NAME (RFC 7986)
         calendar.setExperimentalProperty("X-WR-CALNAME", name);
-        // biweekly's own property omits the value type, which RFC 7986 requires.
+        // Added by hand, because the biweekly library's class for this property omits the value type that RFC 7986
+        // requires.
         calendar.addExperimentalProperty("REFRESH-INTERVAL", ICalDataType.DURATION, REFRESH_INTERVAL);
         calendar.setExperimentalProperty("X-PUBLISHED-TTL", REFRESH_INTERVAL);
         if (events.isEmpty()) {
@@ -164,8 +166,8 @@ public final class CalendarFile {
     }
 
     /**
-     * Returns a placeholder for empty calendars, which need at least one component (RFC 5545, 3.6). Apps don't display
-     * a time zone.
+     * Returns a time zone component as a placeholder for an empty calendar. A calendar needs at least one component
+     * (RFC 5545, 3.6), and a time zone is invisible in calendar apps.
      */
     private static RawComponent utcTimeZone() {
         var standard = new RawComponent("STANDARD");
@@ -178,7 +180,10 @@ public final class CalendarFile {
         return zone;
     }
 
-    /** Folds long lines between characters. biweekly would count characters instead of octets. */
+    /**
+     * Serializes the calendar and folds long lines, without splitting a character. The biweekly library's folding is
+     * not used, because it measures lines in characters instead of octets.
+     */
     private static byte[] serialize(ICalendar calendar) {
         var file = new ByteArrayOutputStream();
         Biweekly.write(calendar).foldLines(false).go().lines().forEach(line -> {

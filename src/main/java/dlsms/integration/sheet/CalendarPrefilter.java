@@ -119,7 +119,9 @@ final class CalendarPrefilter {
                 || openComponents.equals(EVENT_PATH) && EVENT_PROPERTIES.contains(name)) {
             boolean isRecurrenceRule = name.endsWith("RULE");
             (isRecurrenceRule ? FileLimit.RULE_CHARS : FileLimit.CALENDAR_LINE_CHARS).check(line.length());
-            // Quoted-printable text can hide a separator behind "=", and vCalendar 1.0 separates rules with blanks.
+            // Estimate the number of values by counting separators. "=" counts because quoted-printable text can encode
+            // a separator, as in "=2C". Whitespace counts in recurrence rules, because vCalendar 1.0 uses it as a
+            // separator there.
             String separators = isRecurrenceRule ? ",;= \t" : ",;=";
             budget.consume(
                     FileLimit.CALENDAR_VALUES,

@@ -9,7 +9,10 @@ final class CellText {
 
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
 
-    /** Matches meaningless invisible characters. Letter and emoji joiners are excluded. */
+    /**
+     * Matches invisible characters that carry no meaning, such as soft hyphens. Doesn't match the zero-width joiner and
+     * non-joiner, which affect how letters and emoji look.
+     */
     private static final Pattern INVISIBLE_CHARACTER = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
 
     /** Matches {@code ="..."}, which some programs write so that spreadsheets don't treat an ID as a number. */

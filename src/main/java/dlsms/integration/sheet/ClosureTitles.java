@@ -15,7 +15,10 @@ final class ClosureTitles {
             + "|(?:universitäts|hochschul)?bibliothek(?:en)?|ub|alle standorte"
             + "|bibliothèques?(?: universitaire| de l.université)?|bibliotecas?(?: de la universidad)?";
 
-    /** Also includes holidays on which many libraries stay open. {@link HolidayWords#HOLIDAY_NAMES} omits those. */
+    /**
+     * Matches the reasons that a title may give for a closure, such as "due to snow". These include holidays on which
+     * many libraries stay open, which are not in {@link HolidayWords#HOLIDAY_NAMES}.
+     */
     private static final String CLOSURE_REASONS = "(?:due to|because of|wegen|aufgrund)"
             + "(?: (?:an?|the|de[rs]|eine[rs]|von))?"
             + "(?: (?:inclement|severe|bad|power|(?:intern|technisch|betrieblich)e[nrs]?))? \\w+"
@@ -37,15 +40,20 @@ final class ClosureTitles {
     private static final String DAY_OR_DAY_RANGE =
             "\\d\\d?(?:st|nd|rd|th|\\.)?(?: ?[-–] ?\\d\\d?(?:st|nd|rd|th|\\.)?)?";
 
-    /** Excludes numbers such as "12.10", which may be a time of day. */
+    /** Matches a date in digits, such as "24.12" or "12/24". Doesn't match "12.10", which may be a time of day. */
     private static final String NUMERIC_DATE = "(?!(?:[01]?\\d|2[0-3])\\.(?:05|10)(?![./]))"
             + "\\d\\d?(?:\\.(?:0?[1-9]|1[0-2])|/\\d\\d?)(?:[./]\\d{2,4})?";
 
-    /** Matches the first day of a range, as in "24. bis 26.12.", or the number of a holiday. */
+    /**
+     * Matches an ordinal number that starts a date range, as in "24. bis 26.12.", or is part of a holiday's name, as in
+     * "2. Weihnachtstag".
+     */
     private static final String ORDINAL =
             "\\d\\d?\\.(?= ?(?:[-–/&,]|bis(?: zum)?|und) ?\\d| \\w*(?:feier|weihnachts)tag)";
 
-    /** A number by itself is not a date, because it may be an hour or name a building. */
+    /**
+     * Matches dates and times. Doesn't match a number by itself, because it may be an hour or the number of a building.
+     */
     private static final String DATES_AND_TIMES =
             DAY_OR_DAY_RANGE + " ?(?:of )?" + MONTH + "|" + MONTH + "\\.? " + DAY_OR_DAY_RANGE
                     + "|\\d\\d?(?::\\d\\d)? ?(?:am|pm|uhr)|\\d\\d?:\\d\\d|20\\d\\d(?:-\\d\\d-\\d\\d)?"
@@ -59,7 +67,7 @@ final class ClosureTitles {
                     + "|die|der|alle|gesamte|ist|sind|bleib(?:t|en)|an|am(?= \\w)|ab|vom|von|bis|zum|über"
                     + "|zwischen|und|heute|ganztägig|gesetzlicher|de|la|pour|exceptionnelle|por";
 
-    /** Matches a heading about hours, and the words that say when the library opens again. */
+    /** Matches a heading such as "Opening hours:", or a phrase that announces the reopening, such as "opens again". */
     private static final Pattern HOURS_OR_REOPENING =
             compilePattern("\\b(?:(?:regular|normal) hours resume|re-?open(?:s|ing)?|opens? again"
                     + "|wieder geöffnet|(?:(?:opening )?hours|öffnungszeiten)(?=\\s*+[:(–-]))\\b");

@@ -39,7 +39,10 @@ public record Column(
                 Content.OTHER);
     }
 
-    /** Creates a column whose name is not one of its titles, because files use that title for other things too. */
+    /**
+     * Creates a column that is recognized only by the given titles, not by its name. Use this if files also use the
+     * name as the title of unrelated columns.
+     */
     public static Column withTitlesOnly(String name, String... titles) {
         return new Column(name, normalizeTitles(Stream.of(titles)), Set.of(), false, Content.OTHER);
     }
@@ -71,7 +74,7 @@ public record Column(
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns a title in the form that {@link #titles} and {@link #fallbackTitles} contain. */
+    /** Normalizes a title for comparison with {@link #titles} and {@link #fallbackTitles}. */
     public static String key(String title) {
         return NON_ALPHANUMERIC
                 .matcher(CellText.normalize(title, Normalizer.Form.NFKC))

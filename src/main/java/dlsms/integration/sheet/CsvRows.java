@@ -50,8 +50,8 @@ final class CsvRows implements RawRows {
 
     /** Returns one candidate reader for each possible separator. */
     static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
-        // A UTF-8 byte order mark overrides the given encoding. A downloaded file of skipped rows is always UTF-8, but
-        // it may be imported with the original file's options.
+        // A UTF-8 byte order mark overrides the given encoding. Staff can download the rows that an import skipped, and
+        // that file is always UTF-8. They may then import it with the original file's encoding still selected.
         TextFile text = encoding.isEmpty() || TextFile.hasUtf8Bom(file)
                 ? TextFile.detect(file)
                 : new TextFile(file, encoding.get());
@@ -111,7 +111,8 @@ final class CsvRows implements RawRows {
         } catch (UncheckedIOException e) {
             return Optional.of(new Failure("row " + rowNumber + " has a quotation mark in a wrong place", false));
         } catch (FileLimit.Exceeded e) {
-            // With another separator, the same row may be within the limits.
+            // Return a failure instead of throwing, so that the other separators are still tried. With one of them, the
+            // row may be within the limits.
             boolean isTooLong = e.limit() == FileLimit.ROW_CHARS || e.limit() == FileLimit.CELL_CHARS;
             String advice = isTooLong ? ": check the quotation marks in row " + rowNumber : "";
             return Optional.of(new Failure(e.getMessage() + advice, true));

@@ -268,7 +268,8 @@ public final class DateCells {
     /**
      * Completes a range's partial start or end date using the other date.
      *
-     * @param yearShift the number of years to add if the date doesn't fit otherwise
+     * @param yearShift the number of years to add if the range would otherwise end before it starts, as when it spans
+     *     New Year
      */
     private static Optional<LocalDate> completePartialDate(
             DateParts parts, LocalDate other, int yearShift, Predicate<LocalDate> isInOrder) {

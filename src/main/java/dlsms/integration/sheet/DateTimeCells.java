@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  */
 public final class DateTimeCells {
 
-    /** How far ahead a booking without a year can be. A date's weekday repeats after five years at the earliest. */
+    /**
+     * How many years ahead to search for a booking whose date has a weekday but no year. At most one year can match,
+     * because it takes at least five years for a date to fall on the same weekday again.
+     */
     private static final int YEARS_AHEAD_MAX = 3;
 
     private static final int SECONDS_PER_DAY = 86_400;
@@ -88,8 +91,8 @@ public final class DateTimeCells {
     }
 
     /**
-     * Resolves an unknown day/month order by testing a parser for each order. Returns this parser if the order is
-     * already known, or unless exactly one order passes.
+     * Resolves an unknown day/month order by testing a day-first and a month-first parser. If exactly one of them is
+     * plausible, returns it. Otherwise, or if the order is already known, returns this parser.
      */
     public DateTimeCells withOrderMatching(Predicate<DateTimeCells> isPlausible) {
         List<DateTimeCells> matchingParsers = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
@@ -104,13 +107,19 @@ public final class DateTimeCells {
         return DateCells.isAmbiguous(datePart(cell));
     }
 
-    /** Returns an error phrase to append to the quoted cell, if the cell names a time zone or a wrong weekday. */
+    /**
+     * Returns an error message if the cell names a time zone or a wrong weekday. The caller puts the cell's text, in
+     * quotes, in front of the message.
+     */
     public Optional<String> errorMessage(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
         return checkNamedZone(text).or(() -> checkWeekday(text));
     }
 
-    /** Returns an error phrase to append to the quoted text, if the text names a time zone. */
+    /**
+     * Returns an error message if the text names a time zone. The caller puts the text, in quotes, in front of the
+     * message.
+     */
     static Optional<String> checkNamedZone(String text) {
         return NAMED_ZONE
                 .matcher(text.length() > SEARCHED_CHARS_MAX ? "" : text)

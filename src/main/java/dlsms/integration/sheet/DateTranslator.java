@@ -103,7 +103,10 @@ final class DateTranslator {
             }
         }
 
-        /** Returns the English weekdays that the letters can stand for, or an empty string if they are all fillers. */
+        /**
+         * Returns the English names of the weekdays that the letters can stand for. The result includes an empty string
+         * if the letters consist only of filler words, such as "de".
+         */
         Stream<String> findWeekdays(String letters) {
             return Stream.concat(
                     weekdays.entrySet().stream()

@@ -46,7 +46,8 @@ public final class ExtraCellDetector {
                 overflowingRows.add(row.number());
             }
         }
-        // A file of skipped rows has the surplus cells in untitled columns before the reason.
+        // Staff may upload the rows that an earlier import skipped. In that file, a row's surplus cells are in untitled
+        // columns before the reason column. If they still contain text, the row was not corrected.
         if (reasonColumnIndex >= 0
                 && row.cell(reasonColumnIndex).contains(ERROR_MESSAGE)
                 && !String.join("", row.cells().subList(titleCount, reasonColumnIndex))
@@ -55,7 +56,10 @@ public final class ExtraCellDetector {
         }
     }
 
-    /** Returns the rows to name in the preview. An empty surplus cell is suspicious unless all rows have it. */
+    /**
+     * Returns the rows that the import preview warns about: those with surplus cells. Empty surplus cells are ignored
+     * if every row has the same number of cells.
+     */
     List<Integer> suspiciousRows() {
         SortedSet<Integer> rows = new TreeSet<>(rowsWithExtraText);
         if (!hasUntitledColumn()) {
@@ -64,7 +68,10 @@ public final class ExtraCellDetector {
         return List.copyOf(rows);
     }
 
-    /** Returns the rows that must not be imported. Rows that only have a note beside the table are not included. */
+    /**
+     * Returns the rows whose cells were shifted by an unquoted separator, and which must not be imported. A row whose
+     * surplus cell is only a note written beside the table doesn't count as shifted.
+     */
     Set<Integer> shiftedRows() {
         return reasonColumnIndex >= 0 ? uncorrectedRows : hasUntitledColumn() ? Set.of() : overflowingRows;
     }

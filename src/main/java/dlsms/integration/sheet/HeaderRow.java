@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Interprets a row's cells as column titles. Columns are identified in this order: by the user's mapping, by the
- * product's mapping, by their standard titles, and by their fallback titles.
+ * built-in mapping for the product that exported the file, by their standard titles, and by their fallback titles.
  */
 final class HeaderRow {
 
@@ -39,7 +39,8 @@ final class HeaderRow {
         applyMapping(Map.of(SkippedRowsFile.REASON_COLUMN_TITLE, ""));
         this.missingTitles = applyMapping(mapping.columns());
         product.ifPresent(productMapping -> {
-            // Staff may have added a column under its own name, such as student_id.
+            // Staff may have added a column whose title is a DL-SMS column name, such as student_id. That column takes
+            // precedence over the one that the product's mapping would use.
             var productColumns = new HashMap<>(productMapping.columns());
             productColumns.replaceAll((title, name) -> positionsOf(name).stream()
                             .map(titles::get)
@@ -69,7 +70,7 @@ final class HeaderRow {
         }
     }
 
-    /** Applies a mapping from titles to names, and returns those of its titles that the row lacks. */
+    /** Applies a mapping from titles to column names. Returns the mapping's titles that are missing from this row. */
     private List<String> applyMapping(Map<String, String> names) {
         Set<String> assignedNames = Set.copyOf(columns.values());
         List<String> absentTitles = new ArrayList<>();
@@ -87,7 +88,10 @@ final class HeaderRow {
         return absentTitles;
     }
 
-    /** Returns the positions of a title. Prefers exact matches, because "Seat" and "Seat #" have the same key. */
+    /**
+     * Returns the positions of a title. Prefers exact matches, because titles such as "Seat" and "Seat #" are equal
+     * after normalization.
+     */
     private List<Integer> positionsOf(String title) {
         ReadBudget.throwIfInterrupted();
         String key = Column.key(title);
@@ -145,7 +149,7 @@ final class HeaderRow {
         return product;
     }
 
-    /** Returns each title with its column's name, or with an empty string. */
+    /** Maps each title to the name of its column, or to an empty string if the title is not assigned to a column. */
     SequencedMap<String, String> namesByTitle() {
         var names = new LinkedHashMap<String, String>();
         IntStream.range(0, titles.size())

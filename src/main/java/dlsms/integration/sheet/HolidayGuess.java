@@ -86,7 +86,8 @@ public enum HolidayGuess {
     }
 
     /**
-     * Guesses the kind of an event. It is a holiday only if the calendar gives a reason to think so.
+     * Guesses the kind of an event. An event is classified as a holiday only if there is evidence for that, for example
+     * in its title or in the calendar's name.
      *
      * @param dayCount the length of the event in days
      */
@@ -113,7 +114,8 @@ public enum HolidayGuess {
         if (matchesAny(HolidayWords.CANCELLED_PREFIX, title)) {
             return CALLED_OFF;
         }
-        // A closure of several days may name the times at which it begins and ends.
+        // A time in the title suggests different opening hours only for a one-day event. For a longer event, it may be
+        // the time at which a closure begins or ends.
         if (matchesAny(HolidayWords.OTHER_HOURS, title)
                 || dayCount == 1 && matchesAny(HolidayWords.TIMES_OF_DAY, title)) {
             return dayCount >= LONG_EVENT_DAYS_MIN ? LONG : classifyHoursTitle(title);
@@ -196,7 +198,10 @@ public enum HolidayGuess {
         return isListedAsHoliday || title.isEmpty() || closureTitles.isHoliday(name) ? HOLIDAY : UNCLEAR;
     }
 
-    /** Returns whether a remark that the pattern captures may be a region. There is no list of all regions. */
+    /**
+     * Returns whether any remark that the pattern finds in the text may name a region. There is no list of all regions,
+     * so every remark counts unless it is a country or a known non-regional phrase.
+     */
     private static boolean mentionsRegion(Pattern remarks, String text) {
         return remarks.matcher(text)
                 .results()

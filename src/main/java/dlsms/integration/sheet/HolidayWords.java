@@ -35,7 +35,7 @@ final class HolidayWords {
     static final Pattern OPEN_WORDS =
             compilePattern("\\b(?:open|opens|reopens|offen|offenen|geöffnet|ouverte?|abiert[oa])\\b|(?<!不)(?:开放|开馆)");
 
-    /** Matches "open" as a statement about hours, unlike in "Open day". */
+    /** Matches the word "open" where it says that the library is open. Doesn't match event names such as "Open day". */
     static final Pattern OPENING_STATEMENT =
             compilePattern("\\b(?:re)?opens?(?:\\W*+(?:$|\\d)| (?:from|until|at|as|all|on|today|late|only)\\b)"
                     + "|\\blibrary (?:is )?(?:re)?open|\\b(?:offen|geöffnet|ouverte?|abiert[oa])\\b|开放(?!日)|开馆");
@@ -83,13 +83,16 @@ final class HolidayWords {
             "(?:day off|observed|substitute|in lieu|(?:public|bank|national|federal) holiday|holiday|day|tag"
                     + "|gesetzlicher|feiertag|bundesweit|nationwide|first|second|\\d(?:st|nd)|[第天休假期\\W\\d])*+");
 
-    /** Matches the names of countries, except those that calendars list as regions of the United States. */
+    /**
+     * Matches the names of countries. Omits names such as Georgia and Puerto Rico, which calendars also use for regions
+     * of the United States.
+     */
     static final Pattern COUNTRIES = compilePattern(Stream.of(Locale.getISOCountries())
             .filter(code -> !Set.of("GE", "PR", "GU", "VI", "AS", "MP").contains(code))
             .map(code -> Pattern.quote(Locale.of("", code).getDisplayCountry(Locale.ENGLISH)))
             .collect(Collectors.joining("|", "", "|Deutschland|Österreich")));
 
-    /** Matches a text that denies a holiday, or calls it uncertain. */
+    /** Matches text saying that a day is not a holiday, or that the holiday is uncertain. */
     static final Pattern NOT_A_HOLIDAY_WORDS =
             compilePattern("\\b(?:not|no|non|kein|nicht)[ -](?:\\w+ ){0,2}(?:holiday|feiertag)"
                     + "|\\b(?:optional|restricted) holiday|非法定");
@@ -131,7 +134,10 @@ final class HolidayWords {
     static final Pattern HOLIDAY_TITLES = compilePattern(
             "(?:\\b(?:" + HOLIDAY_NAMES + ")|" + CHINESE_HOLIDAY_NAMES + ")(?:[\\s\\d]|observed|假期)*+(?:$|[,/])");
 
-    /** Matches descriptions of observances. Google's descriptions mention Google Calendar in every language. */
+    /**
+     * Matches descriptions of observances. The word "Google" matches too, because Google Calendar mentions its own name
+     * in these descriptions in every language.
+     */
     static final Pattern OBSERVANCE_DESCRIPTION =
             compilePattern("^(?:observance|gedenktag|season)\\b|d.observance|to hide observances|节气|纪念日"
                     + "|google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");

@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Tracks the size of a table being exported, to check that it stays within the import limits. Not thread-safe. */
 public final class ImportableSize {
 
-    /** An upper bound for a row's number and index in {@link PackedLines}. */
+    /** The maximum number of bytes that {@link PackedLines} needs for a row's number and its index entry. */
     private static final int ROW_OVERHEAD_BYTES = 12;
 
     private int rowCount;

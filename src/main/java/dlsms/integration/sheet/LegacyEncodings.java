@@ -22,8 +22,8 @@ final class LegacyEncodings {
             + "일사법의료본분캠퍼스그휴게]");
 
     /**
-     * The minimum number of distinct common syllables in Korean text. A Chinese name has up to three characters, which
-     * may all decode to such syllables.
+     * The number of distinct common syllables that a text needs to be considered Korean. Three are not enough: a
+     * Chinese name has up to three characters, and each may decode to such a syllable by chance.
      */
     private static final int KOREAN_SYLLABLES_MIN = 4;
 
@@ -41,12 +41,15 @@ final class LegacyEncodings {
 
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
 
-    /** In GB18030, the common characters whose pinyin begins with x, y or z have first bytes from this one on. */
+    /**
+     * The lowest lead byte that counts as high. In GB18030, the common characters whose pinyin begins with x, y or z
+     * have high lead bytes.
+     */
     private static final int HIGH_LEAD_BYTE_MIN = 0xD0;
 
     /**
-     * Chinese text with this many distinct first bytes almost certainly has one of at least {@link
-     * #HIGH_LEAD_BYTE_MIN}.
+     * If Chinese text has this many distinct lead bytes, at least one of them is almost certainly
+     * {@link #HIGH_LEAD_BYTE_MIN} or higher.
      */
     private static final int DISTINCT_LEAD_BYTES_MIN = 18;
 
@@ -68,18 +71,24 @@ final class LegacyEncodings {
     private static final Pattern CYRILLIC_LOWER_CASE = Pattern.compile("[а-яёіїє№«»–]");
     private static final String CYRILLIC_VOWELS = "аеёиоуъыэюяіїє";
 
-    /** Matches a word with no vowel, with five consonants in a row, or with a short i that follows no vowel. */
+    /**
+     * Matches a Cyrillic word that has no vowel, has five consonants in a row, or has a short i (й) without a vowel
+     * before it.
+     */
     private static final Pattern UNPRONOUNCEABLE_WORD = Pattern.compile("(?=" + CYRILLIC_WORD.pattern() + ")"
             + "(?iu:[\\p{L}&&[^V]]++(?!\\p{L})|\\p{L}*?(?:[\\p{L}&&[^Vйь]]{5}|[\\p{L}&&[^V]]й)\\p{L}*+)"
                     .replace("V", CYRILLIC_VOWELS));
 
     /**
-     * Matches Cyrillic text that can't be wrongly decoded Hebrew. Its bytes either aren't Hebrew letters, or would put
-     * a Hebrew final letter inside a word.
+     * Matches Cyrillic letters which show that a file is not Hebrew. Decoded as Hebrew, the same bytes would either not
+     * be letters, or put a word-final letter in the middle of a word.
      */
     private static final Pattern NOT_HEBREW = Pattern.compile("[ыья]|[кнпух][а-ъ]");
 
-    /** A Chinese name can look like a Cyrillic word by chance, so a file needs the letters of several words. */
+    /**
+     * The number of Cyrillic letters that a file needs to be considered Cyrillic. One word is not enough, because a
+     * Chinese name can decode to a Cyrillic word by chance.
+     */
     private static final int CYRILLIC_LETTERS_MIN = 12;
 
     /** Matches Polish and Czech letters in places where their bytes make no sense in a Western encoding. */
@@ -90,7 +99,10 @@ final class LegacyEncodings {
     private static final Pattern TURKISH_SEQUENCE =
             Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
 
-    /** A text needs one typical Central European or Turkish letter sequence per this many non-ASCII characters. */
+    /**
+     * A text is considered Central European or Turkish only if it has enough typical letter sequences. This is the
+     * maximum number of non-ASCII characters per sequence found.
+     */
     private static final int CHARS_PER_SEQUENCE = 20;
 
     /**
@@ -100,8 +112,8 @@ final class LegacyEncodings {
     private static final String QUOTES = "[„“”‚‘’«»\u00a0]++";
 
     /**
-     * Matches a word without ASCII letters, which is what another script becomes in a Western encoding. Lists of
-     * umlauts are left out, and so is one character between quotation marks or no-break spaces.
+     * Matches a word without ASCII letters. Such words appear when a non-Latin script is decoded with a Western
+     * encoding. Doesn't match a run of umlauts, or a single character between quotation marks or no-break spaces.
      */
     private static final Pattern GARBLED_WORD = Pattern.compile("(?<![A-Za-z\\P{ASCII}])"
             + "(?![äöüßÄÖÜ]++(?!\\P{ASCII}))"
@@ -148,8 +160,9 @@ final class LegacyEncodings {
     }
 
     /**
-     * Returns whether the letters make up over 40% of the non-ASCII text, and enough distinct ones occur. Any
-     * double-byte encoding can yield one or two of them by chance, even in every row.
+     * Returns whether the matching letters make up over 40% of the non-ASCII text, and at least {@code distinctMin}
+     * different ones occur. The share alone is not enough: text in any double-byte encoding can yield one or two such
+     * letters by chance, and repeat them in every row.
      */
     private static boolean hasCommonLetters(Pattern letters, int distinctMin, TextFile text) {
         var distinctMatches = new BitSet();
@@ -228,8 +241,8 @@ final class LegacyEncodings {
     }
 
     /**
-     * Returns whether the file lacks the high first bytes expected in Chinese text. Korean and Japanese also decode to
-     * Chinese words, but their common letters use only lower first bytes.
+     * Returns whether the file lacks the high lead bytes expected in Chinese text. This reveals Korean and Japanese
+     * files: they also decode to Chinese words, but their common letters have only lower lead bytes.
      */
     private static boolean lacksHighLeadBytes(byte[] file) {
         var firstBytes = new BitSet();

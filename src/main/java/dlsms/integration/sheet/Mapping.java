@@ -22,7 +22,10 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
 
     public static final Mapping NONE = new Mapping(Map.of(), Map.of(), List.of());
 
-    /** A column with more different values than this holds data rather than status words. */
+    /**
+     * The maximum number of distinct values that {@link #wordsIn} lists for a column. A column with more values is left
+     * out, because it holds data such as names, not a fixed set of words such as statuses.
+     */
     private static final int LISTED_WORDS_MAX = 30;
 
     /** Replaces each cell in {@code column} whose whole text is {@code word} with {@code meaning}. */
@@ -81,7 +84,10 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
                 .toList();
     }
 
-    /** Returns a function from a column's name and a cell's text to the text to read. */
+    /**
+     * Returns a function that takes a column's name and a cell's text, and returns the text with the replacements
+     * applied.
+     */
     private BinaryOperator<String> wordTranslator(SheetFile.Table table) {
         Map<String, Map<String, String>> replacementsByColumn = new HashMap<>();
         words.forEach(each -> replacementsByColumn

@@ -24,7 +24,10 @@ final class NumberFormatCode {
     private static final Pattern UNSUPPORTED_TOKEN = Pattern.compile("%|[Ee][-+]");
     private static final List<String> DIGIT_PLACEHOLDERS = List.of("0", "#", "?");
 
-    /** The position of the section for zero in a code without conditions. */
+    /**
+     * The index of the section that formats the value zero. Unless a format code has conditions, its sections begin
+     * with "positive;negative;zero".
+     */
     private static final int ZERO_SECTION_INDEX = 2;
 
     private NumberFormatCode() {}

@@ -131,7 +131,10 @@ public final class OpeningHoursCells {
         return new Parsed(List.copyOf(spans), true);
     }
 
-    /** Returns whether hours that are read as ending on the next day, such as 09:00 to 5:00, may lack a "pm". */
+    /**
+     * Returns whether the closing time may be missing a "pm". For example, 09:00 to 5:00 is parsed as ending on the
+     * next day, but may mean 5 pm.
+     */
     public static boolean mayEndInAfternoon(String openingTime, String closingTime) {
         return parse(openingTime, closingTime) instanceof Parsed parsedHours
                 && !AM_MARKER
@@ -149,7 +152,10 @@ public final class OpeningHoursCells {
         return text.endsWith(".") && !text.endsWith("m.") ? text.substring(0, text.length() - 1) : text;
     }
 
-    /** Rewrites "noon" and plain numbers as times. A number could be taken for a spreadsheet's fraction of a day. */
+    /**
+     * Rewrites "noon" as "12pm", and a plain hour such as "8" as "8:00". A plain number could otherwise be mistaken for
+     * a spreadsheet time, which is a fraction of a day.
+     */
     private static String normalizeTime(String input) {
         return input.equals("noon") ? "12pm" : HOUR.matcher(input).matches() ? input + ":00" : input;
     }

@@ -18,12 +18,13 @@ import java.util.stream.IntStream;
 final class PackedLines {
 
     /**
-     * The cells of unknown columns are stored in full up to this total size, which no table of opening hours reaches.
-     * Later rows keep only the cells needed to distinguish a data row from a footer row.
+     * The total number of characters up to which all cells of unknown columns are stored. This is enough for any table
+     * of opening hours. Beyond it, such cells are stored only if they are needed to distinguish a data row from a
+     * footer row.
      */
     private static final int UNKNOWN_COLUMN_CHARS_MAX = 2_000_000;
 
-    /** A row with this many texts is never a remark; see {@link RemarkLines}. */
+    /** A row with at least this many text cells is a data row, never a footer; see {@link RemarkLines}. */
     private static final int DATA_ROW_TEXTS_MIN = 2;
 
     /** No cell contains a tab, because {@link CellText#clean} replaces it. */
@@ -67,8 +68,9 @@ final class PackedLines {
     }
 
     /**
-     * Returns the positions of the cells in unknown columns that are needed to tell a data row from a remark: the first
-     * such cell, and further text cells until the row has {@link #DATA_ROW_TEXTS_MIN}.
+     * Selects the cells of unknown columns that are needed to tell a data row from a footer, and returns their
+     * positions. Selects the first cell and then only text cells, and stops as soon as the row has
+     * {@link #DATA_ROW_TEXTS_MIN} text cells.
      */
     private List<Integer> significantUnknownCells(RawRows.Row row) {
         long textCellCount = columns.keySet().stream()
@@ -123,7 +125,10 @@ final class PackedLines {
         return new SheetFile.Line(rowNumber, cells, unknownCells);
     }
 
-    /** Joins two cells with the same name. An error value replaces the other cell, so that it is still recognized. */
+    /**
+     * Joins two cells that are mapped to the same column. If either is an error value such as #REF!, returns only that
+     * value, so that the error is still recognized.
+     */
     private static String join(String first, String second) {
         return ErrorValues.isError(first)
                 ? first

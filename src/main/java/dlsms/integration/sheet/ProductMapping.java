@@ -32,7 +32,7 @@ public record ProductMapping(
         return titles.stream().allMatch(variants -> variants.stream().anyMatch(normalizedTitles::contains));
     }
 
-    /** Returns the text to read instead of a cell: without HTML escapes, and with this product's words replaced. */
+    /** Returns a cell's text with HTML escapes decoded and this product's replacements applied. */
     String translate(String column, String escapedCell) {
         String cell = CellText.unescapeHtml(escapedCell);
         for (Replacement each : words.getOrDefault(column, List.of())) {

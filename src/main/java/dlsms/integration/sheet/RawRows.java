@@ -21,7 +21,7 @@ interface RawRows {
     /**
      * Reads the rows from the top, one at a time, until the visitor returns false. May be called repeatedly.
      *
-     * @return the reason why the rest can't be read in this way, if any
+     * @return the failure that stopped the reading of this candidate, if any
      * @throws IOException if the whole file is damaged
      */
     Optional<Failure> read(Predicate<Row> visitor) throws IOException;
@@ -32,10 +32,10 @@ interface RawRows {
     /**
      * @param number the row number as a spreadsheet shows it, starting at 1
      * @param cells the cells up to the last one that is not empty
-     * @param formattedCells computes the text of cells whose number format changes it, by position
+     * @param formattedCells supplies the displayed text of each cell that its number format changes, by position
      * @param isHidden whether the spreadsheet hides the row, as a filter does
-     * @param fieldCount the number of CSV fields, including empty ones; 0 unless the separator is a comma or semicolon,
-     *     which may also occur in a cell's text
+     * @param fieldCount the number of CSV fields, including empty ones. Fields are counted only if the separator is a
+     *     comma or semicolon, because these also occur in ordinary text; otherwise the count is 0
      */
     record Row(
             int number,
@@ -96,7 +96,8 @@ interface RawRows {
         }
 
         Row build(int number, boolean isHidden, int fields) {
-            // Count the empty cells in between too. They take time, although a workbook has no elements for them.
+            // Count the empty cells between the filled ones too. A workbook doesn't store them, but they still take
+            // time to process.
             budget.consume(FileLimit.CELLS, Math.max(0, cells.size() - cellCount));
             return new Row(number, cells, formattedCells, isHidden, fields);
         }

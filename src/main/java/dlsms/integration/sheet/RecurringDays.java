@@ -25,7 +25,7 @@ final class RecurringDays {
     private static final Set<Frequency> FREQUENCIES =
             Set.of(Frequency.DAILY, Frequency.WEEKLY, Frequency.MONTHLY, Frequency.YEARLY);
 
-    /** How far biweekly searches for the next occurrence before it gives up. */
+    /** The number of months that the biweekly library searches for the next occurrence before it gives up. */
     private static final int SEARCH_MONTHS_MAX = 1_200;
 
     private static final int MONTHS_PER_YEAR = 12;
@@ -60,7 +60,8 @@ final class RecurringDays {
                                 rule.getBySetPos())
                         .mapToLong(List::size)
                         .sum();
-        // Charge for one full search in advance. The last search may find nothing, and then its cost is unknown.
+        // Deduct the cost of the longest possible search from the budget in advance. The last search may find no
+        // occurrence, in which case there is no way to tell how far it went.
         budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * stepsPerMonth);
         DateIterator dates = rule.getDateIterator(toUtcMidnight(firstDate), UTC);
         LocalDate previousDate = firstDate;

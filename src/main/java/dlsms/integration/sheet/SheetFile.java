@@ -21,15 +21,18 @@ import java.util.stream.Stream;
 /** The result of reading a spreadsheet or CSV file. */
 public sealed interface SheetFile {
 
-    /** The maximum number of rows, sheets or words that a remark lists individually. The rest are only counted. */
+    /**
+     * The maximum number of rows, sheets or words that a message to the user lists individually. The rest are only
+     * counted.
+     */
     int LISTED_ITEMS_MAX = 3;
 
-    /** Lists the first items for a remark, and counts the rest. */
+    /** Formats a list for a message to the user: the first few items, followed by the number of remaining items. */
     static String formatList(Collection<?> items) {
         return AbbreviatedList.of(items, LISTED_ITEMS_MAX);
     }
 
-    /** Lists row numbers for a remark, such as "rows 2, 3". */
+    /** Formats row numbers for a message to the user, such as "rows 2, 3". */
     static String formatRows(List<Integer> rows) {
         return (rows.size() == 1 ? "row " : "rows ") + formatList(rows);
     }
@@ -82,7 +85,7 @@ public sealed interface SheetFile {
                     shiftedRows);
         }
 
-        /** Returns the table with a column under another name, or ignored if that name is empty. */
+        /** Returns the table with the column renamed. If {@code name} is empty, the column is ignored instead. */
         public Table withColumnRenamed(Column column, String name) {
             UnaryOperator<String> rename = old -> old.equals(column.name()) ? name : old;
             var names = new LinkedHashMap<>(titles);
@@ -192,8 +195,8 @@ public sealed interface SheetFile {
      *
      * @param row the row number as a spreadsheet shows it, starting at 1
      * @param cells the cell values by column name, including empty values
-     * @param unknownCells the non-empty values in unknown columns, by title. After the first megabytes of such values,
-     *     a line has only those that distinguish data from a remark.
+     * @param unknownCells the non-empty values in unknown columns, by title. If a table has megabytes of such values,
+     *     its later rows keep only the values needed to tell a data row from a footer.
      */
     record Line(int row, Map<String, String> cells, Map<String, String> unknownCells) {
 

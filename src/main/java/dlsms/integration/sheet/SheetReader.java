@@ -25,7 +25,10 @@ public final class SheetReader {
     /** The number of rows at the top of a file that are searched for the header row. */
     private static final int HEADER_SEARCH_ROWS = 20;
 
-    /** The other workbook formats that are ZIP archives, by an entry that identifies them. */
+    /**
+     * The unsupported workbook formats that are also ZIP archives. Each key is the name of a ZIP entry that identifies
+     * the format.
+     */
     private static final Map<String, String> UNSUPPORTED_WORKBOOKS = Map.of(
             "content.xml", "an OpenDocument file (.ods)",
             "Index/Document.iwa", "an Apple Numbers file",
@@ -49,7 +52,10 @@ public final class SheetReader {
         this.products = products;
     }
 
-    /** Returns a reader that finds columns with these mappings. {@link Mapping#applyTo} then changes the cells. */
+    /**
+     * Returns a reader that uses these mappings to identify columns. The reader doesn't replace any cell values; call
+     * {@link Mapping#applyTo} for that.
+     */
     public SheetReader withMappings(Mapping chosen, List<ProductMapping> productMappings) {
         return new SheetReader(knownColumns, keyColumns, chosen, productMappings);
     }

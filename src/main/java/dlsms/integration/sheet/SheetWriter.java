@@ -65,7 +65,8 @@ public final class SheetWriter {
                 for (int column = 0; column < cells.size(); column++) {
                     String cell = cells.get(column);
                     if (row == 0 || !isNumericColumn.test(column)) {
-                        // Shared strings would stay in memory until the workbook is closed.
+                        // Write the string inline, because shared strings would stay in memory until the workbook is
+                        // closed.
                         sheet.inlineString(row, column, cell);
                     } else if (!cell.isEmpty()) {
                         sheet.value(row, column, new BigDecimal(cell));

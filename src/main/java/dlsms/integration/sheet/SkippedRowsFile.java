@@ -75,8 +75,8 @@ public final class SkippedRowsFile {
     }
 
     /**
-     * Replaces the reason from an earlier import, or adds a reason. A new reason goes last, so that an untitled first
-     * column stays first.
+     * Returns the cells with the reason why the row was skipped, replacing any reason from an earlier import. A new
+     * reason column is added at the end, because an untitled first column is recognized by its position.
      */
     private List<String> withReason(List<String> cells, String reason) {
         int position = titles.contains(REASON_COLUMN_TITLE) ? titles.indexOf(REASON_COLUMN_TITLE) : columnCount;
@@ -88,7 +88,10 @@ public final class SkippedRowsFile {
         return all;
     }
 
-    /** Escapes only the texts that reading the workbook would alter. A workbook needs no formula escaping. */
+    /**
+     * Escapes the cells whose text would otherwise change when the workbook is imported again. Unlike CSV, a workbook
+     * needs no escaping to keep text from being evaluated as a formula.
+     */
     private static List<String> escapeForWorkbook(List<String> cells) {
         return cells.stream()
                 .map(text -> XlsxCell.ofText(text).equals(text)

@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 
 /**
  * Detects dates whose day and month were swapped by a spreadsheet. A spreadsheet that expects the day first converts
- * 11/3/2026 to 11 March, but leaves 11/16/2026 as text. The table then mixes unconverted dates that have a day above 12
- * with converted dates that don't. Also detects dates that may begin with a two-digit year. Not thread-safe.
+ * the US date 11/3/2026 to 11 March, but leaves 11/16/2026 as text. In such a table, all dates left as text have a day
+ * above 12, and all converted dates have a day of 12 or less.
+ *
+ * <p>Also detects dates that may begin with a two-digit year. Not thread-safe.
  */
 final class SwappedDateDetector {
 
@@ -22,7 +24,7 @@ final class SwappedDateDetector {
     private static final Pattern LEADING_DATE =
             Pattern.compile("(?:([0-9]{1,4}[-/.]\\w{1,3}[-/.][0-9]{1,4})|([0-9]{5})(?:[.,][0-9]+)?)(?=$|[ ,T])");
 
-    /** Matches the forms whose meaning depends on the spreadsheet's language. */
+    /** Matches dates such as 11/3/2026, whose meaning depends on the spreadsheet's language. */
     private static final Pattern UNCONVERTED_DATE = Pattern.compile("[0-9]{1,2}[-/][0-9]{1,2}[-/][0-9]{2,4}");
 
     private static final Pattern SHORT_YEAR_DATE = Pattern.compile("[0-9]{2}/[0-9]{1,2}/[0-9]{2}");
@@ -30,7 +32,10 @@ final class SwappedDateDetector {
     private static final int MONTHS_PER_YEAR = 12;
     private static final int YEARS_PER_CENTURY = 100;
 
-    /** A swap is still reported if one in this many converted dates contradicts it, to allow for manual corrections. */
+    /**
+     * Allows for dates that were corrected by hand. A swap is still reported if some converted dates can't have been
+     * swapped, as long as their share is at most {@code 1 / DATES_PER_OUTLIER}.
+     */
     private static final int DATES_PER_OUTLIER = 10;
 
     /** The maximum number of distinct dates that are examined. This covers more than fifty years. */
@@ -81,8 +86,8 @@ final class SwappedDateDetector {
     }
 
     /**
-     * Returns a warning if dates such as 26/11/03 may begin with the year. This is suspected if their first part varies
-     * no more than their last.
+     * Returns a warning if dates such as 26/11/03 may begin with the year. Years usually vary less than days, so this
+     * is suspected if the first part has no more distinct values than the last part.
      */
     String yearFirstWarning() {
         List<String> dateTexts = firstRowByDate.keySet().stream()

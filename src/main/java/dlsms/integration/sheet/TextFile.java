@@ -91,7 +91,10 @@ record TextFile(byte[] bytes, int start, Charset charset) {
                 .toList();
     }
 
-    /** Adds up a score over the pieces of the text. The few words that are cut in two don't affect a guess. */
+    /**
+     * Scores the text chunk by chunk, and returns the sum. A few words are split between chunks, but too few to affect
+     * the detection of the encoding.
+     */
     long sumOverChunks(ToLongFunction<String> score) {
         try {
             return sumOverChunks(open(), score);

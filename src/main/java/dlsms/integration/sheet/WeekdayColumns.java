@@ -38,12 +38,18 @@ public final class WeekdayColumns {
                 : Set.copyOf(TimeCells.parseWeekdays(title.replace('_', ' ')));
     }
 
-    /** Returns whether there are several weekday titles. A row with only one is a data row of an ordinary table. */
+    /**
+     * Returns whether several of the names are weekdays, as in the header of a grid. A row with just one weekday is a
+     * data row of an ordinary table.
+     */
     static boolean isGrid(Collection<String> names) {
         return NAMES_BY_WEEKDAYS.values().stream().filter(names::contains).count() > 1;
     }
 
-    /** Returns the names of a grid's columns by position. Titles with dates count only if they cover a whole week. */
+    /**
+     * Returns the names of a grid's columns by position. Titles that include a date, such as "Nov 05 Sunday", are
+     * recognized only if there are exactly seven of them.
+     */
     static Map<Integer, String> detect(List<String> titles) {
         boolean isDatedWeek = titles.stream().filter(DATE_PREFIX.asPredicate()).count() == DayOfWeek.values().length;
         Map<Integer, String> namesByPosition = new HashMap<>();

@@ -15,7 +15,10 @@ final class XlsxCell {
     /** Excel's maximum precision. */
     private static final MathContext EXCEL_PRECISION = new MathContext(15);
 
-    /** Longer values are not parsed. Numbers with more decimal places than this keep their exponent. */
+    /**
+     * The maximum length of a value that is parsed as a number. It also limits the decimal places: a number with more
+     * stays in scientific notation.
+     */
     private static final int NUMBER_CHARS_MAX = 100;
 
     private static final Pattern NUMBER =

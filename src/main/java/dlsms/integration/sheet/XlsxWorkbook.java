@@ -108,7 +108,7 @@ final class XlsxWorkbook {
         try (XmlPart xml = open(part)) {
             styles = XlsxFormat.readStyles(xml);
         } catch (IOException missingOrDamaged) {
-            // The table is still usable, but its dates are read as numbers.
+            // Without the styles, the table is still usable, but its dates are read as numbers.
         }
     }
 

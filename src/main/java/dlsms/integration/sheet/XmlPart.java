@@ -41,7 +41,8 @@ final class XmlPart implements Closeable {
         reader = new TokenLimitReader(openReader(new BufferedInputStream(part)), FileLimit.XML_TOKEN_CHARS);
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty("jdk.xml.dtd.support", "deny");
-        // These two limits also count each &amp; in the text. Without a DTD there are no other entities.
+        // Turn off the two entity size limits, because ordinary escapes such as &amp; count towards them. This is safe:
+        // DTDs are refused, so a file can't define its own entities.
         factory.setProperty("jdk.xml.totalEntitySizeLimit", "0");
         factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", "0");
         factory.setProperty("jdk.xml.elementAttributeLimit", "0"); // checked here, to name the limit

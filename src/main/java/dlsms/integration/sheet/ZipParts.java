@@ -12,8 +12,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
 /**
- * Opens the entries of a ZIP archive in memory, without copying it. The JDK reads a central directory only from a file
- * on disk, and the local headers that it can stream often lack the sizes.
+ * Opens the entries of a ZIP archive in memory, without copying it. The JDK's classes don't fit: {@code ZipFile} needs
+ * a file on disk, and {@code ZipInputStream} relies on the entries' local headers, which often lack the sizes.
  */
 final class ZipParts {
 
@@ -157,7 +157,8 @@ final class ZipParts {
         @Override
         public int read(byte[] buffer, int offset, int length) throws IOException {
             int bytesRead = super.read(buffer, offset, length);
-            // Empty blocks take time although they produce no bytes.
+            // Count the compressed bytes if there are more of them than unpacked bytes. Empty deflate blocks produce no
+            // output, but still take time to read.
             long total = Math.max(inf.getBytesRead(), inf.getBytesWritten());
             budget.consume(FileLimit.UNPACKED_BYTES, total - countedBytes);
             countedBytes = total;

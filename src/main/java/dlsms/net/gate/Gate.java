@@ -66,7 +66,8 @@ public final class Gate {
     }
 
     /**
-     * Takes a permit for a connection, which must be released when the connection closes. The permit may be refused.
+     * Takes a permit for a connection. Check {@link Permit#refusingLimit} to see whether the connection must be
+     * refused. Either way, release the permit when the connection closes.
      */
     public Permit acquireConnection(SocketAddress peer) {
         return permits.acquireConnection(proxies.resolveCaller(peer, Optional.empty()), isProxy(peer));

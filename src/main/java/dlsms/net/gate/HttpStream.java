@@ -11,9 +11,9 @@ import java.util.Optional;
  */
 public final class HttpStream {
 
-    // The stream whose headers this thread is processing. gRPC creates the tracer of a new call on the same thread, but
-    // doesn't say which stream the call belongs to. A test with real sockets fails if a new version of gRPC changes
-    // this order.
+    // The stream whose headers this thread is processing. gRPC doesn't say which stream a new call belongs to. However,
+    // it creates the call's tracer on this thread while processing the headers, so the stream can be looked up here. A
+    // test with real sockets fails if a new version of gRPC behaves differently.
     private static final ThreadLocal<HttpStream> CURRENT_STREAM = new ThreadLocal<>();
 
     private final SocketAddress peer;

@@ -31,7 +31,10 @@ public enum Limit {
     /** Pictures being sent over gRPC. Unlike HTTP, gRPC keeps a copy for each call until the caller has read it. */
     PICTURE_DOWNLOADS("pictureDownloadsMax", 16),
 
-    /** Bytes of unfinished requests and answers; mostly answers that callers don't read. */
+    /**
+     * Bytes held in memory for one address's unfinished requests and responses. Most belong to responses that the
+     * caller has not read.
+     */
     BYTES_PER_ADDRESS("bytesHeldPerAddressMax", 24 << 20),
     /** Bytes held by unauthenticated calls and watch streams. */
     OPEN_BYTES("openBytesHeldMax", 32 << 20),

@@ -29,8 +29,8 @@ public final class CertificateAuthority {
     static final String KEY_FILE = "ca.key";
 
     /**
-     * How long before its expiry an authority is extended. This exceeds the lifetime of a node's certificate, so that
-     * no certificate outlives its authority.
+     * An authority's validity is extended when less than this time remains. The window is longer than the lifetime of a
+     * node's certificate, so that no certificate outlives its authority.
      */
     private static final Duration EXTENSION_WINDOW = Duration.ofDays(2 * 365);
 
@@ -75,12 +75,18 @@ public final class CertificateAuthority {
         return new CertificateAuthority(folder, keys);
     }
 
-    /** Returns a warning if this authority was extended, and copies of its former certificate have yet to expire. */
+    /**
+     * If this authority's validity was extended, returns a warning to replace all copies of its old certificate.
+     * Returns empty once the old certificate has expired.
+     */
     public Optional<String> outdatedCopiesWarning(Instant now) {
         return outdatedCopiesWarning(keys.chain(), now);
     }
 
-    /** Returns a warning if one of a node's trusted authorities was extended and older copies have yet to expire. */
+    /**
+     * If the validity of one of these authorities was extended, returns a warning to replace all copies of its old
+     * certificate. Returns empty once the old certificate has expired.
+     */
     public static Optional<String> outdatedCopiesWarning(List<X509Certificate> authorities, Instant now) {
         return authorities.stream()
                 .flatMap(each -> Certificates.previousExpiry(each).stream())
@@ -92,7 +98,10 @@ public final class CertificateAuthority {
                                 + ". Replace them in Prometheus, Apache, browsers and clients.");
     }
 
-    /** Replaces a certificate that this authority has signed. The key stays, so no reader sees a mismatched pair. */
+    /**
+     * Renews a certificate that this authority has signed. The private key stays the same, so a process that reads the
+     * files during the renewal always gets a matching key and certificate.
+     */
     void renewCertificate(Path file, Instant now) throws IOException {
         writePem(
                 file,

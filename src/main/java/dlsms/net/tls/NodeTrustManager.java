@@ -15,9 +15,10 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * A trust manager that accepts only the nodes of this cluster. A node's certificate must be signed by the authority,
- * and must name either a node, as certificates from {@code dlsms certs} do, or the host of a member. The name check is
- * needed because a university's authority also signs certificates for other servers, which must not act as nodes.
+ * A trust manager that accepts only the nodes of this cluster. A certificate must be signed by the trusted authority.
+ * It must also contain either a node id or the host name of a member; certificates from {@code dlsms certs} contain a
+ * node id. The signature alone is not enough, because a university's authority also signs certificates for other
+ * servers, which must not act as nodes.
  */
 final class NodeTrustManager extends X509ExtendedTrustManager {
 

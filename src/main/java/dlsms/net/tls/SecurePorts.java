@@ -150,7 +150,7 @@ public final class SecurePorts implements AutoCloseable {
     private SslHandler configureHandler(SslHandler sslHandler, Channel connection) {
         sslHandler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
         sslHandler.handshakeFuture().addListener(handshake -> {
-            // Count only TLS errors. An unreachable peer or a closed connection is not a refusal.
+            // Count only TLS errors as failed handshakes, not an unreachable peer or a closed connection.
             if (handshake.cause() instanceof SSLException failure && connection.remoteAddress() != null) {
                 recordFailure(connection.remoteAddress(), failure);
             }

@@ -11,7 +11,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renews a node's certificate from {@code dlsms certs}, if the authority's key is in the node's TLS folder. */
+/**
+ * Renews a node's certificate that was issued by {@code dlsms certs}. This works only if the certificate authority's
+ * key is in the node's TLS folder.
+ */
 public final class SelfRenewal {
 
     private static final Duration RENEWAL_WINDOW = Duration.ofDays(90);

@@ -29,8 +29,9 @@ public record ListenAddresses(
     }
 
     /**
-     * Returns the host on which the peer port listens. Unless {@code --peer-bind} is set, a wildcard is replaced by
-     * {@code memberHost} if that is an address of this machine. This keeps the port closed on other interfaces.
+     * Returns the host on which the peer port listens. A wildcard address such as 0.0.0.0 is narrowed to
+     * {@code memberHost}, so that the port stays closed on other interfaces. The wildcard is kept if
+     * {@code --peer-bind} is set, or if {@code memberHost} is not an address of this machine.
      */
     String peerHost(String advertisedHost, Optional<String> memberHost) {
         String host = peerHost(advertisedHost);

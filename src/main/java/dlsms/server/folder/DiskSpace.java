@@ -54,7 +54,8 @@ public final class DiskSpace {
             hasLastCheckFailed = false;
             updateHealth(usableBytes);
         } catch (IOException e) {
-            // If even this query fails, the node's next write will fail too, and the error is handled there.
+            // Only log the failure. If the disk can't even report its free space, the node's next write will fail too,
+            // and that error is handled.
             if (!hasLastCheckFailed) {
                 LOG.warn("event=disk-space-unknown why=\"{}\"", e.toString());
             }

@@ -80,8 +80,8 @@ public final class OperatorToken implements AutoCloseable {
         return true;
     }
 
-    // Logs a failed write. Returns true, which defers the next attempt to the next renewal: the node works without the
-    // file.
+    // Logs a failed write. Returns true, as for a success, so that the write is not retried before the next regular
+    // renewal. The node works without the token file.
     private boolean logFailure(Exception cause) {
         LOG.warn("event=operator-token-failed file={} why=\"{}\"", file, cause.toString());
         return true;

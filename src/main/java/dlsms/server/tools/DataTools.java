@@ -84,7 +84,8 @@ public final class DataTools {
             DataFolder.create(options.dataDir());
             var target = new Restore.Target(options.dataDir(), id, address, options.overwrite());
             Restore.Summary result = Restore.into(target, input, keyOptions);
-            // Otherwise the node would report READY before it has replaced the old cluster's token.
+            // Delete the old cluster's operator token. If the file existed, the node would report READY before it has
+            // written a new token.
             options.dataDir().resolve(OperatorToken.FILE_NAME).toFile().delete();
             return "cluster " + result.clusterId() + " with node " + id + " in " + options.dataDir()
                     + ", of a backup of "

@@ -112,7 +112,7 @@ public final class CallContext {
         return guard.responsibleUserOf(admittedCall.token());
     }
 
-    /** Checks that the caller has signed in recently, where a strict installation requires that. */
+    /** In strict mode, checks that the caller has signed in recently. Otherwise always succeeds. */
     public Result<Inputs.Success> requireRecentSignIn() {
         return Inputs.check(guard.checkRecentSignIn(admittedCall.token()));
     }

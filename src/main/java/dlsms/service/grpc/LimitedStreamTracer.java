@@ -24,7 +24,10 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     private long wireBytes; // the current request's size; confined to the I/O thread, like the next field
     private long uncompressedBytes;
 
-    /** @param deadline the time at which to end the stream, or empty if something else ends it */
+    /**
+     * @param deadline the time at which to end the stream, or empty if gRPC or {@link StreamAgeLimiter} enforces the
+     *     time limit
+     */
     LimitedStreamTracer(
             StreamInfo info, MethodRule.Time timeLimit, Optional<Deadline> deadline, ScheduledExecutorService timer) {
         this.info = info;
@@ -98,7 +101,8 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     }
 
     private void addBytes(long byteCount) {
-        // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
+        // Methods with a one-hour limit send their responses in chunks as the caller reads them. Their bytes are not
+        // counted, because a response is never held in memory as a whole.
         if (timeLimit != MethodRule.Time.HOUR) {
             permit.addBytes(byteCount);
         }

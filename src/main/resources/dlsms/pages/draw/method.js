@@ -109,8 +109,9 @@ export async function placesOf(draw, order, places, progress) {
 }
 
 /**
- * Applies place withdrawals and reinstatements to `withdrawnPlaces`. Returns every place that these changes withdraw. A
- * place that is reinstated afterwards is included, because its holder has still lost it.
+ * Updates `withdrawnPlaces` with the given withdrawals and reinstatements, and returns the places that were withdrawn.
+ * The result includes places that were withdrawn and then reinstated, because reinstating a place doesn't give it back
+ * to its holder.
  * @param {Set<number>} withdrawnPlaces
  * @param {Draw['changes']} changes
  */

@@ -31,7 +31,8 @@ export class DrawRecord {
     this.list = readList(draw.list);
     const listedTickets = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
     /**
-     * The tickets. Their weights and preferences come only from the hashed list.
+     * The tickets. Their weights and preferences are taken only from the frozen list, which can be verified by its
+     * hash.
      * @type {Ticket[]}
      */
     this.tickets = draw.tickets.map((ticket, at) => ({

@@ -9,7 +9,10 @@ import { formatNumber, formatDateTime, drawText } from './words.js';
 /** @typedef {import('./record.js').Ticket} Ticket */
 /** @typedef {import('./words.js').Text} Text */
 
-/** The staff-initiated reasons for leaving the draw. Excludes cancellation, which is listed once for all tickets. */
+/**
+ * The reasons for which a ticket leaves the draw through an action by staff. Cancelling the whole allocation is not
+ * included, because the page lists that once rather than for each ticket.
+ */
 const staffLeavingReasons = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 
 /** @param {Ticket} ticket */

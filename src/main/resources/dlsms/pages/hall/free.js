@@ -12,7 +12,8 @@ const freeMillisMin = 15 * 60_000;
 const nearlyFullFraction = 0.1;
 
 /**
- * Returns the `context` for a text about an area. It selects the room variant if the area has only group rooms.
+ * Returns the `context` parameter that selects the wording of a text about these seats: 'room' if all of them are group
+ * rooms, otherwise an empty string.
  * @param {Seat[]} seats
  */
 export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every(isRoom));

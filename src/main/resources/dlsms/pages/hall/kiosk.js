@@ -66,7 +66,8 @@ export class Kiosk {
     const savedQuery = sessionStorage.getItem(queryStorageKey);
     const isBackFromSignIn = parameters.has('signed-in') || parameters.has('refused');
     if (isBackFromSignIn) {
-      // End the CAS server's session from this sign-in, by loading the sign-out page in a hidden frame.
+      // Signing in also opened a session on the CAS server. End that session by loading the sign-out page in a hidden
+      // frame.
       document.body.append(Object.assign(document.createElement('iframe'), { hidden: true, src: '/sign-out/kiosk' }));
     }
     if (savedQuery && isBackFromSignIn) {
@@ -193,7 +194,7 @@ export class Kiosk {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const emptyField = [...form.querySelectorAll('input')].find((each) => !each.value.trim());
     if (emptyField) {
-      // a scanner's trailing Enter submits the form too early
+      // A card scanner sends Enter after the number, which submits the form before the other fields are filled in.
       emptyField.focus();
       return;
     }

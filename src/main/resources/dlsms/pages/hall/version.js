@@ -2,7 +2,10 @@
 
 let loadedETag = fetchETag().catch(() => '');
 
-/** Returns the page's ETag. The page names the versions of its files, so the tag changes with them. */
+/**
+ * Returns the page's ETag. The HTML contains the versions of the files that it loads, so the ETag changes whenever one
+ * of those files does.
+ */
 async function fetchETag() {
   const answer = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
   return answer.ok ? answer.headers.get('ETag') : '';

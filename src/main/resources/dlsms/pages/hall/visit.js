@@ -40,7 +40,8 @@ function roundEnd(now, millis, rules) {
 }
 
 /**
- * Returns the end of a fixed slot that is nearest to the desired end, or the current slot's if no end is allowed.
+ * Returns the end time for a stay where the rules set fixed slots. Of the slot ends that are allowed, picks the one
+ * nearest to `now + millis`. If none is allowed, returns the end of the current slot.
  * @param {number} now
  * @param {number} millis the desired length
  * @param {import('dlsms/api').components['schemas']['BookingRules']} rules

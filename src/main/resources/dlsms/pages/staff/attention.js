@@ -55,7 +55,10 @@ export async function loadAttention() {
   }
 }
 
-/** The cap on the overdue key count, because the response includes a full loan record per key. */
+/**
+ * The maximum number of overdue keys that are counted. Counting is limited because the response includes a full loan
+ * record for each key.
+ */
 export const overdueMax = 20;
 
 /** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */

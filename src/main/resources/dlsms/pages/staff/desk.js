@@ -184,7 +184,7 @@ export async function attempt(work, confirmation = '') {
   desk.problem = '';
   desk.refusal = '';
   if (desk.said) {
-    // the previous confirmation must not seem to confirm this action
+    // Clear the previous action's confirmation, so that it isn't mistaken for the result of this action.
     desk.said = '';
     show();
   }

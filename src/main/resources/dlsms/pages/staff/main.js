@@ -165,7 +165,10 @@ const pages = {
 /** @param {Entry} page */
 const isPermitted = (page) => page.needs.some(may);
 
-/** Returns the page in the address. Any other address, such as `#approvals`, leads to the user's start page. */
+/**
+ * Returns the page that the URL fragment names. If the fragment is not a page's name, such as `#approvals`, returns the
+ * user's start page.
+ */
 function requestedPage() {
   const name = location.hash.slice(1).split('/')[0];
   const isAvailable = name in pages && (isPermitted(pages[name]) || !desk.user);

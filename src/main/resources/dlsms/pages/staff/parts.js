@@ -164,7 +164,7 @@ export const cancelBox = () =>
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reasonField = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 
-/** Spreadsheets expect semicolons between the cells of a CSV file where the comma is the decimal sign. */
+/** The CSV cell separator. In locales that use a decimal comma, spreadsheet programs expect a semicolon. */
 const csvSeparator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
 
 /**

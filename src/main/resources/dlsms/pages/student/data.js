@@ -131,7 +131,8 @@ export async function refreshMine(needsLatest = false) {
 }
 
 /**
- * Reloads the user's data after an action. A failure also reloads the place, whose hours or rules may have changed.
+ * Reloads the user's data after an action. If the action failed, also reloads the current area's opening hours and
+ * booking rules, which may have changed.
  * @param {boolean} hasFailed
  */
 export const refreshAfter = (hasFailed) =>
@@ -140,7 +141,10 @@ export const refreshAfter = (hasFailed) =>
 /** Counters that keep a late response from replacing newer data. */
 const requestOrder = { sent: 0, shown: 0, added: 0 };
 
-/** Requests the overview and shows the user's part. @type {typeof askOverview} */
+/**
+ * Requests the overview, updates the page with the user's own data from it, and returns the whole overview.
+ * @type {typeof askOverview}
+ */
 async function load(query, needsLatest) {
   requestOrder.sent += 1;
   const { sent: requestNumber, added: addCountAtStart } = requestOrder;
@@ -361,12 +365,13 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
 
 function refreshUserData() {
   if (page.asOf && page.isKnown) {
-    // the page shows saved data, without buttons
+    // The page is showing data saved for offline use, and has no action buttons. Reload everything.
     enter()
       .catch(() => {})
       .finally(show); // a failure is retried every minute
   } else if (page.live?.seats.size) {
-    // if no seats have arrived yet, the user's data has only just been requested
+    // Reload only once seats have arrived. Before that, the page is still starting and has just requested the user's
+    // data.
     refreshMine(true)
       .catch(() => {})
       .finally(show);
@@ -393,7 +398,7 @@ function onSeatsChanged() {
   show();
 }
 
-/** The place and date of the last request for rules and opening hours, and its time. */
+/** The place and date for which rules and opening hours were last requested, and the time of that request. */
 let requestedPlace = '';
 let placeRequestedAt = 0;
 
@@ -451,7 +456,8 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) 
   }
   Object.assign(page, { area, areas, rules: place.booking_rules, laterRules: place.later_rules });
   [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
-  // The overview covers two weeks. A later start or draw needs the days around it too.
+  // The overview has two weeks of opening hours. If the chosen start or the day of the next daily draw is later, also
+  // load the hours around that day.
   const firstUnloadedDay = daysAfter(date(libraryNow()), daysMax + 1);
   const nextDrawDay = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';
   const day = [page.start ? date(page.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';

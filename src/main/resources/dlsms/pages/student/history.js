@@ -1,4 +1,7 @@
-/** Makes the browser's Back button close a sheet, and keeps the chosen time across a reload. */
+/**
+ * Makes the browser's Back button close an open sheet, such as the panel with a seat's details, and keeps the chosen
+ * time across a reload.
+ */
 
 import { page } from './page.js';
 import { isPlanningAhead } from './reservations/wish.js';
@@ -6,10 +9,13 @@ import { closeSheet } from './seats/dock.js';
 
 const timeKey = 'dlsms.chosen-time';
 
-/** Whether the current history entry was added for a sheet. It remains after the sheet is closed by other means. */
+/**
+ * Whether the current history entry was added when a sheet opened. The entry remains if the user closes the sheet
+ * without the Back button.
+ */
 let isSheetEntry = Boolean(history.state?.isSheet);
 
-/** The value that this page has stored last. */
+/** The chosen time as this page last stored it, in JSON. */
 let storedTime = '';
 
 const isSheetOpen = () => Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isAsking || page.chosen));

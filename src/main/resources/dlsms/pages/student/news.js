@@ -17,7 +17,11 @@ const isInFuture = (end) => time(end) > libraryNow();
 /** @param {Notice} notice */
 const isRecent = (notice) => +libraryNow() - +time(notice.create_time) < recentMillis;
 
-/** Returns the reservation or invitation, if it still has the notice's times. @param {Notice} notice */
+/**
+ * Returns the reservation or invitation that a notice is about, provided that its start and end still match those in
+ * the notice.
+ * @param {Notice} notice
+ */
 const stayOf = (notice) =>
   [...page.mine, ...page.invitations].find(
     (each) =>
@@ -52,8 +56,9 @@ const hasDrawEntry = ({ start_time: start, end_time: end }) =>
   page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
 
 /**
- * Whether the notice's period is not over and the user has made no new reservation for it. An interrupted stay ends
- * when its notice is created, so its period is extended to 24 hours after the notice.
+ * Whether the user still needs a replacement for the reservation that a notice is about: its period is not over, and
+ * the user has made no new reservation in that period. An interrupted stay has already ended when its notice is
+ * created, so its period is treated as ending 24 hours after the notice.
  * @param {Notice} notice
  */
 function needsReplacement(notice) {

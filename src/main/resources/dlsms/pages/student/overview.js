@@ -6,7 +6,10 @@ import { daysMax } from './reservations/starts.js';
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{branch?: string, area?: string, prefer_reserved?: boolean, own_only?: boolean}} Query */
 
-/** Whether reads must be linearizable until one succeeds, because the log index to wait for is unknown. */
+/**
+ * Whether the overview must be read through the leader, because this page doesn't know which log index a node needs in
+ * order to be up to date. Cleared when such a read succeeds.
+ */
 let needsLeader = false;
 
 /** @param {string} branch */
@@ -35,7 +38,7 @@ export async function askOverview(query, needsLatest) {
       return loadFromOlderNode(query);
     }
     if (error instanceof Problem && error.reason === 'ACCOUNT_UNKNOWN' && isLocal) {
-      // the account may be new
+      // The account may be so new that this node doesn't have it yet, so retry with a linearizable read.
       return askOverview(query, true);
     }
     throw error;
@@ -43,7 +46,8 @@ export async function askOverview(query, needsLatest) {
 }
 
 /**
- * Assembles the overview from the calls of the previous release, whose nodes answer during a rolling upgrade.
+ * Assembles the overview from several separate API calls. This is needed during a rolling upgrade, because nodes of the
+ * previous release have no overview method.
  * @param {Query} query
  * @returns {Promise<any>}
  */

@@ -109,14 +109,18 @@ export const page = {
   isSlow: false,
   /** The error message to show. */
   notice: '',
-  /** The name of the refusal slot in the card whose button started the last action, or an empty string. */
+  /**
+   * Identifies the card whose button started the last action, so that a refusal can be shown on that card. This is the
+   * name that the card passed to `refusalSlot`, or an empty string.
+   */
   actionCard: '',
   /** The confirmation of the user's last action, for screen readers. */
   said: '',
   /** An announcement of a change made by someone else, for screen readers. */
   heard: '',
   /**
-   * An action's result that the bar below the plan might not otherwise show. It stays visible while it applies.
+   * A message about the last action's result, such as joining the waitlist. The bar below the plan shows it for as long
+   * as its `isTrue` function returns true.
    * @type {{text: string, isTrue: () => boolean} | undefined}
    */
   outcome: undefined,
@@ -151,7 +155,8 @@ export function seatName(id = 0) {
 export const roomIds = new Set();
 
 /**
- * Returns the values with which a text says “Seat A9” or “Room G4”.
+ * Returns the placeholder values for a text that names a seat, so that the text reads “Seat A9” for a desk and “Room
+ * G4” for a group room.
  * @param {number | undefined} id
  */
 export function seatTextValues(id = 0, seat = seatName(id)) {

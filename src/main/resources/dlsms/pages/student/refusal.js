@@ -15,7 +15,7 @@ document.addEventListener('input', ({ target }) => {
   }
 });
 
-/** Returns a text that changes with the seat, time, filters and guests that the user has selected. */
+/** Returns a fingerprint of the user's selected seat, time, filters and guests, used to detect changes. */
 export const currentSelection = () =>
   [
     page.area,
@@ -29,7 +29,7 @@ export const currentSelection = () =>
   ].join();
 
 /**
- * Renders a place for the refusal.
+ * Renders an empty element in which `placeRefusal` can show a refusal message.
  * @param {string} name `main` beside the page's main button, `top` as the last resort, or a unique name for a card
  */
 export const refusalSlot = (name) => html`<div class="refusal" data-name=${name}></div>`;

@@ -12,10 +12,13 @@ public sealed interface AccountCommand extends LibraryCommand.FeatureCommand, Li
     /** Sets the months of inactivity after which an account's expiry is announced. 0 means unused accounts are kept. */
     record SetUnusedMonths(int months) implements AccountCommand {}
 
-    /** Marks these accounts as used, cancelling any announced expiry. Staff also use this command to keep accounts. */
+    /**
+     * Marks these accounts as used, cancelling any announced expiry. Staff also use this command to keep accounts from
+     * expiring.
+     */
     record NoteUse(List<UserId> users) implements AccountCommand {}
 
-    /** Announces that these accounts will end after the given number of days. */
+    /** Announces that these accounts will expire after the given number of days. */
     record EndAccounts(List<UserId> users, int days) implements AccountCommand {}
 
     /** Advances the expiry of each account: announces the expiry, cancels it, or erases and removes the account. */

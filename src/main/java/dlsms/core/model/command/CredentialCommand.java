@@ -13,7 +13,7 @@ public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand,
     /**
      * Adds an authenticator app, and signs the user out everywhere.
      *
-     * @param step the time step of the code with which the user has shown that the app works
+     * @param step the TOTP time step of the code that the user entered to confirm the setup
      */
     record AddSecondFactor(UserId user, String seed, long step) implements CredentialCommand {}
 

@@ -15,9 +15,9 @@ public record ImportLoans(List<Item> items) implements LoanCommand, LibraryComma
     }
 
     /**
-     * The changes at one place.
+     * The changes to one loan place.
      *
-     * @param place has the number 0 if it is new
+     * @param place the place; a new place has the number 0
      * @param removed the numbers of the loans to delete
      */
     public record Item(LoanPlace place, List<Row> loans, List<Integer> removed) {

@@ -17,9 +17,12 @@ import java.util.Optional;
 /**
  * Imports reservations atomically. Rows that already exist are skipped.
  *
- * @param comparedUpTo the highest reservation number that the proposing node has compared with the rows. The rules
- *     compare only newer reservations, because the main loop can't search the whole history on disk
- * @param withdrawn imported reservations that are deleted first. Those that no longer exist are skipped
+ * <p>The main loop can't search the whole history on disk. The proposing node therefore compares the rows with the
+ * stored reservations beforehand, and the rules check only the reservations added since.
+ *
+ * @param comparedUpTo the highest reservation number that the proposing node has compared with the rows
+ * @param withdrawn previously imported reservations to delete before the rows are added; any that no longer exist are
+ *     skipped
  */
 public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)
         implements LibraryCommand.FeatureCommand, LibraryCommand.StaffOnly {
@@ -36,7 +39,10 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         this(rows, comparedUpTo, List.of());
     }
 
-    /** Returns whether the import only adds past reservations, without their sources or any extras. */
+    /**
+     * Returns whether the import only adds past reservations: it deletes nothing, and no row has a source id or
+     * {@link Extras}.
+     */
     public boolean isPlainHistory() {
         return withdrawn.isEmpty()
                 && rows.stream()
@@ -45,7 +51,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
     }
 
     /**
-     * The optional fields of a row, which an export needs to reproduce the reports. Needs level 3.
+     * The optional fields of a row. Exports include them so that the data yields the same reports when it is imported
+     * again. Needs level 3.
      *
      * @param people the number of people, including the host
      * @param continued see {@link Stay#continued}
@@ -81,7 +88,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
      * A reservation to import, which has no number yet.
      *
      * @param checkedIn the time of the check-in; empty if there was none or the spreadsheet doesn't give it
-     * @param sourceId see {@link ImportSource#id}. Absent at level 2, where a row must be over and have an account
+     * @param sourceId see {@link ImportSource#id}. Absent at level 2, which can import only reservations that have
+     *     ended and belong to an account
      */
     public record Row(
             UserId user,
@@ -134,8 +142,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
         }
 
         /**
-         * Returns whether identical rows may be distinct reservations, because several anonymous users can cancel the
-         * same slot.
+         * Returns whether a row identical to this one may be a different reservation. For example, two anonymous users
+         * who each reserved and cancelled the same seat and slot produce identical rows.
          */
         public boolean allowsDuplicates() {
             return user.equals(Reservation.ANONYMOUS_USER)

@@ -359,11 +359,11 @@ public sealed interface LibraryCommand {
 
     /**
      * Finds the account of a person whom the university has authenticated. If no account is linked to the identity,
-     * links the account with the same student ID, or creates one.
+     * links the account with the same student ID, or creates an account.
      *
      * @param name the name for a new account
      * @param attributes the other attributes that the university supplied
-     * @param proof the hash of the account's password or code if the person entered it, otherwise empty
+     * @param proof the hash of the existing account's password or sign-in code, or empty if the person entered neither
      */
     record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange attributes, String proof)
             implements LibraryCommand, StaffOnly {}
@@ -467,7 +467,8 @@ public sealed interface LibraryCommand {
     /**
      * Raises the cluster to {@code level}, which all members support.
      *
-     * @param asOf the log index up to which the leader knew that no upgrade hold was set
+     * @param asOf the log index at which the leader checked that no upgrade hold was set. If the hold has changed
+     *     since, the command has no effect
      */
     record RaiseLevel(Level level, long asOf) implements LibraryCommand, StaffOnly {}
 

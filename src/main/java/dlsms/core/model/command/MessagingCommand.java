@@ -13,10 +13,10 @@ import java.util.Optional;
 public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, LibraryCommand.OperatorsOnly {
 
     /**
-     * Queues the messages for the notices that follow position {@code after}.
+     * Queues the messages for new notices, and advances the queue's position, which marks the last notice processed.
      *
      * @param after the expected queue position; empty if no messages were ever created. If the actual position differs,
-     *     another leader has already advanced it, and the command has no effect
+     *     another leader has already processed the notices, and the command has no effect
      * @param progress the new position, or empty to resend the messages regardless of the position
      * @param affected the users affected by staff actions, including users who get no message
      */

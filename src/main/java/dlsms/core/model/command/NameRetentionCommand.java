@@ -18,10 +18,12 @@ public sealed interface NameRetentionCommand extends LibraryCommand.FeatureComma
     record KeepNames(int days) implements NameRetentionCommand, LibraryCommand.OperatorsOnly {}
 
     /**
-     * Adds old reservations to the totals, then deletes them and other old personal data. The leader finds the
-     * candidates, because the main loop can't read the whole history. The rules skip any that are not old enough.
+     * Adds old reservations to the anonymous totals, then deletes these reservations and other old personal data. The
+     * leader selects the records beforehand, because the main loop can't read the whole history. The rules skip records
+     * that are not old enough.
      *
-     * @param before the log and the outbox drop older data. {@code waits} lists all uncounted waits up to this time
+     * @param before the cutoff: older data is dropped from the log and the outbox. {@code waits} must list every wait
+     *     up to the cutoff that is not yet in the totals
      * @param users the accounts that still hold expired data
      */
     record DropNames(

@@ -17,7 +17,8 @@ public sealed interface PresenceCommand extends LibraryCommand.FeatureCommand {
      * Reports that the user scanned a screen's code.
      *
      * @param time the time of the scan
-     * @param recent the user's newest reservations. Some may have been released since the scan
+     * @param recent the user's newest reservations, including any whose seat was released between the scan and this
+     *     command
      */
     record Arrive(UserId user, Scope place, Instant time, List<ReservationId> recent) implements PresenceCommand {}
 

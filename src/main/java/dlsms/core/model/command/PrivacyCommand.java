@@ -28,8 +28,9 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
     /**
      * Records in the audit log that the actor is exporting personal data.
      *
-     * @param user the user whose data is exported, or empty for a table
-     * @param table what the table contains, such as "reservations". Empty for one user or the list of all accounts
+     * @param user the user whose data is exported, or empty if a whole table is exported
+     * @param table the contents of the exported table, such as "reservations". Empty if the export is one user's data
+     *     or the list of all accounts
      */
     record NoteExport(Optional<UserId> user, String table) implements PrivacyCommand, LibraryCommand.StaffOnly {
 
@@ -47,8 +48,9 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
-     * @param translations the text in other languages, by language tag; needs level 4. If the map is empty, the
-     *     existing translations are kept, unless this is a new version with a different text
+     * @param translations the text in other languages, by language tag; needs level 4. An empty map normally keeps the
+     *     existing translations. They are dropped as outdated if the command creates a new version with a different
+     *     text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, LibraryCommand.StaffOnly {

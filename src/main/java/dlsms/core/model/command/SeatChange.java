@@ -100,8 +100,8 @@ public record SeatChange(
     }
 
     /**
-     * Applies the change as of level 3, where a seat can have several closures. Changing the closures also removes past
-     * ones.
+     * Returns the changed seat. Used from level 3 on, where a seat can have several closures. A change to the closures
+     * also removes the seat's past closures.
      */
     public Seat applyTo(Seat seat, Instant now) {
         return closing.filter(closure -> !closure.removesAll())
@@ -118,7 +118,7 @@ public record SeatChange(
                 .toList();
     }
 
-    /** Returns the changed seat. A new closure replaces all others, as below level 3. */
+    /** Returns the changed seat. A new closure replaces all existing closures, which is the behaviour below level 3. */
     public Seat applyTo(Seat seat) {
         return new Seat(
                 seat.id(),

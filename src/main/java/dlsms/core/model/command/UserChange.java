@@ -171,7 +171,7 @@ public record UserChange(
                         .equals(user.details().profile().get(ProfileField.EMAIL));
     }
 
-    /** Returns whether the change blocks the user or sets a role other than staff. */
+    /** Returns whether the change blocks the user or sets a role other than {@code STAFF}. */
     public boolean blocksOrDemotes() {
         return role.filter(next -> next != Role.STAFF).isPresent() || blocked().orElse(false);
     }

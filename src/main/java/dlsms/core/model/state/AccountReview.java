@@ -9,11 +9,13 @@ import java.util.Optional;
 /** Determines an account's next expiry step. Used by the leader to propose a review, and by all nodes to apply it. */
 public final class AccountReview {
 
-    /** The notice period before an unused account ends. */
+    /** The time between the announcement that an unused account will expire and its expiry. */
     public static final Duration NOTICE_PERIOD = Duration.ofDays(30);
 
     /**
-     * The minimum interval between recorded uses. It doesn't exceed the notice period, so no account ends too early.
+     * The minimum interval between two recorded uses of an account. The recorded last use can therefore be out of date
+     * by this much. The notice period is at least as long and makes up for the difference, so no account expires too
+     * early.
      */
     private static final Duration USE_RECORDING_INTERVAL = NOTICE_PERIOD;
 

@@ -24,7 +24,7 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
 
     private static final int NEARLY_FULL_PERCENT = 90;
 
-    /** Creates figures without reported seats. */
+    /** Creates an instance in which {@code seatsReported} is 0. */
     public Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax) {
         this(users, usersExpected, usersMax, seats, seatsMax, 0);
     }

@@ -34,7 +34,7 @@ public final class DrawBook {
     private final NavigableMap<Integer, DrawResult> results = new TreeMap<>();
     private Optional<Instant> cachedNextDue = Optional.empty();
 
-    /** Identifies the entries that share a release time. */
+    /** Groups the draw entries for one area and day, which are all drawn at the same time. */
     private record Pool(Scope area, LocalDate day) {
 
         boolean matches(String branch, LocalDate other) {
@@ -122,7 +122,7 @@ public final class DrawBook {
         return duePools(now).anyMatch(pool -> pool.matches(branch, day));
     }
 
-    /** Returns the due entries of one branch and day, starting with the earliest day. */
+    /** Returns the next batch of due entries: those of one branch for the earliest day that is due. */
     public List<DrawEntry> dueEntries(Instant now) {
         List<Pool> due = duePools(now).toList();
         List<DrawEntry> dueEntries = new ArrayList<>();
@@ -185,7 +185,10 @@ public final class DrawBook {
         return entries.size();
     }
 
-    /** Returns the totals so far, or empty totals with an unused number. */
+    /**
+     * Returns the result so far of the branch's draw for the day. If there is none yet, returns an empty result with a
+     * new record number.
+     */
     public DrawResult result(String branch, LocalDate day) {
         return results()
                 .filter(each -> each.day().equals(day) && each.branch().equals(branch))

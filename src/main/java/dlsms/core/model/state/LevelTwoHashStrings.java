@@ -229,7 +229,12 @@ final class LevelTwoHashStrings {
         return name + "[" + String.join(", ", fields) + "]";
     }
 
-    /** @param text returns a string, a number or an instant; the JDK specifies how these are formatted */
+    /**
+     * Formats the value like {@code Optional.toString()}.
+     *
+     * @param text converts the value to a string, a number or an instant, which are types whose string format the JDK
+     *     specifies
+     */
     private static <T> String formatOptional(Optional<T> value, Function<T, Object> text) {
         return value.map(present -> "Optional[" + text.apply(present) + "]").orElse("Optional.empty");
     }

@@ -247,7 +247,10 @@ public final class LibraryState {
         return users.isStudentIdTaken(studentId, own, level);
     }
 
-    /** Returns whether no other staff account exists that could restore this user's rights. Programs don't count. */
+    /**
+     * Returns whether the user is the last administrator, so that no other staff account could restore the user's
+     * rights. Accounts of programs are not counted.
+     */
     public boolean isLastAdministrator(User user) {
         return users.isLastAdministrator(user);
     }
@@ -366,7 +369,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns the seat's reservations that occupy it before their start; see {@link Reservation#earlyCheckInPeriod}.
+     * Returns the reservations that occupy the seat before their start because of an early check-in; see
+     * {@link Reservation#earlyCheckInPeriod}.
      */
     public List<Reservation> earlyCheckInsOf(SeatId seat) {
         List<LiveReservation> early = reservations.checkedInEarly(seat);
@@ -401,8 +405,9 @@ public final class LibraryState {
     }
 
     /**
-     * If a member of the party is inside the building, returns when they entered through a gate. The reservation is
-     * then checked in at its start. Below level 4 only the host counts.
+     * Returns when a member of the party entered the building through a gate, or empty if no member is inside. If a
+     * member is inside, the reservation is checked in automatically at its start. Below level 4 only the host is
+     * considered.
      */
     public Optional<Instant> gateEntryTime(Reservation reservation) {
         if (!has(Behaviour.CHECK_IN_WHILE_INSIDE)
@@ -505,8 +510,9 @@ public final class LibraryState {
     }
 
     /**
-     * Returns the time from which an outage would put somebody at a disadvantage: a check-in window, a break or an
-     * offer is open, or a deadline has passed. Empty below level 3, which doesn't detect outages.
+     * Returns the time from which users depend on the cluster being available, because a check-in window, a break or an
+     * offer is open, or a deadline has passed. An outage before this time harms nobody. Empty below level 3, where
+     * outages are not detected.
      */
     public Optional<Instant> availabilityNeededSince() {
         if (!has(Behaviour.FAIR_DEADLINES)) {

@@ -130,8 +130,9 @@ public final class LiveReservation {
     }
 
     /**
-     * Returns the time, in microseconds, from which the reservation needs somebody to act. This is the start, or the
-     * grace period before a confirmation or approval deadline if that is earlier. Returns 0 during a break.
+     * Returns the time, in microseconds, from which the reservation waits for somebody to act. This is normally its
+     * start, when the user must check in. For a pending reservation it is the confirmation or approval deadline minus
+     * {@code graceMicros}, if that is earlier. Returns 0 during a break.
      */
     long actionNeededSince(long graceMicros) {
         if (status != Reservation.Status.CONFIRMED) {
@@ -172,7 +173,8 @@ public final class LiveReservation {
                 .add(createdMicros)
                 .add(checkedInMicros);
         hash.add(status.name());
-        // The oldest release has no check-in deadline and must compute the same hash.
+        // Hash the check-in deadline only if it is set, so that the hash matches that of the oldest release, which
+        // lacks this field.
         if (checkInDeadline != NO_TIME) {
             hash.add(checkInDeadline);
         }

@@ -46,8 +46,8 @@ public final class LoanBook {
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
     private final SortedMap<Integer, Long> allocationVersions = new TreeMap<>();
-    // The drawn or most recently entered public number of each allocation whose draw order has not been precomputed
-    // yet.
+    // The allocations whose draw order has not been precomputed yet, each mapped to its public number. Until the draw,
+    // this is the number that staff entered most recently.
     private final NavigableMap<Integer, String> pendingDrawOrders = new TreeMap<>();
 
     private final NavigableSet<LoanTask> tasks = new TreeSet<>();
@@ -225,8 +225,8 @@ public final class LoanBook {
     }
 
     /**
-     * Returns up to {@code max} loans after {@code number}. Doesn't stream a tail map, which would first compute its
-     * size.
+     * Returns up to {@code max} loans with numbers greater than {@code number}. Avoids streaming a {@code tailMap},
+     * because the stream would first count all of that map's entries.
      */
     public List<Loan> loansAfter(int number, int max) {
         return Stream.iterate(loans.higherEntry(number), Objects::nonNull, last -> loans.higherEntry(last.getKey()))

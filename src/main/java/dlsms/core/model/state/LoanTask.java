@@ -45,9 +45,9 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
     }
 
     /**
-     * Returns the next step for a loan, or empty if its key is still out and no more reminders are due.
+     * Returns the next step for a loan, or empty if its key has not been returned and no more reminders will be sent.
      *
-     * @param keepsKey true if the holder's next loan takes over the key
+     * @param keepsKey true if the holder keeps the key for their next loan
      * @param calendar the opening hours; a reminder is postponed until the branch is open
      */
     static Optional<LoanTask> of(Loan loan, NameRetention nameRetention, boolean keepsKey, Calendar calendar) {

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Determines which seats of an area are neighbours. If the floor plan has shared tables, the seats at one table are
- * neighbours. Otherwise adjacent seats on the plan are. Without a complete plan, seats are adjacent in the order of
- * their numbers.
+ * Determines which seats of an area are neighbours. If the floor plan has shared tables, the seats at the same table
+ * are neighbours. Otherwise, if all seats are on the plan, seats that are close together are neighbours. Otherwise a
+ * seat's neighbours are the previous and the next seat by id.
  */
 final class Neighbours {
 

@@ -10,10 +10,13 @@ import java.util.Optional;
  */
 final class NumberMap<V> {
 
-    /** The maximum size of a run. Shifting half this many keys costs less than a search. */
+    /**
+     * The maximum size of a run. An insertion shifts about half of a run's keys, which at this size costs less than a
+     * search.
+     */
     private static final int RUN_SIZE_MAX = 128;
 
-    // The runs, each keyed by its first key or a former first key. No run is empty.
+    // The runs, each keyed by its first key. A run keeps that key even if its first entry is removed. No run is empty.
     private final SortedArray<SortedArray<V>> runs = new SortedArray<>();
     private int size;
 

@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Records which seats are reserved at each full quarter of an hour, in bit sets, so that a search can skip 64 seats at
- * a time. The index is a cache: only the days that were searched recently are indexed. Not thread-safe.
+ * Records which seats are reserved at each quarter-hour mark (10:00, 10:15 and so on). It uses bit sets, so that a
+ * search can skip 64 seats at a time. The index is a cache: only the days that were searched recently are indexed. Not
+ * thread-safe.
  */
 final class QuarterHourIndex {
 
@@ -22,7 +23,10 @@ final class QuarterHourIndex {
     /** The maximum number of indexed days. Each takes 240 kB with 20,000 seats. */
     private static final int INDEXED_DAYS_MAX = 16;
 
-    /** The seat numbers for each quarter, by UTC day, least recently searched first. */
+    /**
+     * Maps each UTC day to one set of reserved seat numbers per quarter-hour mark. The least recently searched day
+     * comes first.
+     */
     private final SequencedMap<Long, BitSet[]> days = new LinkedHashMap<>();
 
     private final Function<SeatId, SeatReservations> reservations;
@@ -31,7 +35,10 @@ final class QuarterHourIndex {
         this.reservations = reservations;
     }
 
-    /** Records a new or a removed reservation. A seat's reservations never overlap, so each bit has one owner. */
+    /**
+     * Sets the bits of a new reservation, or clears the bits of a removed one. Clearing is safe because a seat's
+     * reservations never overlap, so no two of them share a bit.
+     */
     void setReserved(LiveReservation live, boolean isReserved) {
         if (days.isEmpty()) {
             return;
@@ -44,7 +51,10 @@ final class QuarterHourIndex {
         }
     }
 
-    /** Removes the seats that are reserved at a full quarter of an hour within the slot's first 24 hours. */
+    /**
+     * Removes from {@code seats} every seat that is reserved at any quarter-hour mark in the slot. Only the slot's
+     * first 24 hours are checked.
+     */
     void removeReserved(BitSet seats, Slot slot, int lastSeatId) {
         long start = Micros.of(slot.start());
         long end = Math.min(Micros.of(slot.end()), start + DAY_MICROS);

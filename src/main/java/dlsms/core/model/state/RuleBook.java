@@ -45,7 +45,8 @@ public final class RuleBook {
     private final Set<BookingRule> rulesSetLocally = EnumSet.noneOf(BookingRule.class);
     private boolean hasWeekdayRules;
 
-    // Caches the effective rules by first day and scope, because one command looks up the same rules many times.
+    // Caches the effective rules by firstEquivalentDay() and scope, because one command looks up the same rules many
+    // times.
     private final TreeMap<LocalDate, TreeMap<Scope, EffectiveRules>> cache = new TreeMap<>();
     private Optional<EffectiveRules> lastLookup = Optional.empty();
 
@@ -108,7 +109,10 @@ public final class RuleBook {
         return Collections.unmodifiableCollection(byNumber.values());
     }
 
-    /** Returns the rules set for exactly this scope and the dates and weekdays of the terms, if any. */
+    /**
+     * Returns the rules, if any, that are set for exactly this scope and for the same dates and weekdays as
+     * {@code terms}.
+     */
     public Optional<BookingRules> get(Scope scope, RuleTerms terms) {
         return byScope.getOrDefault(scope, List.of()).stream()
                 .filter(each -> each.terms().hasSameDays(terms))
@@ -152,15 +156,19 @@ public final class RuleBook {
         return lastLookup.get();
     }
 
-    /** Returns the day whose rules apply at {@code moment}: its opening day or, below level 4, its local date. */
+    /**
+     * Returns the day whose rules apply at {@code moment}. From level 4 on, opening hours after midnight belong to the
+     * day on which the place opened. Below level 4 the result is the local date.
+     */
     public LocalDate effectiveDay(Scope scope, Instant moment) {
         Calendar calendar = state.calendars().at(scope.of(""));
         return state.has(Behaviour.PER_DAY_RULE_CHECKS) ? calendar.openingDay(moment) : calendar.day(moment);
     }
 
     /**
-     * Returns the day's cache key: the first day that lies in the same date ranges. If any rule depends on the weekday,
-     * the key also has the same weekday.
+     * Returns the cache key for {@code day}, which is shared by days with the same rules. The key is the first day that
+     * is covered by the same rule date ranges as {@code day}. If any rule depends on the weekday, the key is the first
+     * such day with the same weekday.
      */
     private LocalDate firstEquivalentDay(LocalDate day) {
         LocalDate first = Optional.ofNullable(boundaryDays.floor(day)).orElse(LocalDate.MIN);
@@ -182,7 +190,10 @@ public final class RuleBook {
         return rulesSetLocally.contains(rule);
     }
 
-    /** Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes. */
+    /**
+     * Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes, which would fill the
+     * cache.
+     */
     public BookingRules resolve(Scope scope, Instant moment) {
         return resolve(scope, effectiveDay(scope, moment)).rules();
     }

@@ -140,7 +140,10 @@ public final class SeatIndex {
         return matches;
     }
 
-    /** Lazily returns the set's first seat in each area, ordered by id. An area's seats share their hours and rules. */
+    /**
+     * Lazily returns one seat per area: the area's first seat in {@code numbers}. The seats are ordered by id. One seat
+     * can represent its area, because an area's seats share their opening hours and rules.
+     */
     public Stream<Seat> firstOfEachArea(BitSet numbers) {
         BitSet remaining = copy(numbers);
         return IntStream.iterate(remaining.nextSetBit(0), number -> number >= 0, number -> {
@@ -151,8 +154,8 @@ public final class SeatIndex {
     }
 
     /**
-     * Returns the set without most of the seats that are reserved or closed during the slot. The caller must still
-     * check each remaining seat.
+     * Returns the seats in {@code numbers} that may be free during the slot. This fast filter removes most reserved or
+     * closed seats but not all, so the caller must still check each remaining seat.
      */
     public BitSet filterPossiblyFree(BitSet numbers, Slot slot) {
         BitSet remaining = copy(numbers);

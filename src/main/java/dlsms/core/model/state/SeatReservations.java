@@ -95,7 +95,8 @@ final class SeatReservations {
         if (run.size() <= RUN_SIZE_MAX) {
             return withRunReplaced(runIndex, run);
         }
-        // Most new reservations start after all others. In that case keep the full run and begin a new one.
+        // Most new reservations start after all others. For such a reservation, begin a new run instead of splitting
+        // the full run in half.
         int splitIndex = runIndex == runs.length - 1 && live.start == run.starts()[RUN_SIZE_MAX]
                 ? RUN_SIZE_MAX
                 : RUN_SIZE_MAX / 2;
@@ -141,7 +142,7 @@ final class SeatReservations {
         return firstEndingAfter(start).filter(first -> first.start < end);
     }
 
-    /** Returns the seat's holder at that moment, and the interval in which the holder doesn't change. */
+    /** Returns who holds the seat at the time {@code micros}, and the interval in which the holder stays the same. */
     SeatOccupancy occupancyAt(long micros) {
         Optional<LiveReservation> before = floor(micros);
         Optional<LiveReservation> holder = before.filter(live -> live.end > micros);
@@ -154,7 +155,7 @@ final class SeatReservations {
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }
 
-    /** Returns at most {@code max} reservations that end after that moment, ordered by start. */
+    /** Returns at most {@code max} reservations that end after the time {@code micros}, ordered by start. */
     List<Reservation> endingAfter(long micros, int max) {
         var found = new ArrayList<Reservation>();
         Optional<LiveReservation> next = firstEndingAfter(micros);
@@ -185,9 +186,9 @@ final class SeatReservations {
     }
 
     /**
-     * Returns the first reservation that ends after that moment.
+     * Returns the first reservation that ends after the time {@code micros}.
      *
-     * @param index the result of {@link Run#floor} for that moment in the run {@code runIndex}
+     * @param index the result of calling {@link Run#floor} with {@code micros} on the run at {@code runIndex}
      */
     private Optional<LiveReservation> firstEndingAfter(int runIndex, int index, long micros) {
         return getOrNext(runIndex, index >= 0 && runs[runIndex].reservations()[index].end > micros ? index : index + 1);

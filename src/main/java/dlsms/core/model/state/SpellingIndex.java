@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * An index of the seats' branch or area names that finds a name by any equivalent spelling. Results depend only on the
- * current seats, not on their earlier names, so a restarted node gives the same results.
+ * An index of branch or area names that finds a name by any equivalent spelling. Results depend only on the names that
+ * seats use now, not on names that they used earlier, so a restarted node gives the same results.
  */
 final class SpellingIndex {
 
@@ -40,7 +40,10 @@ final class SpellingIndex {
         return cachedKey == null ? TypedText.comparisonKey(name) : cachedKey;
     }
 
-    /** Returns the typed spelling if a seat uses it, or else the equivalent spelling of the seat with the lowest id. */
+    /**
+     * Returns the stored spelling of a name. This is {@code input} itself if any seat uses exactly that spelling.
+     * Otherwise, among the seats that use an equivalent spelling, the seat with the lowest id determines the result.
+     */
     Optional<String> find(String input) {
         return Optional.ofNullable(byKey.get(normalize(input)))
                 .map(names -> names.containsKey(input) ? input : spellingOfFirstSeat(names));

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 /** The waitlist entries for one seat, area or branch that have not been notified. The lowest id is the oldest. */
 final class WaitQueue {
 
-    /** An upper bound on the length of a reservation, even on a 25-hour day. */
+    /**
+     * An upper bound on the length of a reservation. It exceeds 24 hours because a day has 25 hours when daylight
+     * saving time ends.
+     */
     private static final Duration PERIOD_LENGTH_MAX = Duration.ofDays(2);
 
     private final TreeSet<WaitlistId> entryIds = new TreeSet<>();
@@ -64,8 +67,11 @@ final class WaitQueue {
     }
 
     /**
-     * Returns the entry's position in the queue, from 1. An entry with {@link WaitlistEntry#requirements} counts only
-     * the entries for overlapping periods, because hundreds of entries are added whenever a day is released.
+     * Returns the entry's position in the queue, from 1.
+     *
+     * <p>If the entry has {@link WaitlistEntry#requirements}, only entries for overlapping periods count as being ahead
+     * of it. Hundreds of entries are added whenever a day opens for reservations, so counting them all would give a
+     * misleading position.
      *
      * @param max the position at which counting stops
      */

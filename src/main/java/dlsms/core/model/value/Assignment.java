@@ -28,14 +28,19 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
         return everywhere || !branches.isEmpty();
     }
 
-    /** Returns whether this assignment gives every permission of the other one, in each of its branches. */
+    /**
+     * Returns whether this assignment grants all permissions of {@code other} in every branch where {@code other}
+     * applies.
+     */
     public boolean includes(Assignment other) {
         return !other.isAssigned()
                 || role.permissions().containsAll(other.role.permissions())
                         && (everywhere || !other.everywhere && branches.containsAll(other.branches));
     }
 
-    /** Returns the assignment with each branch name replaced, in sorted order. */
+    /**
+     * Returns a copy in which the function {@code name} has been applied to each branch name. The new names are sorted.
+     */
     public Assignment withBranchesRenamed(UnaryOperator<String> name) {
         return new Assignment(
                 role, branches.stream().map(name).distinct().sorted().toList(), everywhere);

@@ -9,7 +9,7 @@ public enum Behaviour {
     STORED_LEVEL(Level.ONE),
     /** A command and its events carry the reason that the caller gave. */
     CHANGE_REASONS(Level.ONE),
-    /** The rows of the audit log in PostgreSQL are protected against tampering with the cluster's secret. */
+    /** The cluster's secret is used to protect the audit log's rows in PostgreSQL against tampering. */
     SEALED_AUDIT_LOG(Level.ONE),
     /** Operators can set the cluster's time back. */
     CLOCK_SET_BACK(Level.ONE),
@@ -71,28 +71,31 @@ public enum Behaviour {
     /** Booking rules can have text values, dates and an explanation, and store when each value was set. */
     RULE_TERMS(Level.TWO),
     /**
-     * Adds the booking rules from {@code slots} up to, but excluding, {@code gap_minutes}, and allows start steps
-     * longer than an hour.
+     * Adds the booking rules declared from {@code slots} up to, but excluding, {@code gap_minutes}. Also allows the
+     * interval between permitted start times to exceed an hour.
      */
     EXTENDED_BOOKING_RULES(Level.TWO),
     /** A limit counts only the reservations and the usage in the place that sets it. */
     LIMITS_PER_PLACE(Level.TWO),
     /**
-     * A reservation must also respect the limit on simultaneous seats that applies to each of the user's other seats.
+     * A new reservation must satisfy the limit on simultaneous seats not only at the requested seat, but also at every
+     * other seat that the user holds at that time.
      */
     SEAT_LIMIT_OF_HELD_SEATS(Level.TWO),
-    /** The steps of start times are counted from local midnight instead of midnight in UTC. */
+    /**
+     * The permitted start times, such as every 45 minutes, are counted from local midnight instead of midnight in UTC.
+     */
     LOCAL_START_STEPS(Level.TWO),
     /** The limit on days in advance applies to the opening day on which a slot ends. */
     ADVANCE_LIMIT_BY_LAST_OPENING_DAY(Level.TWO),
     /**
-     * A reservation whose check-in deadline has already passed is refused, unless the request sets {@code late}. Such a
-     * reservation never counts as a no-show.
+     * A reservation whose check-in deadline has already passed is refused, unless the request sets {@code late}. A
+     * reservation accepted in this way never counts as a no-show.
      */
     LATE_RESERVATIONS_REFUSED(Level.TWO),
     /**
-     * If a requested slot has already begun, its start is moved to the time when the seat became free. Its length is
-     * compared in whole minutes.
+     * If a requested slot began before the seat's previous user left, its start is moved to the time when the seat
+     * became free. Length limits ignore the seconds of a slot that has already begun.
      */
     STARTED_SLOTS_ADJUSTED(Level.TWO),
     /** A reservation that results from a move keeps the origin and details of the one that it replaces. */
@@ -148,7 +151,10 @@ public enum Behaviour {
     LINKED_STAYS(Level.THREE),
     /** A stay has one calendar UID, which includes the installation's id. */
     CALENDAR_IDS_PER_STAY(Level.THREE),
-    /** Reservations that are made together form a series, which guests and staff can answer as a whole. */
+    /**
+     * Reservations that are made together form a series. Guests can answer the invitations, and staff can decide on
+     * approval, for a whole series at once.
+     */
     RESERVATION_SERIES(Level.THREE),
     /** Extensions that a user makes after the start count towards a limit. */
     COUNTED_EXTENSIONS(Level.THREE),
@@ -164,15 +170,21 @@ public enum Behaviour {
      * Outages are detected, and deadlines are postponed after an outage, a closure, or a late approval or confirmation.
      */
     FAIR_DEADLINES(Level.THREE),
-    /** A move after the start respects the new seat's check-in deadline, and a move by staff starts a new window. */
+    /**
+     * If a user moves a reservation after its start, the earlier of the two seats' check-in deadlines applies. If staff
+     * move it, the user gets a new check-in window.
+     */
     CHECK_IN_DEADLINE_OF_NEW_SEAT(Level.THREE),
-    /** Checking in succeeds if the reservation was checked in automatically or by another member of the group. */
+    /**
+     * A check-in request succeeds even if the reservation has already been checked in, either automatically or by
+     * another member of the party.
+     */
     REPEATED_CHECK_IN_ACCEPTED(Level.THREE),
     /** A user who has entered through a gate is checked in when a reservation starts. */
     CHECK_IN_WHILE_INSIDE(Level.THREE),
     /**
-     * A passage that a gate reports late takes effect at the time when it happened, even if that precedes the resulting
-     * check-in.
+     * A passage that a gate reports late takes effect as of the time when it happened. For example, if a delayed report
+     * of an entry checks a user in, the user's exit counts even if it happened before that check-in was recorded.
      */
     DELAYED_GATE_REPORTS(Level.THREE),
     /** A proof that the user was present withdraws the no-show, and restores the seat if the user's rules allow it. */
@@ -183,11 +195,17 @@ public enum Behaviour {
     ROOM_QUESTIONS(Level.THREE),
     /** A confirmed guest can check in on behalf of the host. */
     GUEST_CHECK_IN(Level.THREE),
-    /** Booking rules apply to guests, and each of their meetings counts as a seat that they hold. */
+    /** Booking rules also apply to guests. Each meeting counts as a seat that the guest holds. */
     RULES_BIND_GUESTS(Level.THREE),
-    /** A guest's confirmation can't be withdrawn at short notice if the room depends on it. */
+    /**
+     * A guest's confirmation can't be withdrawn at short notice if the reservation would be left with too few
+     * confirmations.
+     */
     BINDING_GUEST_CONFIRMATIONS(Level.THREE),
-    /** A guest list has one entry for each entered identifier, and each account counts its identifier changes. */
+    /**
+     * A guest list has one entry for each student ID or email address that the host entered, even if two of them belong
+     * to the same user. Each account counts how often these identifiers have changed.
+     */
     GUEST_ENTRY_PER_IDENTIFIER(Level.THREE),
     /** A seat can have several closures, which are added and removed individually. */
     MULTIPLE_CLOSURES(Level.THREE),
@@ -204,7 +222,10 @@ public enum Behaviour {
     WAITLIST_REVIEW(Level.THREE),
     /** Waiting users who are blocked or suspended don't prevent an extension. */
     EXTENSIONS_IGNORE_BARRED_WAITERS(Level.THREE),
-    /** Notices include the optional kinds, a guest's own answers, and the reservation that was replaced. */
+    /**
+     * Adds the optional kinds of notice, and notices of a guest's own answers to invitations. A notice can also name
+     * the reservation that was replaced.
+     */
     EXTENDED_NOTICES(Level.THREE),
     /** A webhook can have a token, and receive optional kinds of notice and users' own actions. */
     WEBHOOK_OPTIONS(Level.THREE),
@@ -248,8 +269,8 @@ public enum Behaviour {
      */
     SEAT_REPORTS(Level.FOUR),
     /**
-     * In draws and offers, users who request an accessible desk have precedence for such desks. Their lost draws are
-     * counted.
+     * In draws and offers, users who request an accessible desk have precedence for such desks. Failing to win such a
+     * desk counts as a lost draw.
      */
     ACCESSIBLE_DESKS_FIRST(Level.FOUR),
     /** The draw entries of one party share one random rank, and win at most one room at a time. */
@@ -262,28 +283,37 @@ public enum Behaviour {
     INTERRUPTED_STAYS_EXCUSED(Level.FOUR),
     /** A stay is in use while any member of its party is known to be there. */
     PARTY_PRESENCE(Level.FOUR),
-    /** A gate entry counts even if it is reported after a later passage. */
+    /** An entry through a gate counts even if it is reported out of order, after a more recent passage. */
     UNORDERED_PASSAGES(Level.FOUR),
     /** An early check-in occupies the seat from that moment. */
     EARLY_CHECK_IN_HOLDS_SEAT(Level.FOUR),
-    /** Only a check-in that was not automatic can lead to a penalty for a late return. */
+    /** A late return is penalized only if the user was not checked in automatically. */
     LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
     /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
     LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
     /**
-     * An undo is not checked as a new reservation. A reservation's exemption from the rules covers only its original
-     * seat and time.
+     * An undo skips some of the checks for new reservations. A reservation's exemption from quotas covers only its
+     * original seat and time, so it doesn't automatically carry over to a move or an extension.
      */
     CONTINUATION_CHECKS(Level.FOUR),
     /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
     PER_DAY_RULE_CHECKS(Level.FOUR),
-    /** A confirmation deadline that depends on the start follows it when staff or a closure change the start. */
+    /**
+     * If a confirmation deadline is relative to the reservation's start, the deadline is recomputed when staff or a
+     * closure change the start.
+     */
     CONFIRM_DEADLINE_FOLLOWS_START(Level.FOUR),
-    /** Where fixed slots apply, a length rule is met by either the elapsed or the wall-clock length. */
+    /**
+     * Where fixed slots apply, a slot satisfies a length rule if either its elapsed or its wall-clock length does. The
+     * two lengths differ when the clocks change.
+     */
     WALL_CLOCK_SLOT_LENGTHS(Level.FOUR),
     /** Any session can be revoked individually, and a revoked session never becomes valid again. */
     SESSION_REVOCATION(Level.FOUR),
-    /** Keys are recorded, and a credential is revoked when its account gains rights that its issuer lacked. */
+    /**
+     * Issued keys are recorded. A credential is revoked when the account gains rights that the person who issued the
+     * credential didn't have.
+     */
     CREDENTIAL_ORIGINS(Level.FOUR),
     /** An account with a local password can have an authenticator app as its second factor. */
     SECOND_FACTORS(Level.FOUR),

@@ -18,7 +18,8 @@ public enum Figure {
     /** Counts the check-ins that were more than a given number of minutes late. The key is that number. */
     LATE_CHECK_INS(6),
     /**
-     * Sums the no-show seconds that a shorter check-in deadline would have freed. The key is that deadline in minutes.
+     * Sums the seconds by which a shorter check-in deadline would have freed the seats of no-shows earlier. The key is
+     * that deadline in minutes.
      */
     FREED_SECONDS(7),
     /** Sums the seconds for which seats were kept for no-shows. The key is 0. */

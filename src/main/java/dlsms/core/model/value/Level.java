@@ -12,7 +12,10 @@ import java.util.Optional;
 public enum Level {
     /** The oldest release, which predates levels. A node that reports no level has this one. */
     ZERO,
-    /** Introduced levels. Released as commit 882d21a, so new features must require a higher level. */
+    /**
+     * The level of the first release that supports levels. Released as commit 882d21a, so new features must require a
+     * higher level.
+     */
     ONE,
     /** Released as commit b6fc068, so new features must require a higher level. */
     TWO,

@@ -24,7 +24,7 @@ public enum TextRule {
     ROOM_QUESTION("room_question", 100),
     ROOM_ANSWER("room_answer", 200),
     CARD("card", 64),
-    /** The title of an allocation, or the name of its public number. */
+    /** The title of an allocation, or the name of the published number that decides its draw. */
     TITLE("title", 120),
     /** The URL of the page that publishes a draw's public number. */
     URL("url", 300),
@@ -48,7 +48,10 @@ public enum TextRule {
     /** Limited to 72 bytes, because bcrypt would ignore the rest. */
     PASSWORD("password", 72);
 
-    /** Names that are special in URL paths: "-" means all branches, and clients resolve "." and "..". */
+    /**
+     * Names that are special in URL paths: "-" means all branches, and HTTP clients treat "." and ".." as relative path
+     * segments.
+     */
     private static final List<String> RESERVED_PATH_SEGMENTS = List.of("-", ".", "..");
 
     public static final int PASSWORD_CHARS_MIN = 8;

@@ -43,7 +43,10 @@ final class HoursGrid {
         return !days.isEmpty() && days.stream().map(line::cell).allMatch(String::isEmpty);
     }
 
-    /** Reads an untitled first column as the branch, and ignores reasons, which weekly hours don't have. */
+    /**
+     * Treats a first column without a title as the branch column. Ignores the reason column, because weekly hours have
+     * no reasons.
+     */
     static SheetFile.Table prepare(SheetFile.Table file) {
         return file.withUntitledFirstColumn(BRANCH)
                 .withColumnRenamed(HoursColumns.REASON, "")
@@ -86,7 +89,10 @@ final class HoursGrid {
                 .or(() -> checkUnknownColumns(table, isComplete));
     }
 
-    /** Refuses an unknown column that has opening times, or that could be the missing branch or weekday. */
+    /**
+     * Returns an error message if an unrecognized column contains opening times, or could be a branch or weekday column
+     * that the table otherwise lacks.
+     */
     private static Optional<String> checkUnknownColumns(SheetFile.Table table, boolean isComplete) {
         return table.lines().stream()
                 .flatMap(line -> line.unknownCells().entrySet().stream())

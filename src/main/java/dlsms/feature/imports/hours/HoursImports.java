@@ -52,7 +52,7 @@ public final class HoursImports {
      */
     public record Options(boolean validateOnly, boolean cancelReservations) {}
 
-    /** Imports the file. An error prevents the whole import, unless its rows can be skipped. */
+    /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
         var source = new TableSource(
                 "OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine, HoursImports::withMissingPmRemark);
@@ -66,8 +66,8 @@ public final class HoursImports {
     }
 
     /**
-     * Adds a remark that lists the rows whose closing time may lack "pm". These rows are not errors, because some
-     * libraries do open from 08:00 to 2:00.
+     * Adds a remark that lists the rows whose closing time may be missing a "pm", as in "8:00 to 2:00". These rows are
+     * not errors, because some libraries really are open until 2 a.m.
      */
     private static SheetFile.Table withMissingPmRemark(SheetFile.Table table) {
         List<Integer> rows = table.lines().stream()

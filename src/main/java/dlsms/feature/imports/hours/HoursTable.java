@@ -128,7 +128,10 @@ final class HoursTable {
         return List.copyOf(parser.places.values());
     }
 
-    /** Detects rows without a branch that seem to continue the week of the row above, as happens with merged cells. */
+    /**
+     * Detects a branch cell that was probably merged across several rows, which leaves the branch empty in all but the
+     * first row. The sign is that the rows without a branch list only weekdays that the place above them lacks.
+     */
     private Optional<PlaceHours> findContinuationRows() {
         return Optional.ofNullable(places.get(Scope.ALL))
                 .filter(all -> !all.week().isEmpty())
@@ -174,7 +177,10 @@ final class HoursTable {
                 .toList();
     }
 
-    /** Reports a branch or area in an unrecognized column, because the row would then apply to too many seats. */
+    /**
+     * Reports a problem if an unrecognized column names a branch or area. If that column were ignored, the row's hours
+     * would apply to more seats than intended.
+     */
     static void reportPlaceInUnknownColumn(SheetFile.Table table, ImportJob job, CellReader cells) {
         Set<String> areas = table.columns().contains(SeatTable.AREA.name())
                 ? Set.of()
@@ -238,7 +244,10 @@ final class HoursTable {
         }
     }
 
-    /** Returns a group key for each date that the row may apply to, because a date's hours are replaced as a whole. */
+    /**
+     * Returns a group key for each date that the row may apply to. Rows with the same key are imported or skipped
+     * together, because a date's hours are replaced as a whole.
+     */
     private static Stream<String> dateGroupKeys(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
         boolean isEveryDay = weekdays.isEmpty() || hasAmbiguousWeekday(period, weekdays, isClosed);
         return Stream.iterate(period.first(), date -> !date.isAfter(period.last()), date -> date.plusDays(1))
@@ -248,8 +257,9 @@ final class HoursTable {
     }
 
     /**
-     * Returns the group key that all of a place's weekly rows share, because weekly hours are replaced as a whole.
-     * Returns no key for a row with a date. An invalid day without digits is assumed to be a weekday.
+     * Returns the group key that all weekday rows of a place share, or no key for a row with a date. Rows with the same
+     * key are imported or skipped together, because weekly hours are replaced as a whole. A day cell that can't be
+     * parsed counts as a weekday if it contains no digits.
      */
     private static Stream<String> weekGroupKeys(SheetFile.Line line) {
         boolean isDate = dateCells(line).stream().flatMapToInt(String::chars).anyMatch(Character::isDigit);
@@ -320,8 +330,9 @@ final class HoursTable {
     }
 
     /**
-     * Returns whether a row's weekday is unclear. For a single date, it is unclear if it differs from the date's
-     * weekday. For a closure that starts on that weekday, it could mean just the start or every such day.
+     * Returns whether a row that has both dates and a weekday is ambiguous. There are two such cases. Either the row
+     * has a single date that doesn't fall on the weekday, or the row closes a period that starts on the weekday. In the
+     * second case, "Monday" could describe the period's first day, or mean that only Mondays are closed.
      */
     private static boolean hasAmbiguousWeekday(DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
         boolean isOneDay = period.first().equals(period.last());

@@ -36,7 +36,10 @@ final class HoursZones {
                         .allMatch(cell -> cell.getValue().isEmpty() || ZONE_ROW_COLUMNS.contains(cell.getKey()));
     }
 
-    /** Adds the table's zones to the places, and adds the places that have only a zone. */
+    /**
+     * Returns {@code hours} with each place's time zone from the table. Also adds the places for which the table gives
+     * a time zone but no hours.
+     */
     static List<PlaceHours> addTo(List<PlaceHours> hours, SheetFile.Table table, Instant now, CellReader cells) {
         SortedMap<Scope, PlaceHours> places = new TreeMap<>();
         hours.forEach(place -> places.put(PlaceRowGroups.normalize(place.scope()), place));

@@ -65,8 +65,8 @@ record PlaceHours(
     }
 
     /**
-     * Returns the open weekdays' hours. A fully closed week keeps its closed days, because an empty week means
-     * "inherit".
+     * Returns the hours of the weekdays on which the place is open. If the place is closed all week, the closed days
+     * are returned instead, because an empty map would mean that the place inherits its hours.
      */
     private SortedMap<DayOfWeek, List<OpenSpan>> openDays() {
         var all = new TreeMap<DayOfWeek, List<OpenSpan>>();

@@ -104,9 +104,9 @@ final class LoanCells {
     }
 
     /**
-     * Finds the stored loan that a row refers to. The person's loan matches if it has the same first or last day as the
-     * row, or if it is open and overlaps the row's days. A row without a first day also matches a loan that was ended
-     * early.
+     * Finds the user's stored loan that a row refers to. A loan matches if it has the same first day or the same last
+     * day as the row. An open loan also matches if it overlaps the row's period. A loan that was ended early can also
+     * match if the row gives no first day.
      */
     private Optional<Loan> findStoredLoan(LoanPlace place, UserId user, RuleTerms.Days days, boolean hasFirstDay) {
         return storedLoans.loansAt(place).stream()
@@ -124,7 +124,10 @@ final class LoanCells {
                 .max(Comparator.comparing(loan -> loan.isOpen(snapshot.now())));
     }
 
-    /** Reads the row's key. A key number without a status counts as issued only while the loan is running. */
+    /**
+     * Reads the row's locker or carrel key. If the row has a key number but no key status, the key counts as issued
+     * only if the loan is running.
+     */
     private Optional<ImportLoans.Key> readKey(SheetFile.Line line, Optional<ImportLoans.Key> old, boolean isRunning) {
         Optional<String> name =
                 cells.readText(line, LoanColumns.KEY, TextRule.KEY).map(MangledNumbers::repairLabel);

@@ -31,7 +31,9 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
 
     private static final int ROWS_MAX = LoanLimits.LOAN_PLACES_MAX + LoanLimits.LOANS_MAX;
 
-    /** Each refused place costs another decision on the main loop, so the check stops after this many. */
+    /**
+     * Validation stops after this many refused places, because each refusal requires another dry run on the main loop.
+     */
     private static final int REFUSALS_MAX = 100;
 
     /** @param removeMissing whether to delete the loans that the report lists as missing */
@@ -122,7 +124,10 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
                 + (keepsMissingLoan ? ". It has a loan that the file lacks: end it, or remove missing loans" : "");
     }
 
-    /** Returns the command for the next places. The changes of one place are never split. */
+    /**
+     * Returns the command for the next batch of places, starting at index {@code from}. The changes to one place are
+     * never split across batches.
+     */
     private static ImportLoans buildBatch(List<PlaceChange> changes, int from, boolean removeMissing) {
         List<ImportLoans.Item> items = new ArrayList<>();
         int recordCount = 0;

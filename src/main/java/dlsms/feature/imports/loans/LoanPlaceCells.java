@@ -32,7 +32,7 @@ final class LoanPlaceCells {
     private final Map<String, String> areaNames = new HashMap<>();
     private final Map<String, Optional<String>> branchNames = new HashMap<>();
 
-    /** @param before the place as it is stored, or as its first row describes it if it is new */
+    /** @param before the stored place; for a new place, the place as described by the first row that mentions it */
     record ParsedPlace(LoanPlace before, LoanPlace after) {}
 
     LoanPlaceCells(ImportJob job, StoredLoans.Snapshot snapshot, StoredLoans storedLoans, CellReader cells) {

@@ -81,7 +81,10 @@ final class LoanTable {
         return List.copyOf(changesByPlace.values());
     }
 
-    /** Groups each place's rows so that they are skipped together, because a refusal doesn't identify the loan. */
+    /**
+     * Groups the rows of each place, so that they are skipped together if one is refused. A refusal identifies only the
+     * place, not the loan that caused it.
+     */
     void groupRowsByPlace() {
         firstRowOfPlace.forEach((row, first) -> skippedRows.addToGroup(row, first.toString()));
     }

@@ -98,7 +98,7 @@ final class StoredLoans {
         return new ImportLoans.Row(loan.number(), loan.user(), days, extensionDays, ImportLoans.Key.of(loan.key()));
     }
 
-    /** Returns the non-empty cells of a row by column name, except those in its {@link #title}. */
+    /** Returns the non-empty cells of a row by column name, omitting the values that {@link #title} already shows. */
     Map<String, String> fields(LoanPlace place, Optional<ImportLoans.Row> loan) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put(LoanColumns.KIND.name(), LoanColumns.cellText(place.kind()));
@@ -116,7 +116,10 @@ final class StoredLoans {
         return fields;
     }
 
-    /** Returns the titles and rows of an export: one row for each open loan, and one for each place without any. */
+    /**
+     * Returns the column titles and rows of an export: one row for each open loan, and one row for each place that has
+     * no open loan.
+     */
     List<List<String>> toExportRows() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(LoanColumns.EXPORT_COLUMNS.stream().map(Column::name).toList());

@@ -22,7 +22,7 @@ record AccountDates(LocalDate today, DateCells.Order order) {
     /** The serial number of 9999-12-31, which means "for ever". */
     private static final String MAX_DATE_SERIAL = "2958465";
 
-    /** Returns empty if the file has no such dates. */
+    /** Returns empty if the file has no expiry or restriction dates. */
     static Optional<AccountDates> of(SheetFile.Table file, LocalDate today) {
         if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
             return Optional.empty();

@@ -243,8 +243,8 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     /**
-     * Returns the lines that have a status but no group. {@code isEnrolment} selects either the lines with a known
-     * enrolment status or the others.
+     * Returns the lines that have a status but no group. If {@code isEnrolment} is true, returns only the lines whose
+     * status is a known {@link StudentStatus}. Otherwise returns only the lines with any other status.
      */
     private static Stream<SheetFile.Line> statusLines(List<SheetFile.Line> lines, boolean isEnrolment) {
         return linesWithValue(lines, STATUS)

@@ -80,7 +80,8 @@ public final class RowUserResolver {
         if (column == CARD) {
             return byCard.getOrDefault(CardNumber.key(text), List.of());
         }
-        // Some systems use the email address as the login name, so each column falls back to the other.
+        // Some systems use the email address as the login name. So a value in the ID column is also tried as an email
+        // address, and vice versa.
         List<User> withId = idResolver.findByStudentId(text);
         List<User> withEmail = byEmail.getOrDefault(TypedText.comparisonKey(text), List.of());
         return withEmail.isEmpty() || column == STUDENT_ID && !withId.isEmpty() ? withId : withEmail;

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The days that already have totals. Totals are anonymous, so rows for these days cannot be deduplicated, and importing
- * a file twice would count them twice. Not thread-safe.
+ * The days that already have totals. Totals don't identify individual reservations, so an import can't tell whether a
+ * row for such a day has already been counted. Importing a file twice would count the row twice. Not thread-safe.
  */
 final class DaysWithTotals {
 
@@ -38,7 +38,8 @@ final class DaysWithTotals {
     private boolean hasTotals(AreaDay areaDay) {
         List<DayTotals> all = new ArrayList<>();
         history.forEachTotal(areaDay.area().branch(), areaDay.day(), areaDay.day(), all::add);
-        // Require a reservation count: an overnight stay from the previous day contributes minutes but no count.
+        // Only totals that include a number of reservations qualify. A day can also have totals with minutes alone,
+        // left by an overnight stay that began on the previous day.
         return all.stream()
                 .anyMatch(each ->
                         each.area().equals(areaDay.area()) && each.figures().containsKey(Figure.RESERVATIONS));

@@ -96,7 +96,10 @@ public final class ReservationExport {
         }
     }
 
-    /** @param number empty if the label identifies the seat, because another cluster may use other numbers */
+    /**
+     * @param number the seat's number, or empty if the label alone identifies the seat. Labels are preferred because
+     *     the importing cluster may number its seats differently
+     */
     private record Place(Seat seat, ZoneId zone, String number) {}
 
     ReservationExport(ReservationData data, Days days) {
@@ -188,8 +191,8 @@ public final class ReservationExport {
     }
 
     /**
-     * Formats a time with its UTC offset, which identifies the hour that repeats in autumn, and keeps spreadsheets from
-     * rounding the time.
+     * Formats a time with its UTC offset. The offset disambiguates the hour that repeats when daylight saving time
+     * ends. It also keeps spreadsheet programs from rounding the time.
      */
     private static String formatTime(ZonedDateTime time) {
         return time.toLocalDate() + " " + time.toLocalTime() + OFFSET_FORMAT.format(time);

@@ -62,8 +62,8 @@ public final class ReservationImports {
      * The options of an import, which staff choose after a preview.
      *
      * @param skipConflicts whether to leave out future rows that break a rule
-     * @param removeMissing whether to delete reservations that lie in the file's period but are missing from it.
-     *     Applies only to reservations that an earlier import added before they ended
+     * @param removeMissing whether to delete reservations that lie in the file's period but are missing from the file.
+     *     Applies only to imported reservations that were current or upcoming when they were imported
      * @param removeAllMissing whether to also delete missing reservations outside the file's period, unless they have
      *     begun
      */
@@ -77,7 +77,7 @@ public final class ReservationImports {
     }
 
     /**
-     * Imports the file. An error prevents the whole import, unless its rows can be skipped.
+     * Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped.
      *
      * @param validateOnly whether to validate only, without adding anything
      */
@@ -125,7 +125,10 @@ public final class ReservationImports {
 
     private record Preview(ReservationMatcher rows, List<StoredReservation> withdrawn, ImportReport report) {}
 
-    /** @param isOutside whether the reservation lies outside the period from the file's first start to its last end */
+    /**
+     * @param isOutside whether the reservation lies outside the file's period, which runs from the earliest start to
+     *     the latest end of any row
+     */
     private record MissingReservation(StoredReservation stored, boolean isOutside, boolean isDeleted) {
 
         boolean isKeptOutside() {
@@ -212,12 +215,13 @@ public final class ReservationImports {
         Set<String> branches =
                 rows.allRows().stream().map(each -> each.seat().branch()).collect(Collectors.toSet());
         List<MissingReservation> missing = new ArrayList<>();
-        // A row that was skipped for an overlap must not replace the row that was imported instead.
+        // If the file holds the skipped rows of an earlier import, don't pair a row with another user's reservation.
+        // The row may have been skipped because it overlaps that reservation, and must not replace the reservation now.
         for (StoredReservation each :
                 rows.match(stored -> data.seatOf(stored).branch(), !skipped.isFileOfSkippedRows())) {
             boolean isOutside = each.end() <= first.start() || each.start() >= until;
-            // A file may list only upcoming reservations. A reservation that has already begun outside the file's
-            // period therefore doesn't count as missing.
+            // Some files list only upcoming reservations. So a reservation that has already begun doesn't count as
+            // missing if it began outside the file's period.
             boolean hasBegunOutside = each.start() <= Micros.of(now)
                     && (isOutside || each.start() < first.start() && each.end() > Micros.of(now));
             boolean isMissing = skipped.canFindMissing()
@@ -331,8 +335,9 @@ public final class ReservationImports {
     }
 
     /**
-     * Removes and returns the reservations that a batch replaces or may overlap. For an empty batch, returns all that
-     * remain.
+     * Returns the reservations to delete together with a batch of rows, and removes them from {@code withdrawn}. These
+     * are the reservations that the rows replace or may overlap. If the batch is empty, all remaining reservations in
+     * {@code withdrawn} are returned.
      */
     private static List<ReservationId> takeDeletions(
             SortedSet<StoredReservation> withdrawn, List<ReservationRow> batch, ReservationMatcher rows) {

@@ -52,7 +52,8 @@ final class ReservationMatcher {
             boolean mayReplace,
             boolean hasStatusColumn,
             Optional<ExportedRows> exportConverter) {
-        // Sort by start, because lists and searches assume that newer reservations have higher numbers.
+        // Sort by start, because reservations are numbered in this order. Lists and searches assume that newer
+        // reservations have higher numbers.
         this.entries = parsed.stream()
                 .sorted(Comparator.comparingLong(ReservationRow::start))
                 .toList();
@@ -175,7 +176,8 @@ final class ReservationMatcher {
     }
 
     /**
-     * Pairs changed rows with the reservations that an earlier import made for them, the most certain pairs first.
+     * Pairs each changed row with the reservation that an earlier import created for that row. The most reliable
+     * criteria are tried first.
      *
      * @param mayChangePerson whether to pair by seat and start time even if the users differ
      * @return the reservations without a row, which the caller must either {@link #keep} or delete
@@ -188,8 +190,9 @@ final class ReservationMatcher {
                 .forEach(sharedIds::add);
         pair(stored -> rowsAtSeatAndStart(stored)
                 .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
-        // The systems of two branches may use the same ids, so an id alone is not enough.
-        // Our own export may cover a part of an imported series, whose other reservations have the same id.
+        // Pair by the booking id from the source system. The user or the branch must match too, because the systems of
+        // two branches may use the same ids. In a DL-SMS export, trust only the ids that the export generated. Any
+        // other id may be shared by a whole imported series, of which the export contains only a part.
         pair(stored -> Stream.ofNullable(rowsBySourceId.get(stored.id()))
                 .filter(entry -> exportConverter.isEmpty() || ExportedRows.isExportedId(entry.id()))
                 .filter(entry -> !sharedIds.contains(entry.id()))
@@ -232,12 +235,16 @@ final class ReservationMatcher {
         }
     }
 
-    /** Returns the reservation that an earlier import made for the row, if they differ. */
+    /**
+     * Returns the reservation that an earlier import created for the row, if the row now differs from that reservation.
+     */
     Optional<StoredReservation> previousVersion(ReservationRow entry) {
         return Optional.ofNullable(previousVersions.get(entry.row()));
     }
 
-    /** Returns the reservations that the file corrects, including those whose new row is left out. */
+    /**
+     * Returns the stored reservations for which the file has a changed row, even if that row is left out of the import.
+     */
     Stream<StoredReservation> outdatedReservations() {
         return previousVersions.values().stream().filter(StoredReservation::isReplaceable);
     }

@@ -25,8 +25,8 @@ final class ReservationReview {
     private static final int LISTED_MAX = 5_000;
 
     /**
-     * The number of rows checked per read, and the maximum number of a user's earlier rows that a check considers. The
-     * limit avoids blocking the main loop.
+     * Limits both the number of rows that one read of the state checks, and the number of the same user's earlier rows
+     * that each row is checked against. The limit avoids blocking the main loop.
      */
     private static final int CHECKED_ROWS_MAX = 100;
 
@@ -50,7 +50,7 @@ final class ReservationReview {
         this.skipsConflicts = skipsConflicts;
     }
 
-    /** @param cells receives the collisions of past rows, which are errors in the file */
+    /** @param cells receives an error for each past row that overlaps another reservation of the same seat */
     ImportReport.Review run(ImportJob job, CellReader cells) {
         List<ReservationRow> upcomingRows = new ArrayList<>();
         for (ReservationRow entry : matcher.pendingRows().toList()) {

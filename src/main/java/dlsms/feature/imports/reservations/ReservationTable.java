@@ -64,7 +64,7 @@ final class ReservationTable {
     private final Instant now;
     private final CellReader cells;
 
-    /** @param userResolver empty below level 3, where each row must be over and have a known student ID */
+    /** @param userResolver empty below level 3, where only past reservations with a known student ID can be imported */
     ReservationTable(
             SheetFile.Table table,
             UserSeatResolver seatResolver,
@@ -84,8 +84,8 @@ final class ReservationTable {
     }
 
     /**
-     * Creates a parser with the table's day/month order, which is inferred from the dates' values. If they are
-     * ambiguous, it is inferred from the weekdays of start dates that have no year.
+     * Creates a date parser that uses the table's order of day and month. The order is inferred from the dates
+     * themselves. If they fit both orders, the weekday names in start dates without a year decide.
      */
     private static DateTimeCells createDateParser(SheetFile.Table table) {
         List<SheetFile.Line> linesWithoutYear = table.lines().stream()
@@ -101,7 +101,10 @@ final class ReservationTable {
                                 .isPresent()));
     }
 
-    /** Returns whether the file has a status column. Without one, it can't undo a cancellation or a no-show. */
+    /**
+     * Returns whether the file has a status column. A file without that column can't undo a stored cancellation or
+     * no-show.
+     */
     boolean hasStatusColumn() {
         return hasStatusColumn;
     }
@@ -154,7 +157,10 @@ final class ReservationTable {
         return cells.problemCount() == problemCountBefore ? row : Optional.empty();
     }
 
-    /** Groups the rows of one booking. If they were imported separately, the later row would replace the earlier. */
+    /**
+     * Groups the rows that belong to the same booking, so that they are imported or skipped together. If one row were
+     * skipped and imported later, it would replace the row that was imported first.
+     */
     private void groupByBooking(SheetFile.Line line, Optional<User> user, Optional<Seat> seat) {
         if (!isEmptyCell(line.cell(SOURCE_ID))) {
             cells.addToGroup(line, "id " + line.cell(SOURCE_ID));
@@ -228,12 +234,18 @@ final class ReservationTable {
         return proof;
     }
 
-    /** Returns whether a cell is empty or has only placeholders. A joined date and time cell can have two. */
+    /**
+     * Returns whether a cell is empty or contains only placeholders for missing values. A cell that was joined from a
+     * date column and a time column can contain two placeholders.
+     */
     private static boolean isEmptyCell(String cell) {
         return cell.isEmpty() || Stream.of(cell.split(" ")).allMatch(Placeholders::isMissingValue);
     }
 
-    /** Drops the seconds in other systems' files, so that a copy saved by a spreadsheet gives the same result. */
+    /**
+     * Converts a parsed time to an instant. In files from other systems, the seconds are dropped. Spreadsheet programs
+     * may drop them when saving, and a saved copy must give the same result as the original.
+     */
     private Instant toInstant(ParsedDateTime moment, LocalDate day, ZoneId zone) {
         return moment.toInstant(day, zone).plus(isOwnExport ? moment.seconds() : Duration.ZERO);
     }

@@ -52,7 +52,10 @@ record StoredReservation(
         return hasSameUser(entry) && !entry.isAnonymous();
     }
 
-    /** Returns whether both were cancelled, both were missed, or both occupy the seat. */
+    /**
+     * Returns whether this reservation and the row have the same outcome: both are cancelled, both are no-shows, or
+     * both occupy the seat.
+     */
     boolean hasSameOutcome(ReservationRow entry) {
         return status == entry.status() || collidesWith(entry);
     }

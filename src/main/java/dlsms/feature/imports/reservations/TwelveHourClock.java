@@ -53,7 +53,10 @@ final class TwelveHourClock {
                 && (end.date().isEmpty() || end.date().equals(start.date()));
     }
 
-    /** Returns whether a missing am or pm may have added twelve hours, as from 12:00 to 1:00 or 1:00 to 3:00 pm. */
+    /**
+     * Returns whether a missing am or pm may make the period twelve hours too long. Examples are "12:00 to 1:00" and
+     * "1:00 to 3:00 pm".
+     */
     static boolean isAmbiguous(ParsedDateTime start, ParsedDateTime end) {
         if (end.hasAmPm()) {
             return start.mayLackAmPm() && start.minutes() + NOON_MINUTES < end.minutes();

@@ -47,7 +47,8 @@ final class RuleTable {
     private static final Column WEEKDAYS = Column.of("weekdays", "Weekday", "Wochentage", "Wochentag", "星期");
 
     /**
-     * The columns that define where a rule applies. Excludes the weekdays column, which files from release 0.4 lack.
+     * The columns that define where, to whom and when a rule applies. The weekdays column is not listed, so that files
+     * from release 0.4, which lack it, still count as having all of these columns.
      */
     private static final List<Column> TARGET_COLUMNS = List.of(
             SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST_DAY, DayRangeCells.LAST_DAY);
@@ -120,8 +121,9 @@ final class RuleTable {
     }
 
     /**
-     * Requires a value column. If a target column is missing, also refuses unknown columns: they may hold the place,
-     * group or days, and ignoring them would apply the rules too widely.
+     * Checks that the table has a value column. If any of the {@link #TARGET_COLUMNS} is missing, unrecognized columns
+     * are an error too. Such a column may hold the place, group or days, and ignoring it would apply the rules too
+     * widely.
      */
     private static Optional<String> checkColumns(SheetFile.Table table) {
         if (!table.columns().contains(VALUE.name())) {
@@ -298,7 +300,10 @@ final class RuleTable {
         return all;
     }
 
-    /** Returns the titles and rows of an export. The last column, for weekdays, is there only if a rule has some. */
+    /**
+     * Returns the column titles and rows of an export. The last column, for weekdays, is included only if some rule is
+     * limited to certain weekdays.
+     */
     static List<List<String>> toExportRows(List<BookingRules> all) {
         List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().columnNames()));
         var generalFirst = Comparator.comparing(BookingRules::scope)

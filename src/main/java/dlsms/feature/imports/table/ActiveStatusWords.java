@@ -13,7 +13,7 @@ public final class ActiveStatusWords {
     /** Matches a feminine ending, as in "inscrit(e)" and "inactivo/a", but not the end of "n/a". */
     private static final Pattern FEMININE_ENDING = Pattern.compile("(?<=\\p{L}{3})(?:\\(\\p{L}{1,3}\\)|/[ae])$");
 
-    /** The stem that most European languages share, with their endings. */
+    /** Matches the word for "active" in most European languages: a shared stem, followed by each language's endings. */
     private static final String STEM =
             "(?:a(?:[ck]t|tt?)(?:i[fv]|ie[fv]|iiv|yw|yv)|актив)(?:\\p{L}{0,3}|ad[oa]|at[oa]|ated|iert|eerd|inen)";
 

@@ -67,8 +67,8 @@ public final class CellReader {
     private static final Pattern ZERO = Pattern.compile("0(?:[.,]0+)?");
 
     /**
-     * The text columns in which 0 is a valid value, as for a ground floor.
-     * {@link dlsms.feature.imports.people.PeopleTable} checks the groups.
+     * The text columns in which 0 is a valid value, such as area 0 for the ground floor.
+     * {@link dlsms.feature.imports.people.PeopleTable} checks separately whether 0 is plausible as a group.
      */
     private static final Set<String> COLUMNS_ALLOWING_ZERO = Set.of("area", "label", "key", "group");
 
@@ -90,7 +90,10 @@ public final class CellReader {
         this(calendars, new SkippedRows(false));
     }
 
-    /** @param skippedRows receives all problems; its shifted rows are reported as problems immediately */
+    /**
+     * @param skippedRows receives all problems. Rows that it has recorded as shifted (with cells in the wrong columns)
+     *     are reported as problems immediately
+     */
     CellReader(Calendars calendars, SkippedRows skippedRows) {
         this.calendars = calendars;
         this.skippedRows = skippedRows;
@@ -173,7 +176,8 @@ public final class CellReader {
 
     /** Returns the problem if a cell holds the result of a failed formula, or a letter that could not be decoded. */
     private static Optional<String> findCorruption(Column column, String cell) {
-        // An existing ID or card may look like an error value, so MangledNumbers checks these two columns.
+        // Exempt the ID and card columns, because a real ID or card number may look like a spreadsheet's error value.
+        // MangledNumbers checks those two columns instead.
         if (ErrorValues.isError(cell) && column != PeopleColumns.STUDENT_ID && column != PeopleColumns.CARD) {
             return Optional.of(ErrorValues.ERROR_MESSAGE);
         }
@@ -235,7 +239,10 @@ public final class CellReader {
         return moment;
     }
 
-    /** Returns the conversion from local time in the cell's time zone, or in the place's if the cell is empty. */
+    /**
+     * Returns a function that converts local times to instants. It uses the time zone named in the cell or, if the cell
+     * is empty, the place's time zone.
+     */
     Function<LocalDateTime, Instant> readZone(SheetFile.Line line, Column column, Scope place) {
         String cell = line.cell(column);
         if (!cell.isEmpty()) {

@@ -8,7 +8,10 @@ import dlsms.core.rules.DisplacedRequests;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Counts the requests that an import's commands would displace, each once. Not thread-safe. */
+/**
+ * Counts the draw entries, waitlist entries and offers that an import's commands would displace. Each is counted once,
+ * even if several commands affect it. Not thread-safe.
+ */
 public final class DisplacedCounter {
 
     private final Set<Integer> drawEntries = new HashSet<>();

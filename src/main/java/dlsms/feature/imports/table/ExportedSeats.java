@@ -11,14 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Allows importing another cluster's export of seats, whose numbers are unknown here. Seats are numbered in the order
- * in which they are added, so they keep their numbers.
+ * Allows importing seats that were exported from another cluster. Seat numbers that don't exist in this cluster are
+ * removed from the table, so that those rows add new seats. The new seats still get their original numbers, because
+ * seats are numbered in the order in which they are added.
  */
 final class ExportedSeats {
 
     private ExportedSeats() {}
 
-    /** Removes the unknown numbers from a complete export. Other tables are unchanged. */
+    /**
+     * If the table is a complete export, clears the seat numbers that don't exist in this cluster. Any other table is
+     * returned unchanged.
+     */
     static SheetFile.Table withoutNewNumbers(SheetFile.Table file, int seatCount) {
         if (!isCompleteExport(file)) {
             return file;

@@ -20,7 +20,8 @@ public final class ImportCodes {
 
     public ImportCodes(Gateway gateway, UserId importer, String importId) {
         this.codes = new OneTimeCodes(gateway.clusterSecret());
-        // Older releases use only the id, and an import that began on such a node may be retried on this one.
+        // Older releases derive the codes from the import's id alone. Do the same until the cluster's level is raised,
+        // because an import that began on an older node may be retried on this node.
         this.derivationInput =
                 gateway.has(Behaviour.IMPORT_CODES_PER_IMPORTER) ? importer.value() + "\n" + importId : importId;
     }
@@ -32,7 +33,7 @@ public final class ImportCodes {
 
     /**
      * Returns the codes that this import issued to the users, except used or replaced codes. Omits users who have since
-     * been given a role, because their codes could give the importer more rights.
+     * been given a role, because the importer could use such a code to take over an account with more rights.
      */
     public List<ImportReport.AccountCode> codesFor(Stream<User> users) {
         return users.filter(user -> !user.isPrivileged())

@@ -149,7 +149,10 @@ public final class ImportJob {
         }
     }
 
-    /** Reads the uploaded file, and releases its memory unless rows may be copied from it. */
+    /**
+     * Reads the uploaded file and then releases its memory. If rows may be skipped, the file is kept for
+     * {@link #copySkippedRows}.
+     */
     public SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
         reportProgress(ImportProgress.Step.READING, 0, 0);
         byte[] bytes = upload.file().toByteArray();
@@ -219,7 +222,10 @@ public final class ImportJob {
         }
     }
 
-    /** Ends the job if its caller has lost rights since the call was admitted. User 0 has no account. */
+    /**
+     * Ends the job if its caller has lost rights since starting the job. User number 0 stands for a caller without an
+     * account, and is not checked.
+     */
     private void checkRights() {
         Rights originalRights = call.actor().rights();
         if (user().value() != 0

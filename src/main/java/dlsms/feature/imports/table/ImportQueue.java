@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node's imports and previews one at a time, which bounds their memory and CPU. A preview stops when its call is
- * cancelled. An import continues, and its result is kept for the caller. Thread-safe.
+ * Runs a node's imports and previews one at a time, which bounds their memory and CPU use. If the call is cancelled, a
+ * preview stops, whereas an import runs to completion and its result is kept for the caller. Thread-safe.
  */
 public final class ImportQueue {
 
@@ -44,7 +44,8 @@ public final class ImportQueue {
     private final Gateway gateway;
     private final Permits permits;
     private final Semaphore largeJobPermit = new Semaphore(1, true);
-    // The forms that add a person or seats send small tables, and must not wait for minutes behind a large one.
+    // Small jobs have their own permit, so that they don't wait for minutes behind a large import. For example, the web
+    // forms that add a person or a few seats submit their input as a small table.
     private final Semaphore smallJobPermit = new Semaphore(1, true);
     private final List<ImportJob> activeJobs = new ArrayList<>();
     private final List<RetainedImport> retainedImports = new ArrayList<>(); // oldest first
@@ -75,7 +76,8 @@ public final class ImportQueue {
     }
 
     /**
-     * Runs a read-only job. A failure is retained for {@link #progress}, because a slow HTTP response cannot report it.
+     * Runs a read-only job. If the job fails, the failure is kept so that the caller can get it from {@link #progress}.
+     * The HTTP response of a slow job has already begun by then, and can no longer report the failure.
      */
     public synchronized <T> CompletableFuture<Result<T>> preview(
             Call call, Upload upload, Function<ImportJob, T> work) {
@@ -106,7 +108,10 @@ public final class ImportQueue {
         return admit(Optional.empty()).then(admitted -> start(new ImportJob(gateway, call), work, call.isCancelled()));
     }
 
-    /** Counts an exported file against the memory for spreadsheets until its call has ended, or refuses it. */
+    /**
+     * Counts an exported file against the memory limit for spreadsheets until the call has ended. Fails with Busy if
+     * the file would exceed the limit.
+     */
     public Result<byte[]> reserveMemoryDuringCall(Call call, Result<byte[]> exported) {
         if (!(exported instanceof Result.Ok<byte[]> file)) {
             return exported;

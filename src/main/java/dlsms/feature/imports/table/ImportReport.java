@@ -57,10 +57,10 @@ public record ImportReport(
     }
 
     /**
-     * The invalid rows that were skipped on request.
+     * The invalid rows that were skipped at the caller's request.
      *
-     * @param reasons the first {@link #LISTED_MAX} rows
-     * @param file all rows as a table that can be imported again
+     * @param reasons the problems of the first {@link #LISTED_MAX} skipped rows
+     * @param file all skipped rows, as a table that can be corrected and imported again
      */
     public record Skipped(List<Problem> reasons, ByteString file) {
 
@@ -124,10 +124,10 @@ public record ImportReport(
 
     /**
      * @param row the spreadsheet's row number; 0 if the record is not in the file
-     *
      * @param details a description of the change, such as {@code name: A → B}
-     * @param remark the warning with which {@code details} begins, if any
-     * @param fields the values that {@code details} lists, if it is such a list
+     * @param remark the warning at the start of {@code details}, if any
+     * @param fields the new or changed values from {@code details} in structured form; empty if {@code details} is not
+     *     a list of values
      */
     public record Change(int row, Kind kind, String key, String details, String remark, List<Field> fields) {
 
@@ -195,7 +195,10 @@ public record ImportReport(
                 format, ignoredTitles, changes, counts, problems, false, List.of(), Columns.NONE, Review.NONE);
     }
 
-    /** Omits the middle of a long text, because the explanation follows the quoted cell. */
+    /**
+     * Shortens a long problem text by omitting its middle. The end is kept because such a text first quotes a cell and
+     * then explains the problem.
+     */
     public static String abbreviate(String text) {
         int half = TEXT_CHARS_MAX / 2;
         return text.length() <= TEXT_CHARS_MAX

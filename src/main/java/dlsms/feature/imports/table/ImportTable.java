@@ -28,7 +28,10 @@ public interface ImportTable<W, R extends StateRecord> {
         return Optional.empty();
     }
 
-    /** Returns the table to use for importing this file on this day. */
+    /**
+     * Returns a variant of this table that is configured for the given file and date. For example, the table of people
+     * needs today's date to recognize expired accounts.
+     */
     default ImportTable<W, R> forFile(SheetFile.Table file, LocalDate today) {
         return this;
     }
@@ -36,7 +39,10 @@ public interface ImportTable<W, R extends StateRecord> {
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
     boolean isRemarkLine(SheetFile.Line line);
 
-    /** Returns the line with obvious spreadsheet reformatting of its values undone. */
+    /**
+     * Returns a copy of the line in which values that a spreadsheet has obviously reformatted are restored, such as an
+     * ID that became 1234567.0.
+     */
     default SheetFile.Line repair(SheetFile.Line line) {
         return line;
     }

@@ -82,7 +82,10 @@ public final class MangledNumbers {
         return THOUSANDS_GROUPED.matcher(id).matches() ? NON_DIGIT.matcher(id).replaceAll("") : id;
     }
 
-    /** Removes formatting from the number on a locker or key. Numbers of rooms such as 1.00 and 1.203 are kept. */
+    /**
+     * Removes spreadsheet formatting from the number of a locker or key, such as the ".0" in 12.0. Room numbers such as
+     * 1.00 and 1.203 stay unchanged.
+     */
     public static String repairLabel(String input) {
         String label = TypedText.clean(input);
         return label.endsWith(".0") ? repairNumber(label) : repairId(label);

@@ -13,9 +13,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Groups the rows that an import replaces as a unit: a place's week, date or set of rules. The file of skipped rows
- * must contain only complete units. A row with an unknown place or unknown days is therefore grouped with every unit
- * that it may belong to. Not thread-safe.
+ * Groups the rows that must be imported or skipped together. An import replaces each of these units as a whole: a
+ * place's weekly hours, its hours on one date, or one of its sets of rules. If only part of a unit were skipped,
+ * importing the skipped rows later would overwrite the other part.
+ *
+ * <p>A row whose place or days are unknown is grouped with every unit that the row may belong to. Not thread-safe.
  */
 public final class PlaceRowGroups {
 
@@ -31,7 +33,10 @@ public final class PlaceRowGroups {
         this.job = job;
     }
 
-    /** @param days the keys that distinguish the row's units from the other units of its place */
+    /**
+     * @param days supplies keys for the days that the row applies to, such as a date or "week". Rows with the same
+     *     place and the same key are grouped
+     */
     public void add(SheetFile.Line line, Supplier<Stream<String>> days) {
         if (job.skippedRows().isSkippingAllowed()) {
             rows.add(new Row(line.row(), placeOf(line), days));
@@ -86,8 +91,8 @@ public final class PlaceRowGroups {
     }
 
     /**
-     * Finds the rows whose place is unknown. These include an invalid row without a branch, which may continue an
-     * earlier row, as happens with merged cells.
+     * Finds the rows whose place is unknown. An invalid row with an empty branch cell also counts as unknown, because
+     * the cell may have been merged with the branch cell of an earlier row.
      */
     private void findUnknownPlaces() {
         boolean hasSeenBranch = false;

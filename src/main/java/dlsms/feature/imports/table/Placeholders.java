@@ -3,8 +3,8 @@ package dlsms.feature.imports.table;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes placeholders for a missing value, such as NULL or n/a. Columns with free text have fewer placeholders,
- * because such words may be real values there.
+ * Recognizes placeholders for a missing value, such as NULL or n/a. In free-text columns, fewer words count as
+ * placeholders, because a word such as "Null" may be a real name.
  */
 public final class Placeholders {
 

@@ -17,17 +17,18 @@ import java.util.stream.Stream;
 /** The stored mappings for other products' exports, from the resource {@code products.json}. */
 final class ProductMappings {
 
-    /** The product's name in the log if the titles identify none. */
+    /** The product name that is logged if a file's column titles match no known product. */
     static final String UNKNOWN_PRODUCT = "none";
 
     private static final List<Stored> ENTRIES = load();
 
     /**
-     * An entry of the resource. {@code translations} and {@code ownWords} are null if it lacks them.
+     * An entry of {@code products.json}. {@code translations} and {@code ownWords} are null if the entry omits them.
      *
-     * @param translations the translations of each English title
-     * @param words for each column, regular expressions with their replacements, in order
-     * @param ownWords further replacements, which would be wrong in another product's file
+     * @param translations the translations of each English column title
+     * @param words for each column, regular expressions for cell values with their replacements, in order
+     * @param ownWords like {@code words}, but applied only to this product's files, because the replacements would be
+     *     wrong for other products
      */
     private record Stored(
             String product,

@@ -68,7 +68,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
             .withFallbackTitles("Status", "状态")
             .ignoredIfAmbiguous();
 
-    /** LibCal's type of a space. A container has seats and is never booked as a whole, so its row is skipped. */
+    /**
+     * The column in which LibCal gives the type of a space. A space of the type "container" holds seats and is never
+     * booked as a whole, so its row is skipped.
+     */
     private static final Column CONTAINER =
             Column.withTitlesOnly("container", "Type (B/C)").ignoredIfAmbiguous();
 
@@ -278,7 +281,8 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     }
 
     private static Optional<SeatDetails.Closure> readClosure(SheetFile.Line line, Scope place, CellReader reader) {
-        // An export includes the time zone, because seats are imported into a new cluster before time zones are.
+        // Exported closure times name their time zone. A new cluster imports its seats before its time zones, so the
+        // place's own zone may not be set yet.
         Function<LocalDateTime, Instant> zone = reader.readZone(line, CLOSED_ZONE, place);
         Optional<Instant> from = reader.readInstant(line, CLOSED_FROM, zone, false);
         Optional<Instant> until = reader.readInstant(line, CLOSED_UNTIL, zone, true);
@@ -470,7 +474,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         return cells;
     }
 
-    /** Returns the feature columns of a behaviour. New columns go last, for programs that read by position. */
+    /**
+     * Returns the columns of the seat features that the given {@link Behaviour} introduced. This lets an export put
+     * newer columns last, so that programs that read columns by position keep working.
+     */
     private static SortedMap<SeatFeature, Column> featureColumns(Behaviour behaviour) {
         var selected = new TreeMap<>(FEATURE_COLUMNS);
         selected.keySet().removeIf(feature -> feature.behaviour() != behaviour);

@@ -19,8 +19,8 @@ public final class SkippedRows {
     private static final int ROUNDS_MAX = 20;
 
     /**
-     * The maximum number of group memberships per round. Only a table of opening hours whose invalid rows have date
-     * ranges can reach it.
+     * The maximum total number of row-to-group assignments in one validation round. Only a table of opening hours can
+     * reach the limit, and only if its invalid rows cover date ranges.
      */
     static final int GROUP_MEMBERSHIPS_MAX = 500_000;
 
@@ -58,7 +58,10 @@ public final class SkippedRows {
         return roundProblems.containsKey(row);
     }
 
-    /** Records the table's shifted rows, excluding remarks and other ignored rows. */
+    /**
+     * Records the table's shifted rows, that is, the rows with more cells than there are column titles. Remarks and
+     * other ignored rows are left out.
+     */
     public void recordShiftedRows(SheetFile.Table table) {
         if (!table.shiftedRows().isEmpty()) {
             shiftedRows = table.lines().stream()
@@ -68,7 +71,7 @@ public final class SkippedRows {
         }
     }
 
-    /** Returns the shifted rows that are not skipped yet. */
+    /** Returns the rows that have more cells than there are column titles, and that are not skipped yet. */
     List<Integer> remainingShiftedRows() {
         return shiftedRows.stream()
                 .filter(row -> !reasonsByRow.containsKey(row))
@@ -129,7 +132,10 @@ public final class SkippedRows {
         return canSkipMore() && reasonsByRow.size() + roundProblems.size() <= ROWS_MAX;
     }
 
-    /** Skips the rows with problems and the other rows of their groups. Returns the refusal if this exceeds a limit. */
+    /**
+     * Ends the validation round: skips each row that has a problem, and all other rows of its group. Returns an error
+     * message if this exceeds a limit.
+     */
     Optional<String> endRound() {
         Map<Integer, Integer> causeRowByGroup = new HashMap<>();
         roundProblems.keySet().forEach(row -> causeRowByGroup.putIfAbsent(groups.groupOf(row), row));

@@ -106,7 +106,8 @@ public final class TableImport<W, R extends StateRecord> {
             if (rejection.refusal() == Refusal.LIMIT_REACHED) {
                 job.skippedRows().recordFileProblem();
             }
-            // The rules stop at the first refused row. All such rows must be found if they are to be skipped.
+            // A dry run stops at the first refused row. If refused rows are to be skipped, all of them must be found,
+            // so the next batch starts right after this row.
             return job.skippedRows().needsAllProblems() ? rejection.item().orElseThrow() : ImportJob.BATCH_ROWS;
         }
         displacedCounter.add(job, decision);

@@ -19,9 +19,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Turns an uploaded file and its mapping into a table with known columns. Every import reads its file in this way.
  *
- * @param kind the kind of records, in the log and in {@link ProductMappings}
- * @param isRemarkLine recognizes remark lines, before words are replaced and fixed values are added
- * @param prepare skips rows or adds remarks, after words are replaced and fixed values are added
+ * @param kind the name of the kind of records, as used in log messages and in {@link ProductMappings}
+ * @param isRemarkLine recognizes lines that aren't data. Runs before the mapping replaces cell values and adds fixed
+ *     values
+ * @param prepare skips rows or adds remarks. Runs after the mapping has been applied
  */
 public record TableSource(
         String kind,
@@ -80,8 +81,8 @@ public record TableSource(
             if (refusal.isPresent()) {
                 return report.withFileProblem(refusal.get());
             }
-            // Copy the skipped rows now. Copying can fail, and must not fail after the next round has written to the
-            // log.
+            // Build the file of skipped rows now, because the next round may already import the valid rows. If building
+            // the file fails, the import must stop before anything has been written.
             Optional<ByteString> copy = job.copySkippedRows(readerWith(job.mapping()), table);
             if (copy.isEmpty()) {
                 return report.withFileProblem(SkippedRowsFile.TOO_LARGE_MESSAGE);

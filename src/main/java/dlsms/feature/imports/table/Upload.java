@@ -19,7 +19,7 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
     public enum InvalidRows {
         /** Nothing is imported. */
         REFUSE,
-        /** The other rows are imported, and the report has the invalid ones as a workbook. */
+        /** The valid rows are imported, and the report includes the invalid rows as an Excel workbook. */
         SKIP_TO_XLSX,
         SKIP_TO_CSV
     }

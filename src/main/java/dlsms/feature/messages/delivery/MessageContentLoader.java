@@ -67,8 +67,11 @@ final class MessageContentLoader {
     }
 
     /**
-     * Returns whether the reservation was cancelled or changed after the notice, making a confirmation email
-     * misleading. No later message replaces a request, or the last message to a former guest.
+     * Returns whether the reservation was cancelled or changed after the notice was created, so that a confirmation
+     * email would be misleading.
+     *
+     * <p>Two kinds of notice are never superseded, because no later message would take their place: a request for the
+     * recipient's answer, and the final notice to a guest whose meeting was cancelled or who declined it.
      */
     private boolean isSuperseded(PersonalNotice notice) {
         if (OpenRequests.isRequest(notice) || isForFormerGuest(notice)) {
@@ -114,8 +117,9 @@ final class MessageContentLoader {
     }
 
     /**
-     * Returns the answer that the host gave when reserving the room, for an email to an approver. It is read from the
-     * reservation, because queued messages must not contain data that an erasure has to remove.
+     * Returns the host's answer to the room's booking question, for an email to an approver. The answer is read from
+     * the reservation rather than stored in the queued message, because queued messages must not contain personal data
+     * that erasing the host's account would have to remove.
      */
     private String roomAnswer(QueuedMessage message, User reader, Seat room) {
         PersonalNotice notice = message.notice();
@@ -130,7 +134,10 @@ final class MessageContentLoader {
                 .orElse("");
     }
 
-    /** Returns the branch in which the user waits for the notice's period. */
+    /**
+     * For a notice without a branch, returns the branch of the user's waitlist entry that starts at the same time as
+     * the notice's period.
+     */
     private Optional<Scope> waitlistBranch(PersonalNotice notice) {
         if (!notice.branch().isEmpty()) {
             return Optional.empty();

@@ -150,7 +150,8 @@ public final class MessageFactory {
      * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
      */
     public static QueuedMessage createWebhookMessage(String name, PersonalNotice notice, String id, Instant now) {
-        // For a staff notice, the webhook gets the reservation's owner as the user.
+        // In a notice for staff, set the user field to the reservation's owner before sending the notice to the
+        // webhook.
         PersonalNotice sent = notice.isForStaff()
                 ? notice.withRecipient(notice.reservation().orElseThrow().user())
                 : notice;
@@ -184,7 +185,10 @@ public final class MessageFactory {
         };
     }
 
-    /** Like {@link #refresh}, but a request follows later changes. Webhooks get the reservation as it was. */
+    /**
+     * Like {@link #refresh}, but also updates an invitation or approval request to the current version of its
+     * reservation. Used only for messages to people; webhooks get the reservation as it was at the time of the notice.
+     */
     Optional<PersonalNotice> refreshForUser(PersonalNotice notice) {
         return OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
     }
@@ -226,7 +230,10 @@ public final class MessageFactory {
         };
     }
 
-    /** Changes an "ends soon" notice to "closes soon" if the place closes then, so that no extension is offered. */
+    /**
+     * Changes an "ends soon" notice to "closes soon" if the reservation ends at closing time, so that the message
+     * doesn't offer an extension.
+     */
     private PersonalNotice adjustForClosingTime(PersonalNotice notice) {
         Instant end = notice.reservation().orElseThrow().slot().end();
         boolean staysOpen = notice.seat()

@@ -136,7 +136,7 @@ public final class MessageProducer implements AutoCloseable {
             dispatcher.dispatch(); // start sending before the whole backlog is read
             position = readPosition();
         }
-        // Use the absolute difference, because remindedTo is in the future if the clock was set back.
+        // Use the absolute difference, because remindedUntil is in the future if the clock was set back.
         if (Duration.between(remindedUntil, gateway.now()).abs().compareTo(REMINDER_INTERVAL) >= 0) {
             readPosition().ifPresent(this::queueReminders);
         }
@@ -161,8 +161,8 @@ public final class MessageProducer implements AutoCloseable {
     }
 
     /**
-     * Returns whether long-overdue reservations are still being expired, as after a restore. The resulting no-shows may
-     * be spurious.
+     * Returns whether the cluster is still applying deadlines that passed long ago, as after restoring a backup. The
+     * resulting no-shows may be false, because the backup lacks any later check-ins.
      */
     private boolean isCatchingUp() {
         Instant threshold = gateway.now().minus(CATCH_UP_THRESHOLD);
@@ -196,7 +196,8 @@ public final class MessageProducer implements AutoCloseable {
             var progress = new MessageProgress(to, stored.remindedUntil());
             propose(new MessagingCommand.QueueMessages(
                     Optional.of(stored.lastProcessed()), Optional.of(progress), messages, announcementParts));
-            // Continue from the stored position, because another leader may have advanced it first.
+            // Reset the in-memory position, so that the next batch starts from the position in the replicated state.
+            // Another leader may have advanced that position before this node's command was applied.
             localPosition = NoticeId.after(0);
         } else {
             localPosition = to;

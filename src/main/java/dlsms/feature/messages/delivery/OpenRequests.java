@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Keeps unsent invitations and approval requests up to date. They are sent only once, even for a series, so they are
- * needed as long as any of their dates awaits an answer.
+ * Keeps unsent invitations and approval requests up to date. One such message covers all reservations of a series, so
+ * the message must still be sent as long as any of those reservations awaits an answer.
  */
 final class OpenRequests {
 
@@ -19,7 +19,11 @@ final class OpenRequests {
         return notice.kind() == PersonalNotice.Kind.INVITED || notice.kind() == PersonalNotice.Kind.APPROVAL_REQUESTED;
     }
 
-    /** Returns the request for its own date if that still awaits an answer, or else for the earliest one that does. */
+    /**
+     * Updates an invitation or approval request from the current state. If the original reservation no longer awaits an
+     * answer, the result refers to the earliest reservation of the same series or stay that does. Returns empty if
+     * there is no such reservation.
+     */
     static Optional<PersonalNotice> refresh(LibraryState state, PersonalNotice request) {
         Reservation original = request.reservation().orElseThrow();
         return state.reservation(original.id())
@@ -32,7 +36,10 @@ final class OpenRequests {
                         .withHostName(state::user));
     }
 
-    /** Returns the end of the last date that awaits an answer, or empty if the notice is not an open request. */
+    /**
+     * Returns the latest end of the reservations for which this invitation or approval request still awaits an answer.
+     * Returns empty if there are none, or if the notice is of another kind.
+     */
     static Optional<Instant> lastEnd(LibraryState state, PersonalNotice notice) {
         if (!isRequest(notice)) {
             return Optional.empty();
@@ -51,7 +58,8 @@ final class OpenRequests {
         if (request.kind() == PersonalNotice.Kind.INVITED) {
             return room.status().isOpen() && room.party().awaitsAnswerOf(request.user());
         }
-        // Each room of a series, and each later move, has an approval request of its own.
+        // An approval request covers only the reservations that were made together for the same room. A separate
+        // request is sent for each other room of the series, and for a reservation that is moved later.
         return room.awaitsApproval()
                 && room.seat().equals(original.seat())
                 && room.created().equals(original.created());

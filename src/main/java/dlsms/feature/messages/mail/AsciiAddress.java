@@ -22,7 +22,10 @@ final class AsciiAddress {
         return new InternetAddress(ascii, true);
     }
 
-    /** Returns the domain's ASCII form, or the domain itself if the JDK would change its letters, as from ß to ss. */
+    /**
+     * Returns the domain's ASCII form. Returns the domain unchanged if the JDK's conversion would produce a different
+     * name, for example by replacing ß with ss.
+     */
     private static String toPunycode(String domain) {
         try {
             String ascii = IDN.toASCII(domain);

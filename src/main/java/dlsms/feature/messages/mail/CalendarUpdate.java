@@ -55,8 +55,8 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
     }
 
     /**
-     * Returns whether the guest's calendar may contain the meeting. This is true for a confirmed guest, and is assumed
-     * for a removed guest, whose answer is no longer stored.
+     * Returns whether the guest's calendar may contain the meeting, which is the case if the guest has confirmed. Also
+     * returns true for a guest who was removed from the meeting, because that guest's answer is no longer known.
      */
     private static boolean mayBeInCalendar(PersonalNotice notice) {
         return notice.reservation()

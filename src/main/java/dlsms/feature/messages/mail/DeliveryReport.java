@@ -49,8 +49,8 @@ record DeliveryReport(String token, List<String> failures) {
     private static final int DEPTH_MAX = 4;
 
     /**
-     * The start of Google's explanation for an unknown address. The explanation is needed because Google's status part
-     * only quotes the recipient's server.
+     * The start of the human-readable text with which Google reports an unknown address. This text must be checked
+     * because the machine-readable part of Google's report only quotes the reply of the recipient's server.
      */
     private static final String GOOGLE_UNKNOWN_ADDRESS = "** Address not found **";
 
@@ -124,7 +124,8 @@ record DeliveryReport(String token, List<String> failures) {
     }
 
     /**
-     * Lists the failures. Falls back on the human-readable explanation, where Exim puts the errors it detects itself.
+     * Lists the failures in the report's status part. If that part lacks details, uses the human-readable explanation,
+     * because the Exim mail server describes the errors that it detects itself only there.
      */
     private static List<String> parseFailures(String status, String explanation) throws MessagingException {
         String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));

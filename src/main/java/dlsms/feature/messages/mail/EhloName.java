@@ -21,8 +21,9 @@ public record EhloName(Optional<String> configuredName, Optional<String> siteHos
             Pattern.compile("\\[(\\d{1,3}(\\.\\d{1,3}){3}|IPv6:[\\p{XDigit}:.]+)]");
 
     /**
-     * The fallback if no qualified name is available, not even the sender's domain. Only a mail server on the same
-     * machine accepts such a sender.
+     * The EHLO name of last resort, used if neither the machine's name, the site's host nor the domain of the sender
+     * address is fully qualified. With such a sender address, only a mail server on the same machine would accept
+     * emails anyway.
      */
     private static final String LOOPBACK = "[127.0.0.1]";
 

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the number of emails sent in any hour. The last tenth of the limit is reserved for urgent emails, so that the
- * offer of a free seat goes out even while thousands are notified of a closure. Bulk emails leave another two tenths
- * unused, so that an allocation's offers can overtake them. Thread-safe.
+ * Limits the number of emails sent in any hour. Urgent emails may use the whole limit, ordinary emails 90% of it, and
+ * bulk emails 70%. As a result, the offer of a free seat (urgent) goes out even while thousands of users are notified
+ * of a closure, and an allocation's offers (ordinary) can overtake bulk emails. Thread-safe.
  */
 final class HourlyLimit {
 

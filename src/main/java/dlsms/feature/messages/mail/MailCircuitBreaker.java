@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * A circuit breaker for a failing server. While it is open, queued messages wait without contacting the server, so a
- * wrong password does not lock the account. The delay doubles up to a low limit, so that sending resumes soon after a
- * repair. Thread-safe.
+ * A circuit breaker for a failing mail server. While the breaker is open, queued messages wait and the server is not
+ * contacted, so that repeated attempts with a wrong password don't lock the mail account. The delay doubles with each
+ * failure, but its maximum is short, so that sending resumes soon after a repair. Thread-safe.
  */
 final class MailCircuitBreaker {
 
@@ -36,7 +36,10 @@ final class MailCircuitBreaker {
                 : Optional.empty();
     }
 
-    /** Records a failure that one message may have caused. Returns whether the server is the more likely cause. */
+    /**
+     * Records a failure whose cause could be either the message or the server. Returns whether the server is the more
+     * likely cause.
+     */
     synchronized boolean recordAmbiguousFailure(String recipient) {
         failedRecipients.add(recipient);
         return failedRecipients.size() >= FAILED_RECIPIENTS_MAX;

@@ -32,10 +32,13 @@ record MailFault(DeliveryResult result, FaultScope scope) {
         /** Only this email is affected. */
         MAIL,
         /**
-         * The server refuses the sender's settings. If it accepted other emails with them, only this email is affected.
+         * The server refuses the configured sender. This normally affects all emails. But if the server has accepted
+         * other emails from the same sender, only this email counts as affected.
          */
         SETTINGS,
-        /** The cause may be this email or the server. If other emails fail too, it is the server. */
+        /**
+         * The cause may be this email or the server. The server is assumed to be the cause if other emails fail too.
+         */
         UNCLEAR,
         SERVER
     }
@@ -56,7 +59,10 @@ record MailFault(DeliveryResult result, FaultScope scope) {
     private static final int SERVICE_UNAVAILABLE = 421;
     private static final int AUTHENTICATION_REQUIRED = 530;
 
-    /** Matches rejections of a recipient or an email that are really caused by the sender or this host. */
+    /**
+     * Matches responses that appear to reject a recipient or an email, but whose real cause is the sender address or
+     * this host.
+     */
     private static final Pattern SENDER_REFUSED =
             Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
                     + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");
@@ -73,7 +79,10 @@ record MailFault(DeliveryResult result, FaultScope scope) {
     /** Matches the status codes of an email that is too large or malformed. */
     private static final Pattern BAD_MAIL = Pattern.compile("^5\\d\\d[ -]5\\.(2\\.3|3\\.4|6\\.\\d+) ");
 
-    /** Matches email addresses. They are removed from a response before matching, as they may contain any word. */
+    /**
+     * Matches email addresses. Addresses are removed from a server's response before the response is classified,
+     * because an address could contain one of the keywords by chance.
+     */
     static final Pattern ADDRESS = Pattern.compile("[^\\s<>]+@[^\\s<>]+");
 
     static MailFault of(MessagingException failure, MailSettings settings) {

@@ -49,7 +49,10 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(30);
 
-    /** How long {@link #checkServer} reports a refused sender, unless an email is accepted first. */
+    /**
+     * After the mail server has refused the sender, {@link #checkServer} keeps reporting that problem for this long, or
+     * until the server accepts an email.
+     */
     private static final Duration REFUSAL_REPORT_DURATION = Duration.ofMinutes(10);
 
     /** The maximum number of timed-out attempts whose results are kept for the next retry. */
@@ -217,8 +220,9 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     /**
-     * Waits for an attempt. After a timeout the attempt keeps running, and the next retry takes its result. Otherwise a
-     * slow server would deliver a duplicate for each retry.
+     * Waits for the result of a send attempt. If the wait times out, the attempt keeps running, and the next retry of
+     * the message uses that attempt's result instead of sending again. Otherwise a slow server would deliver a
+     * duplicate for each retry.
      */
     private DeliveryResult await(String id, Attempt attempt) {
         try {

@@ -86,8 +86,8 @@ final class MailWriter {
         mail.setSubject(text.language().withDirectionMark(text.subject()), UTF_8);
         mail.setHeader("Content-Language", text.language().tag());
         mail.setSentDate(new Date());
-        // Suppress out-of-office replies (RFC 3834). Exchange honours only the second header, in which "All" would
-        // suppress bounces too.
+        // Suppress out-of-office replies (RFC 3834). Exchange ignores Auto-Submitted and needs its own header. That
+        // header lists the kinds of reply individually, because the value "All" would suppress bounces too.
         mail.setHeader("Auto-Submitted", "auto-generated");
         mail.setHeader("X-Auto-Response-Suppress", "DR, RN, NRN, OOF, AutoReply");
         return mail;

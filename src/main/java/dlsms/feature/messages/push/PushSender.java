@@ -72,7 +72,8 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
     private volatile Optional<PushIdentity> identity = Optional.empty();
 
     /**
-     * @param site the base URL of the web pages; Apple's push service accepts messages only if it can resolve this host
+     * @param site the base URL of the web pages, which is sent to push services as the contact URL. Apple's service
+     *     accepts messages only if it can resolve the URL's host name
      */
     public PushSender(Gateway gateway, PushServices services, URI site) {
         this.gateway = gateway;

@@ -179,7 +179,10 @@ final class LoanText {
         MessageText.putIfNotBlank(values, name, text);
     }
 
-    /** If the condition holds, sets an empty value, which enables the template lines that refer to it. */
+    /**
+     * If the condition holds, defines the placeholder {@code name} as an empty string. Template lines that contain the
+     * placeholder are then included, whereas lines with an undefined placeholder are left out.
+     */
     private void enableLinesIf(String name, boolean condition) {
         if (condition) {
             values.put(name, "");

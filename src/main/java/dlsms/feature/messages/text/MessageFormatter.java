@@ -58,7 +58,8 @@ public record MessageFormatter(Language language, boolean isAboutRoom) {
     }
 
     String formatTime(Instant moment, ZoneId zone) {
-        // Pass the local time as UTC, because ICU's time zone data may differ from the JDK's.
+        // Pass ICU the already converted local time, labelled as UTC, so that ICU does no time zone conversion. Its
+        // time zone data may differ from the JDK's.
         return DateFormat.getTimeInstance(DateFormat.SHORT, language.formatLocale())
                 .format(moment.atZone(zone).toLocalDateTime().atZone(ZoneId.of("UTC")));
     }

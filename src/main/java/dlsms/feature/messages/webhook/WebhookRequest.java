@@ -16,8 +16,9 @@ import java.util.stream.Stream;
 /**
  * An operator's request to add or replace a webhook.
  *
- * @param extraKinds the names of the optional kinds of notice that it receives, in any case
- * @param ownActions empty to keep the setting of the replaced webhook
+ * @param extraKinds the names of the optional kinds of notice that the webhook receives (case-insensitive)
+ * @param ownActions whether the webhook is notified of users' actions on their own reservations; empty to keep the
+ *     setting of the replaced webhook
  * @param token empty to keep the token of the replaced webhook, provided that the URL is unchanged
  */
 public record WebhookRequest(

@@ -54,8 +54,9 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         this.allowedHosts = settings.hosts();
         this.webhookLookup = webhookLookup;
         this.clock = clock;
-        // Never follow redirects, because they could lead to a host that is not allowed.
-        // HTTP/2 would add "Upgrade: h2c" to unencrypted requests, which some servers refuse.
+        // Never follow redirects, because they could lead to a host that is not allowed. Use HTTP/1.1, because with
+        // HTTP/2 the client adds the header "Upgrade: h2c" to unencrypted requests, and some servers refuse such
+        // requests.
         var builder = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER)

@@ -176,7 +176,8 @@ function openAddUserDialog() {
       }
       close();
     } finally {
-      // The server sends the code only once, so it is shown even if the role could not be assigned.
+      // Show the new account's sign-in code even if assigning the role failed, because the server sends the code only
+      // once.
       onImported({ new_accounts: [account] });
     }
   }

@@ -113,7 +113,7 @@ export function openPerson(user, matchDescription) {
   refreshInBackground(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
-    // After a card scan, one more Enter checks the user in.
+    // Focus the check-in button, so that staff who have scanned a card can check the user in by pressing Enter.
     const firstButton =
       document.querySelector('dialog [data-check-in]') ?? document.querySelector('dialog .seats-of button');
     /** @type {HTMLElement | null} */ (firstButton)?.focus();
@@ -138,8 +138,8 @@ async function reservationsOf({ id }) {
 }
 
 /**
- * Opens the reservation of an invitation. It is loaded first, because the invitation has only the fields that a guest
- * may see.
+ * Opens the reservation to which the user is invited. The full reservation is fetched first, because the invitation has
+ * only the fields that a guest may see.
  * @param {Reservation} invitation
  */
 const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/v1/reservations/${id}`)));

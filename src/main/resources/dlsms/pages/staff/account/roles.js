@@ -38,7 +38,8 @@ export const staffRoleName = (user) => (roleOf(user) === 'STUDENT' ? '' : roleNa
 export const mayChange = (user) => may(user.role === 'STUDENT' ? 'administer' : 'full');
 
 /**
- * Returns the view of the fields for one dialog, and a function that turns their values into the fields of a request.
+ * Creates the role fields for one dialog. Returns a function that renders them and a function that converts their
+ * values to request fields.
  * @param {Partial<User>} user
  */
 export function roleFields(user = {}) {

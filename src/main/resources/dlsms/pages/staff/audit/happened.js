@@ -19,7 +19,10 @@ import { weekdayName, weekdays } from '../weekdays.js';
  * @property {string[]} details the changed fields, and other facts that are not in the sentence
  */
 
-/** Maps each record type to a field that distinguishes it from the types listed after it. */
+/**
+ * Maps each record type to a field by which it is recognized. The order matters: a record has the first type whose
+ * field it contains.
+ */
 export const kinds = {
   DrawEntry: 'preferences',
   DrawResult: 'without_seat',
@@ -72,7 +75,10 @@ const opaqueFields = ['plan', 'plan_x', 'messages'];
 /** The sentence placeholders that hold names. */
 const namePlaceholders = ['actor', 'person', 'seat', 'from', 'lent'];
 
-/** The events caused by a change to another user's ticket. They are shown without that change's reason. */
+/**
+ * The events that occur when applicants move up because another user's ticket has changed. The audit entry's reason
+ * concerns that other user, so it is not shown with these events.
+ */
 const movingUpEvents = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**

@@ -9,7 +9,7 @@ import { health, translated } from './health.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
 
-/** The nodes wait up to eight seconds for each other. */
+/** The request timeout. It allows for the up to eight seconds that a node waits for responses from the other nodes. */
 const requestMillisMax = 12_000;
 
 /** @type {Record<string, string>} */

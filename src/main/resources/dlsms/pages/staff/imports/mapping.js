@@ -1,4 +1,7 @@
-/** The controls for mapping a spreadsheet: the meaning of its columns and words, and values for all rows. */
+/**
+ * The controls for mapping a spreadsheet to import fields. Staff choose what each column means, what cell values such
+ * as statuses mean, and fixed values that apply to every row.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
@@ -247,7 +250,8 @@ function fixedValues(kind, { columns: fileColumns = [], known_columns: knownColu
       ? selectField(label, `fixed-${column}`, [emptyChoice, ...choices], mapping.fixed[column] ?? '', setValue)
       : textField(label, `fixed-${column}`, mapping.fixed[column] ?? '', setValue);
   };
-  // Moving through the list with arrow keys adds a field for each column passed, so remove the other empty fields.
+  // Adds a field for the chosen column and removes all other empty fields. Otherwise, moving through the drop-down list
+  // with the arrow keys would leave an empty field for every column passed.
   const add = (/** @type {string} */ column) =>
     change(({ fixed }) => ({
       fixed: filterEntries({ ...fixed, [column]: fixed[column] ?? '' }, (name, text) =>

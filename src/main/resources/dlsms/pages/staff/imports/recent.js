@@ -1,4 +1,7 @@
-/** The user's latest imports in this browser, so that their results and codes survive a reload. */
+/**
+ * Remembers the user's latest imports in this browser, so that their results and sign-in codes are still available
+ * after a reload.
+ */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -21,7 +24,7 @@ import { isRunning, pause, progressBar, progressOf } from './upload.js';
 
 const storedImportsMax = 3;
 
-/** The timeout for the codes, which the server derives anew for up to 100,000 accounts. */
+/** The timeout for fetching an import's sign-in codes. The server has to recompute them, for up to 100,000 accounts. */
 const codesMillisMax = 12_000;
 
 /** @param {string} kind */

@@ -26,7 +26,10 @@ import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone
 export function importTable(kind, onImported) {
   let file = '';
   let fileName = '';
-  /** Every attempt to import the chosen file has this id, so that the last one returns all codes. */
+  /**
+   * The id shared by all attempts to import the chosen file, so that the last attempt also returns the sign-in codes
+   * from earlier attempts.
+   */
   let importId = '';
   /** @type {ImportReport | undefined} */
   let report;
@@ -37,7 +40,10 @@ export function importTable(kind, onImported) {
   let options = {};
   /** The time zone to propose, if the file may create branches. */
   let zone = '';
-  /** The skipped rows that staff have downloaded, so that the import needn't save them again. */
+  /**
+   * The skipped rows that staff have already downloaded, as JSON. If the import skips the same rows, they are not
+   * downloaded again.
+   */
   let savedRows = '';
   const saveSkipped = (/** @type {ImportReport} */ { skipped_rows: rows, skipped_rows_file: content = '' }) => {
     savedRows = JSON.stringify(rows);
@@ -76,7 +82,7 @@ export function importTable(kind, onImported) {
     });
   const updatePreview = async () => {
     while (report && reportMapping !== mapping) {
-      // staff may go on choosing during a preview
+      // Remember which mapping was sent, because staff may change the mapping while the preview is loading.
       const sentMapping = mapping;
       report = await send(true);
       reportMapping = sentMapping;

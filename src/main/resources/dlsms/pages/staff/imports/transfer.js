@@ -20,7 +20,10 @@ const steps = [
   { kind: 'reservations', needsSeats: true },
 ];
 
-/** Returns the first required step after the last imported one, because staff may have done a step by hand. */
+/**
+ * Returns the first required step after the last step that has a finished import. Earlier steps without an import are
+ * ignored, because staff may have entered that data by hand.
+ */
 function nextStep() {
   const lastDoneIndex = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;
   return steps.slice(lastDoneIndex + 1).find((step) => !step.isOptional);

@@ -88,10 +88,12 @@ async function sendWithRetries(path, body, id, signal) {
     if (!signal.aborted && (!problem.isPassing || attempt === attemptsMax)) {
       throw problem;
     }
-    // Wait for the first attempt to end. A retry on any node then returns its codes and imports the remaining rows.
+    // Wait for the first attempt to end. A retry on any node then returns the sign-in codes that the first attempt
+    // created, and imports the remaining rows.
     const finalProgress = await awaitImportEnd(id, signal);
     if (status === 0 && finalProgress?.error) {
-      // the server aborts a slow response on failure, so take the error from the import's status
+      // If a long-running import fails, the server aborts the response, so read the error from the import's status
+      // instead.
       throw new Problem(400, { detail: finalProgress.error });
     }
   }

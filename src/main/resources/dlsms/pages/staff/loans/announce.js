@@ -29,7 +29,10 @@ import { loaded } from '../view-state.js';
 
 const hourMillis = 3_600_000;
 
-/** The form's defaults. The substitute number's date leaves staff a long weekend to enter the primary number. */
+/**
+ * The form's defaults. The fallback number is published `substituteDays` after the public number, so that staff have
+ * time to enter the public number even over a long weekend.
+ */
 const defaults = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
 
 /** The API's limits. */
@@ -99,8 +102,8 @@ function syncForm() {
 }
 
 /**
- * Suggests a time for a drand round. Lotteries get no suggestion, because a time later than the actual lottery draw
- * would let people learn the number too early.
+ * Suggests the publication time of a public number that comes from drand. No time is suggested for a lottery, because
+ * if the lottery were drawn before the suggested time, people would learn the number too early.
  * @param {string} name
  * @param {string} previousTime the value of the preceding time field
  * @param {number} days

@@ -28,8 +28,8 @@ export const placeState = (place) =>
   place.out_of_order ? 'broken' : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free';
 
 /**
- * Opens the lending form with the currently free places. To lend another place for a later period, staff use the place
- * list.
+ * Opens the lending form, offering only the places that are free now. To lend a place that becomes free later, staff
+ * select it in the list of places instead.
  */
 export const lendFreePlace = () =>
   attempt(async () => {

@@ -213,8 +213,8 @@ const openRemoveDialog = (places) =>
             try {
               await ask(`/v1/loanPlaces/${place.id}`, { verb: 'DELETE' });
             } catch (error) {
-              // An unknown place was removed by an earlier attempt.
-              // A free place can't be removed if past loans refer to it.
+              // LOAN_PLACE_UNKNOWN is ignored, because it means that an earlier attempt removed the place. PLACE_IN_USE
+              // can occur even for a free place, if past loans refer to it.
               const reason = error instanceof Problem ? error.reason : '';
               if (reason === 'PLACE_IN_USE' && places.length > 1) {
                 keptCount += 1;

@@ -52,7 +52,8 @@ export function numberEntry(allocation, entries) {
 }
 
 /**
- * Renders the status of the number entries. Multiple entries always differ, because a match triggers the draw.
+ * Renders the status of the numbers that staff have entered. If there are several, they all differ, because two
+ * matching numbers would have started the draw.
  * @param {Entries} entries
  */
 function entryStatus(entries) {

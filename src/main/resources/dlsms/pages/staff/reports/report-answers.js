@@ -68,7 +68,8 @@ export function occupancySection(report, previousReport) {
   const [currentOccupancy, previousOccupancy] = [report, baselineReport ?? report].map((each) =>
     occupancyOf(totals(each)),
   );
-  // Compare only if at least half of the earlier open days had usage. Otherwise a new installation shows false growth.
+  // Compare with the earlier period only if seats were used on at least half of its open days. Otherwise a new
+  // installation would appear to grow just because the earlier period lacks data.
   const isComparable =
     baselineReport && baselineReport.days.filter(occupancyOf).length >= baselineReport.days.filter(wasOpen).length / 2;
   const trend = !isComparable

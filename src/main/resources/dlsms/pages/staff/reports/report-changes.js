@@ -100,8 +100,8 @@ function seatCountTrial(areas) {
 }
 
 /**
- * Handles input in the seat count field. Invalid input is not stored: it reads as empty, so rendering it would clear
- * the field.
+ * Handles input in the seat count field. Input that is not a number is not stored. The browser reports such input as an
+ * empty value, and rendering that value would erase what the user has typed.
  * @param {Event} event
  */
 function onSeatCountInput(event) {

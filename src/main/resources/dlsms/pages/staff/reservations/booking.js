@@ -64,7 +64,8 @@ export function bookFor(prefill) {
 }
 
 /**
- * Returns the wanted seat if it is usable, or else one of its kind, preferably in its area.
+ * Returns the seat with the given id if it is usable. Otherwise returns a usable seat of the same kind (desk or group
+ * room), preferably in the same area.
  * @param {Seat[]} usableSeats
  */
 function wantedOrSimilarSeat(usableSeats, id = 0) {

@@ -24,7 +24,10 @@ const defaultHours = { from: 7, until: 23 };
 /** A pointer movement of fewer pixels than this counts as a click. */
 const dragPixelsMin = 5;
 
-/** The width of a block's resize handle: in pixels, and at most this fraction of a narrow block. */
+/**
+ * The width of a block's resize handle, in pixels. On a narrow block, the handle is limited to a fraction of the
+ * block's width.
+ */
 const handlePixels = 12;
 const handleFractionMax = 1 / 4;
 

@@ -17,8 +17,8 @@ const debounceMillis = 120;
 const seatsMax = 6;
 
 /**
- * How long an ended reservation stays searchable. An offline phone may still show a reservation that has been released
- * or moved.
+ * How long a reservation can still be found after it has ended. A user may come to the desk with an offline phone that
+ * still shows a reservation that has since been released or moved.
  */
 const searchableMillis = 12 * 3_600_000;
 
@@ -174,7 +174,8 @@ function onInput(event) {
   desk.problem = '';
   state.at = -1;
   show();
-  // Search in the background. If this ran as an action, Enter during the search would be ignored as a second press.
+  // Search in the background rather than through `attempt`, which would ignore an Enter during the search as a repeated
+  // press.
   state.next = setTimeout(() => refreshInBackground(search), debounceMillis);
 }
 

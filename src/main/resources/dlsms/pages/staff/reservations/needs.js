@@ -98,8 +98,9 @@ const endReport = (seat, shouldCloseSeat) =>
   );
 
 /**
- * Returns list items for users who still hold a seat that they reported, but whose seat has no open report. Below level
- * 4, seats never have open reports.
+ * Returns a list item for each checked-in user who has reported a problem with their seat, unless the seat is already
+ * listed in `reportedSeats`. Below cluster level 4, reports are recorded only on reservations, so `reportedSeats` is
+ * empty.
  * @param {Seat[]} reportedSeats
  * @param {Reservation[]} reservations
  */

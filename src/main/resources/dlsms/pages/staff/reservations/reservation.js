@@ -34,7 +34,7 @@ export const checkIn = (reservation) =>
 /** @param {Reservation} reservation */
 export const isOpen = (reservation) => reservation.status === 'CONFIRMED' || reservation.status === 'CHECKED_IN';
 
-/** The earliest check-in before the start that any rule allows. */
+/** No booking rule can allow a check-in more than this long before a reservation starts. */
 const checkInAheadMillis = 2 * 3_600_000;
 
 /** @param {Reservation} reservation */

@@ -28,7 +28,10 @@ const hour = 60 * minute;
 /** How long before its start a reservation is listed as due. */
 const dueAheadMillis = 15 * minute;
 
-/** The minimum delay for batching reloads. It is also at least `reloadDelayFactor` times the last load time. */
+/**
+ * The minimum delay before a reload, so that several changes cause only one reload. The actual delay is this value or
+ * `reloadDelayFactor` times the duration of the last load, whichever is longer.
+ */
 const reloadDelayMillisMin = 250;
 const reloadDelayFactor = 4;
 const pollMillis = 10_000;
@@ -104,7 +107,8 @@ async function read() {
   state.tookMillis = performance.now() - startMillis;
 }
 
-// Also retry a failed search, because a successful refresh clears its error message.
+// Also retry a failed search. A successful refresh clears the page's error message, which would otherwise leave the
+// search with neither results nor an error.
 const refresh = () =>
   refreshInBackground(async () => {
     await Promise.all([read(), searchAgain()]);

@@ -103,8 +103,8 @@ export class Draft {
   }
 
   /**
-   * Changes the size at which seats are drawn, so that they fit the picture's desks. It isn't saved: the other pages
-   * derive it from the distances between the seats.
+   * Changes the size at which the editor draws seats, so that they fit the desks in the picture. The size isn't saved:
+   * the other pages derive it from the distances between the seats.
    * @param {number} factor
    */
   scaleSeats(factor) {
@@ -196,7 +196,10 @@ export class Draft {
     return { x: x - gap, y: y - titleHeight, width: right - x + 2 * gap, height: bottom - y + gap + titleHeight };
   }
 
-  /** Returns a free position for each seat that overlaps another. If one of the two is selected, that one is moved. */
+  /**
+   * Returns a free position for each seat that overlaps another. If one of two overlapping seats is selected, the
+   * selected seat gets the new position.
+   */
   overlaps() {
     const seats = this.items
       .filter((each) => each.kind === 'SEAT')
@@ -436,7 +439,8 @@ function seatSize(placedSeats, /** @type {number} */ count) {
 }
 
 /**
- * Returns the seat size on a picture: the one that students see, but small enough for unplaced seats to fit.
+ * Returns the seat size for a plan with a background picture. This is the size that the student pages use, reduced if
+ * necessary to leave room for the seats that have no position yet.
  * @param {Picture} picture
  * @param {import('../desk.js').Seat[]} placedSeats
  * @param {number} count

@@ -109,7 +109,7 @@ async function decodeImage(file) {
 }
 
 /**
- * Gives an SVG file the size of its view box if it has none, because browsers would guess one.
+ * If an SVG file has no width and height, sets them from its view box, because browsers would otherwise guess a size.
  * @param {Blob} file
  */
 async function withSize(file) {

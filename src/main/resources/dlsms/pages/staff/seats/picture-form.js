@@ -194,7 +194,7 @@ class PictureForm {
   }
 
   /**
-   * Shows an error that concerns the file beside its button, and throws any other.
+   * If the error concerns the chosen file, shows it beside the file button. Rethrows any other error.
    * @param {unknown} error
    */
   refuse(error) {

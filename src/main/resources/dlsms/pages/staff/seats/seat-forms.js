@@ -155,7 +155,8 @@ export const addBranch = () =>
   });
 
 /**
- * Opens the form for new seats or group rooms. It proposes to continue after the last one of that kind.
+ * Opens the form for new seats or group rooms. The form suggests the area of the last existing seat or room, and the
+ * next label: A10 after A9, for example.
  * @param {boolean} areRooms
  */
 export function addSeats(areRooms) {
@@ -186,7 +187,8 @@ export function addSeats(areRooms) {
 const commonValue = (values) => (new Set(values).size === 1 ? (values[0] ?? '') : '');
 
 /**
- * Opens the form that edits seats. A field in which they differ starts blank, and is saved only if staff set it.
+ * Opens the form that edits seats. If the seats have different values for a field, the field starts blank and is saved
+ * only if staff fill it in.
  * @param {Seat[]} seatList
  * @param {() => void} onDone
  */
@@ -214,7 +216,8 @@ export function editSeats(seatList, onDone) {
       {
         text: say('staff.save'),
         send: async (values) => {
-          // Another area may have other opening hours. If that affects reservations, staff must save again.
+          // The seats' new area may have different opening hours. If that affects reservations, show the effects first.
+          // Staff then confirm by saving a second time.
           const isAreaChanged = values.area !== area;
           isTargetPreviewed = isTargetPreviewed && values.area === targetArea;
           if (isAreaChanged && !isTargetPreviewed) {
@@ -335,7 +338,8 @@ export const closeSeats = (seatList, onDone) =>
             },
           };
     const preview = changePreview(seatList, closureRequest);
-    // A period is incomplete or reversed while it is being typed.
+    // Refresh the preview only if the period is valid. While staff are typing, it may be incomplete or end before it
+    // starts.
     const update = () =>
       times.isUntilReopened
       || (Object.values(times).every((each) => each !== '')
@@ -393,7 +397,8 @@ export const closeSeats = (seatList, onDone) =>
   });
 
 /**
- * Returns the seats' current and planned closures by start. A closure that several seats share is listed once.
+ * Returns the seats' current and planned closures, sorted by start time. A closure that several seats share is listed
+ * once.
  * @param {Seat[]} seatList
  */
 function closuresOf(seatList) {
@@ -459,7 +464,8 @@ export const reopenSeats = (seatList, onDone) =>
   attempt(async () => {
     for (const seat of seatList.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
-        // Below level 3 a seat has only one closure, and it can't be removed by its start.
+        // Below cluster level 3, `remove_closing_time` is refused. A seat then has only one closure, so clear that
+        // closure instead.
         await change(seat, { remove_closing_time: start }).catch((error) =>
           error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error),
         );
@@ -496,7 +502,8 @@ export const retireSeats = (seatList, onDone) =>
   });
 
 /**
- * Returns a request with only the changed translations, because the cluster refuses some during an upgrade.
+ * Converts the form's values to a request. Translated names are included only if they have changed, because the cluster
+ * refuses some translations during an upgrade.
  * @param {Record<string, string>} values
  * @param {{names?: Record<string, string>}} [place]
  */

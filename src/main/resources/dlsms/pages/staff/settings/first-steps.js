@@ -15,7 +15,10 @@ const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes
 
 /** @typedef {typeof steps[number]} Step */
 
-/** Nodes don't serve the manual, so there is no address to link to. */
+/**
+ * The folder in which the manual is installed. The page shows this path instead of a link, because nodes don't serve
+ * the manual.
+ */
 const manualFolder = '/usr/share/doc/dlsms';
 
 const pollMillis = 15_000;

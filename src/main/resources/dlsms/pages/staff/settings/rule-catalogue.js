@@ -142,7 +142,8 @@ export const ruleLabel = (name) => (name in catalogue ? say(/** @type {Text} */ 
 export const ruleHint = (name) => texts[`rules.hint-${name}`] ?? '';
 
 /**
- * Returns the size of a unit in the unit that the API uses for the rule.
+ * Returns the factor that converts a value in `unit` to the unit that the API uses for the rule. For example, returns
+ * 60 for hours if the API uses minutes.
  * @param {string} name @param {Unit} [unit]
  */
 export function unitSize(name, unit) {

@@ -21,7 +21,8 @@ export function checkDays({ first_day: first, last_day: last }) {
 }
 
 /**
- * Returns the requests that apply a scope's edits. Moving a period also removes the rules of its old dates.
+ * Returns the requests that apply a scope's edits. If staff have changed the scope's dates, the requests also remove
+ * the rules that were saved under the old dates.
  * @param {Edits} edits
  * @returns {import('./rule-draft.js').Rules[]}
  */
@@ -91,7 +92,8 @@ export async function saveChanges(reason) {
       ...savedRules.filter((each) => !isEmpty(each)),
     ];
     if (editsOf(scope) === edits || !isSameScope(savedRules[0], scope)) {
-      // keep what staff have typed meanwhile
+      // Discard the edits that were just saved. If staff edited this scope again during the save, the check above keeps
+      // their input.
       draft.edits.delete(keyOf(scope));
     }
     if (isSameScope(scope, draft.scope)) {

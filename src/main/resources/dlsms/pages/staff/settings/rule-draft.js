@@ -109,7 +109,7 @@ export const knownScopes = (...extraScopes) => [
 const rank = (scope) => (scope.group ? 3 : 0) + (scope.area ? 2 : scope.branch ? 1 : 0);
 
 /**
- * Orders scopes as the server's RuleBook does, strongest first.
+ * Orders scopes as the server's RuleBook does, highest precedence first.
  * @param {Scope} one @param {Scope} other
  */
 const byPrecedence = (one, other) =>
@@ -126,7 +126,8 @@ const dayNumbers = (scope) =>
     .join('');
 
 /**
- * Returns the edited rules that cover the selected place and group on a day, strongest first.
+ * Returns the rule sets that apply to the selected place and group on a day, including unsaved edits, highest
+ * precedence first.
  * @param {string} day empty for only the undated rules
  * @param {readonly string[]} days the weekdays, all of which the rules must cover
  */
@@ -138,7 +139,9 @@ export const layersOn = (day, days = [weekdayOf(day)]) =>
     .filter((each) => days.every((name) => daysOf(each).includes(name)))
     .sort(byPrecedence);
 
-/** Returns the edited rules of the selected scope, followed by those that it inherits from. */
+/**
+ * Returns the selected scope's rule set, followed by the rule sets from which it inherits. Unsaved edits are included.
+ */
 export function layers() {
   const ownRules = edited();
   return [

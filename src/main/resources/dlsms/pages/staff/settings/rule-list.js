@@ -80,7 +80,7 @@ function matchingRules(ruleLayers) {
 }
 
 /**
- * Returns the rules that have a value, that staff have touched, or whose default matters.
+ * Returns the rules that have a value, that staff have edited, or whose default value is in effect.
  * @param {import('./rule-draft.js').Rules[]} ruleLayers
  */
 function relevantRules(ruleLayers) {

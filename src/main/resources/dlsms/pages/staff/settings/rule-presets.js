@@ -65,7 +65,8 @@ const lines = (part) =>
   namesIn(part).map((name) => say('rules.with-value', { rule: ruleLabel(name), value: valueText(name, part[name]) }));
 
 /**
- * Returns the first rules of a preset's largest part.
+ * Returns a one-line summary of a preset. A preset has one part per scope, and the summary lists the first few rules of
+ * the part with the most rules.
  * @param {Preset} preset
  */
 function summary({ parts }) {

@@ -103,7 +103,8 @@ async function saveDraft(isCorrection) {
   if (filledTranslations.length && !text.trim()) {
     throw new Problem(400, { detail: say('staff.terms-text-missing') });
   }
-  // Without this field, the saved translations would stay.
+  // Send `translations` even if staff have just cleared them all, because omitting the field would keep the saved
+  // translations.
   const hasTranslations = filledTranslations.length || Object.keys(allTranslations).some((tag) => state.saved?.[tag]);
   return save({ text, url, translations: hasTranslations ? allTranslations : undefined, correction: isCorrection });
 }

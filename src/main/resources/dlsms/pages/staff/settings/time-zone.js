@@ -55,8 +55,8 @@ function withZone(hours, branch, zone) {
 }
 
 /**
- * Reloads the branches after seats were added, gives the new ones the zone, and selects the first of them. Closes the
- * dialog even if the zone is refused, because the seats exist by then.
+ * Reloads the branches after seats were added, sets the time zone of any new branches, and selects the first new
+ * branch. Closes the dialog even if the server refuses the time zone, because the seats have already been created.
  * @param {string} [zone]
  */
 export async function setUpNewBranches(zone) {

@@ -34,7 +34,7 @@ const readPeriods = reader(async () => {
   );
 });
 
-/** Loads the periods. They are reloaded together with today's rules. */
+/** Loads the booking rules of future periods. They are reloaded whenever today's rules are. */
 export const periodsRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
 
 /**
@@ -48,7 +48,8 @@ function rulesForUser(rules) {
 }
 
 /**
- * Renders today's rules. If some depend on the weekday, renders all rules for each group of the next seven days.
+ * Renders today's rules. If any rule depends on the weekday, renders the rules of the next seven days instead, grouping
+ * the days that have the same rules.
  * @param {string} group the user's group
  */
 export function currentRules(group) {

@@ -261,7 +261,8 @@ export function ruleLists(rules, group, from, weekdays = []) {
   const startingRules =
     rules.sources?.filter((each) => from && each.first_day === from && String(each.weekdays ?? '') === String(weekdays))
     ?? [];
-  // A sentence can mention several rules. To find a period's sentences, remove its rules and see which ones change.
+  // Find the sentences that describe this period's rules. Because a sentence can mention several rules, build the
+  // sentences both with and without the period's rules, and keep the sentences that differ.
   const otherRules = Object.fromEntries(
     Object.entries(rules).filter(([name]) => !startingRules.some((each) => each.rule === name)),
   );

@@ -41,7 +41,11 @@ const drawOf = ({ from }) =>
     version: page.overview,
   });
 
-/** Whether the server has no open draw, although the rules of the user's group suggest one. @param {Wish} wish */
+/**
+ * Whether the server reports that the day has no draw or that the draw is over. This can happen even if the booking
+ * rules of the user's group specify a draw.
+ * @param {Wish} wish
+ */
 export const isDrawClosed = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).value?.state ?? '');
 
 /** @param {Date} from @param {Date} drawTime */

@@ -139,7 +139,8 @@ export function preferenceList(preferences, save) {
     ({ area, features }) => !area && features.every((each) => each === 'group_room'),
   );
   const add = () => {
-    // A preference after the whole branch would never apply.
+    // Insert the new preference before the preference for the whole branch, if there is one. That one matches every
+    // seat, so a later preference would never apply.
     editedIndex = wholeBranchIndex < 0 ? preferences.length : wholeBranchIndex;
     save([
       ...preferences.slice(0, editedIndex),

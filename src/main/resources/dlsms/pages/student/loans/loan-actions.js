@@ -29,7 +29,8 @@ export function showTop() {
 let lastConfirmation = '';
 
 /**
- * Returns the last change's confirmation message. Place selection messages are excluded: they are for screen readers.
+ * Returns the confirmation of the last change, if it is still the page's current message. Other messages, such as those
+ * about selecting a place, are meant only for screen readers.
  */
 export const confirmationText = () => (page.said === lastConfirmation ? lastConfirmation : '');
 

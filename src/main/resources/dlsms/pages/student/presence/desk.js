@@ -103,7 +103,8 @@ function seatOptions(seat, wish, actions) {
   if (!reservationToMove && sitDownAction?.reason === 'RESERVATION_NEEDED') {
     return reserveFirstButton(seat, seatState, refusalMessage(sitDownAction));
   }
-  // The API checks a stay of one hour. Ignore a "taken" refusal, because a shorter stay may still be possible.
+  // The server decides whether the user can sit down by testing a one-hour stay. Ignore a "taken" refusal, because the
+  // seat may still be free for a shorter stay.
   const refusalText = refusalMessage(
     actions.find(
       (each) =>

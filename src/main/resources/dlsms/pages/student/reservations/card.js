@@ -268,7 +268,7 @@ export const disabledOfflineNote = () =>
   page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
 
 /**
- * Whether a reservation is listed on the card of an earlier date of its series.
+ * Whether a reservation is a later date of a series. Such dates are listed on the card of an earlier date.
  * @param {Reservation} reservation
  */
 const isLaterDate = (reservation) =>

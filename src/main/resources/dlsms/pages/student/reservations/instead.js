@@ -101,8 +101,9 @@ async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservati
 }
 
 /**
- * Whether the change would be accepted with an earlier end. The API can't validate changes, so quotas are checked by
- * validating the added time as a separate reservation.
+ * Whether the server would accept changing `oldReservation` to `requestedStay`, which ends earlier than the refused
+ * request. The API can validate only new reservations, so quotas are checked by validating the added time as if it were
+ * a separate reservation.
  * @param {import('../page.js').Reservation} oldReservation @param {Wanted} requestedStay @param {Problem} refusal
  */
 function mayChange(oldReservation, requestedStay, { reason, details }) {
@@ -115,7 +116,8 @@ function mayChange(oldReservation, requestedStay, { reason, details }) {
         : start + elapsedMillisMax(rulesFrom(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
     );
   }
-  // Only the end of the quota's period is known. Any period other than a day is taken to be at least a week long.
+  // Estimate whether the old reservation already counts towards this quota. The refusal says only when the quota's
+  // period ends, so look back from that end: one day for a daily quota, and seven days for any other.
   const millisUntilRenewal = +time(details.possible_from_time) - +time(oldReservation.start_time);
   const isCounted = millisUntilRenewal > 0 && millisUntilRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
   const addedMillis = end - start - (isCounted ? +time(oldReservation.end_time) - +time(oldReservation.start_time) : 0);

@@ -25,8 +25,9 @@ const statusTextKeys = /** @type {const} */ ({
 });
 
 /**
- * The notices that explain why a reservation ended without user action. Only recent notices are known, so the texts in
- * `statusTextKeys` must not say who ended it.
+ * The text keys that explain why a reservation ended without user action, by notice kind. Only recent notices are
+ * loaded, so older reservations fall back to `statusTextKeys`. Those texts therefore must not say who ended the
+ * reservation.
  * @type {Record<string, import('../../words.js').Text>}
  */
 const causeTextKeys = {

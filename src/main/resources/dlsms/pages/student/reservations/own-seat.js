@@ -32,8 +32,10 @@ const canMoveToKind = (ownReservation, seat) =>
     : peopleMin(rulesAtRequestedStart()) === 1 && (ownReservation.group_room || !isRoom(seat));
 
 /**
- * Returns the possible end time of an additional reservation, or else the existing reservation that must move. A
- * current stay always has to move. A future one conflicts only if the rules allow no additional seat.
+ * Resolves overlaps between a new reservation and the user's existing ones. Returns the end time as `until`, and as
+ * `old` any existing reservation that must be moved to this seat instead. If the user wants a seat now, their current
+ * stay is moved. Other reservations conflict only if the rules allow no additional seat at that time; the new
+ * reservation is then shortened to avoid the conflict, if possible.
  * @param {Seat} seat @param {Date} from @param {Date} until
  * @returns {{until: Date, old?: Reservation}}
  */

@@ -69,7 +69,8 @@ function updatePeopleCount(event) {
 }
 
 /**
- * Renders the form for the people, the guests and the library's question. Its fields keep their input across renders.
+ * Renders the form for the number of people, the guests, and the answer to the question in the `room_question` rule.
+ * The fields keep their input across renders.
  * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
  * @param {string} button
  * @param {(people: People) => void} send

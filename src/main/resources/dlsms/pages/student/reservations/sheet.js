@@ -129,8 +129,8 @@ const weeksNote = () =>
   weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing;
 
 /**
- * Renders the button that reserves the suggested room, where the rules require no guests. If the library asks a
- * question, the button opens the form first.
+ * Renders the button that reserves the suggested room. It is used only if the rules require no guests. If the
+ * `room_question` rule is set, the button opens the form in which the user answers that question.
  * @param {Seat} seat @param {Date} from @param {Date} until
  */
 const roomBar = (seat, from, until) => html`

@@ -30,7 +30,8 @@ export const firstOn = (day, weekdays) =>
   !weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstOn(daysAfter(day, 1), weekdays);
 
 /**
- * Whether every start is either too late or too early to reserve, so that users can only sit down.
+ * Whether the rules allow only walk-ins. `only_for_now` forbids reserving ahead and `reserve_before_minutes` requires
+ * it, so no reservation can satisfy both.
  * @param {BookingRules} rules
  */
 export const isWalkInOnly = (rules) => Boolean(rules.only_for_now && rules.reserve_before_minutes);
@@ -81,15 +82,17 @@ export function possibleEnds(rules, from) {
 const offsetMillis = (at) => Date.parse(`${date(at)}T${timeOfDay(at)}Z`) - Math.floor(+at / minute) * minute;
 
 /**
- * Returns how far clocks go forward within `millis` of `from`. It is 0 without fixed slots, because only they may meet
- * a length rule by their wall-clock length.
+ * Returns how far a daylight saving change moves the clocks forward in the `millis` after `from`; negative if they go
+ * back. The shift matters only for fixed slots, whose length may be measured in wall-clock time, so the result is 0 if
+ * the rules have no slots.
  * @param {BookingRules} rules @param {Date} from @param {number} millis
  */
 export const clockShiftMillis = (rules, from, millis) =>
   rules.slots ? offsetMillis(new Date(+from + millis)) - offsetMillis(from) : 0;
 
 /**
- * Returns the elapsed time that a maximum length allows, which is more for fixed slots while clocks go back.
+ * Converts a maximum length to elapsed milliseconds. Fixed slots may be measured in wall-clock time, so they can last
+ * longer than `minutesMax` when the clocks go back at the end of daylight saving time.
  * @param {BookingRules} rules @param {Date} from @param {number} minutesMax
  */
 export const elapsedMillisMax = (rules, from, minutesMax) =>

@@ -14,7 +14,10 @@ const stepMinutesMin = 15;
 /** Starts are offered up to this many days ahead. */
 export const daysMax = 13;
 
-/** A start time is offered only if it is more than one interval, or more than this many minutes, before closing. */
+/**
+ * Start times within this many minutes of closing are not offered. If the interval between start times is shorter, that
+ * interval is used instead.
+ */
 const beforeClosingMinutesMin = 60;
 
 /** Returns the smallest multiple of a rule's interval that is at least `stepMinutesMin`. */

@@ -45,11 +45,11 @@ export const rulesFrom = (start) => rulesOn(openingDay(start));
 /** Returns the booking rules for the requested start. */
 export const rulesAtRequestedStart = () => (page.start ? rulesFrom(page.start) : page.rules);
 
-/** How long before a draw it opens for entries. */
+/** A daily draw starts accepting entries this long before it takes place. */
 const drawOpenMillis = 7 * dayMinutes * minute;
 
 /**
- * Returns the time at which a day's seats are drawn, if the user can enter now.
+ * Returns the time of the daily draw for a day's seats, provided that the user can enter that draw now.
  * @param {string} day
  */
 function openDrawTime(day) {
@@ -58,7 +58,7 @@ function openDrawTime(day) {
   return at && at > libraryNow() && (drawEntryOn(day) || +at - +libraryNow() <= drawOpenMillis) ? at : undefined;
 }
 
-/** Returns the time of the requested day's draw, if the user can enter now. */
+/** Returns the time of the daily draw for the requested day, provided that the user can enter that draw now. */
 export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(page.start));
 
 const shortestMillis = (rules = rulesAtRequestedStart()) =>
@@ -70,7 +70,10 @@ function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules
   return millis >= millisMin || millis + clockShiftMillis(rules, from, millis) >= millisMin;
 }
 
-/** Returns the longest duration. The daily limit counts each calendar day separately. */
+/**
+ * Returns the longest duration that the rules allow for a start at `from`. The daily limit applies to each calendar day
+ * separately, so a stay that crosses midnight can be longer than that limit.
+ */
 function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const dailyLimitMillis =
     (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
@@ -120,8 +123,8 @@ function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
 }
 
 /**
- * Returns the offered end time closest to `desiredEnd`. If the rules allow no end time, the server's refusal explains
- * why.
+ * Returns the offered end time closest to `desiredEnd`. If the rules allow no end time, returns `desiredEnd` itself, so
+ * that the server refuses the request and tells the user why.
  * @param {Date} from
  * @param {number} desiredEnd
  * @param {Date} limit

@@ -25,7 +25,10 @@ export function bestSeat(freeSeats) {
   return freeSeats.find((each) => favouriteIds.includes(each.seat.id ?? 0)) ?? nearestTo(previousSeat, freeSeats);
 }
 
-/** A request has at most five preferences, and the area and the branch need one each. */
+/**
+ * The maximum number of favourite seats in a request. A request can have five preferences, two of which are used for
+ * the area and the branch.
+ */
 const favouritesMax = 3;
 
 /**

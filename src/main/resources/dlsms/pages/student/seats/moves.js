@@ -30,7 +30,8 @@ export class Moves {
     viewport.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
     viewport.addEventListener('pointerdown', (event) => this.drag(event));
     viewport.addEventListener('keydown', (event) => this.key(event));
-    // A sheet changes the height, but seats must not move under the finger that opened it.
+    // Refit the plan when its viewport is resized, unless a sheet is open and only the height has changed. Otherwise
+    // tapping a seat, which opens a sheet, would move the seats under the user's finger.
     new ResizeObserver(
       () => viewport.isConnected && (viewport.offsetWidth !== this.width || !isSheetOpen()) && this.fit(),
     ).observe(viewport, { box: 'border-box' });

@@ -218,7 +218,8 @@ function seatsPage(wish, seats, isStale) {
             ? noneFree(wish, seats, !candidates.length)
             : nothing;
   const isList = page.isList[kindOf(seats)];
-  // Keep the sheet during a request: the seat shows as taken just before it shows as the user's own.
+  // Keep showing the previous sheet during a request. Otherwise the seat being reserved would briefly appear as taken,
+  // before the page learns that the reservation is the user's own.
   lastSheet = page.isBusy
     ? lastSheet
     : isStale
