@@ -23,7 +23,10 @@ final class LeadershipHandover {
 
     private LeadershipHandover() {}
 
-    /** Transfers leadership. Blocks until another node is the leader or {@link #TIMEOUT} has elapsed. */
+    /**
+     * Transfers leadership, if there is a successor. Blocks until this node no longer leads or {@link #TIMEOUT} has
+     * elapsed.
+     */
     static void transfer(Node node) {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         CompletableFuture<Void> leaderChange = node.nextLeaderChange();

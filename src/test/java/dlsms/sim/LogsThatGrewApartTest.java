@@ -72,7 +72,7 @@ class LogsThatGrewApartTest {
         assertThat(scene.disk(old).lastIndex()).isGreaterThanOrEqualTo(ofBefore.matchIndex());
     }
 
-    // Fails with STATE_MACHINE_SAFETY if Following.learnCommit trusts a match with another leader's log.
+    // Fails with STATE_MACHINE_SAFETY if Following.onLeaderCommit trusts a match with another leader's log.
     @Test
     void readIndexAnswerDoesNotCommitEntriesFromAPreviousLeader() {
         scene.heal();

@@ -86,7 +86,7 @@ final class PlaceCodec {
                 .setPlan(encode(details.plan()));
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
         NamedFieldCodec.write(PlaceNameField.namesWithField(details.translatedNames()), record);
-        record.putAllOtherNames(PlaceNameField.namesWithoutField(details.translatedNames()));
+        record.putAllOtherNames(PlaceNameField.namesInOtherLanguages(details.translatedNames()));
         if (!details.picture().isEmpty()) {
             record.setPicture(PictureCodec.encode(details.picture()));
         }
@@ -163,7 +163,7 @@ final class PlaceCodec {
         command.change().library().forEach((detail, value) -> encoded.putLibrary(detail.name(), value));
         NamedFieldCodec.write(PlaceNameField.namesWithField(command.change().translatedNames()), encoded);
         encoded.putAllOtherNames(
-                PlaceNameField.namesWithoutField(command.change().translatedNames()));
+                PlaceNameField.namesInOtherLanguages(command.change().translatedNames()));
         return encoded.build();
     }
 

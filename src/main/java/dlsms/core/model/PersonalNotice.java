@@ -238,7 +238,7 @@ public record PersonalNotice(
         ACCOUNT_ENDS,
         /** The user was invited to a room. The notice's {@code reason} holds the host's name. */
         INVITED,
-        /** A meeting to which the user is invited has moved to another room or another time. */
+        /** A meeting to which the user is invited has a new room or time, or was restored by an undo. */
         MEETING_MOVED,
         /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
         MEETING_CANCELLED,

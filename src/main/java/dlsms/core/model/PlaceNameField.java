@@ -28,7 +28,7 @@ public enum PlaceNameField implements NamedField {
     }
 
     /** Returns the names whose language has no dedicated field. These names need level 3. */
-    public static SortedMap<String, String> namesWithoutField(Map<String, String> names) {
+    public static SortedMap<String, String> namesInOtherLanguages(Map<String, String> names) {
         var others = new TreeMap<>(names);
         Stream.of(values()).map(PlaceNameField::language).forEach(others::remove);
         return others;

@@ -112,7 +112,7 @@ public final class SlotRules {
 
     /**
      * Checks that the length is a multiple of {@code length_step_minutes}. A reservation that starts now may instead
-     * end at such a multiple after midnight: with 30-minute steps, 10:07 to 11:00 is allowed.
+     * end on a step boundary, counted from 00:00: with 30-minute steps, 10:07 to 11:00 is allowed.
      */
     private static Optional<Outcome.Rejected> checkLengthStep(
             LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {

@@ -202,8 +202,8 @@ final class SpanOffers {
     }
 
     /**
-     * Removes a seat from the freed seats if the event notifies a user of that seat without making an offer, so that no
-     * second user is notified.
+     * Removes a seat from the freed seats if the event notifies a user about that seat without making an offer, so that
+     * no second user is notified.
      */
     private void removeNotified(LibraryEvent event) {
         if (event instanceof LibraryEvent.WaiterNotified notified

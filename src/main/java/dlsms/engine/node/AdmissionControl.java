@@ -67,8 +67,8 @@ final class AdmissionControl {
     private final LongAdder leaderRefusalCount = new LongAdder();
     private volatile int peakWaiting; // approximate: if two threads write at once, the higher value may get lost
     private volatile long leaderRetryMillis;
-    private volatile int shedFraction; // as a fraction of SHARE_SCALE
-    private volatile int shedAccumulator; // running sum of shareRefused; approximate under races
+    private volatile int shedFraction; // as a fraction of SHED_SCALE
+    private volatile int shedAccumulator; // running sum of shedFraction; approximate under races
 
     // The fields below are confined to the main loop's thread.
     private long intervalStartNanos;
@@ -250,9 +250,9 @@ final class AdmissionControl {
     }
 
     /** Computes the retry delay. It grows with the ratio of refused to answered requests, to spread out the retries. */
-    private long computeRetryMillis(long answerCount, long localRefusals) {
+    private long computeRetryMillis(long answerCount, long totalRefusals) {
         long baseMillis = settings.waitMax().toMillis();
-        long backoffMillis = baseMillis + baseMillis * localRefusals / Math.max(1, answerCount);
+        long backoffMillis = baseMillis + baseMillis * totalRefusals / Math.max(1, answerCount);
         return Math.min(
                 RETRY_MILLIS_MAX, Math.max(backoffMillis, leaderRefusalCount.sum() > 0 ? leaderRetryMillis : 0));
     }

@@ -231,7 +231,7 @@ public final class Node implements AutoCloseable {
         return loop.status().role() == RaftStatus.RoleName.LEADER;
     }
 
-    /** Returns the name of the leader as of the last turn, if known. */
+    /** Returns the name of the leader as of the main loop's last turn, if known. */
     public Optional<String> leader() {
         return loop.status().leader().map(NodeId::value);
     }

@@ -21,7 +21,7 @@ final class AuditSealWriter {
     private static final String SELECT_LAST_NUMBER =
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
-    /** Selects all rows caused by the given users, and all rows from log entries that concern them. */
+    /** Selects the rows whose actor is one of the given users, and all rows of log entries about these users. */
     private static final String SELECT_BY_USERS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
                 actor_user_id = ANY(:users) OR log_index IN (

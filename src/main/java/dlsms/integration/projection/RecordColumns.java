@@ -232,7 +232,7 @@ final class RecordColumns {
             text("name_de", place -> place.translatedNames().getOrDefault("de", "")),
             text("name_zh", place -> place.translatedNames().getOrDefault("zh", "")),
             text("other_names", RecordColumns::otherNamesJson)
-                    .auditedOnlyIf(place -> !PlaceNameField.namesWithoutField(place.translatedNames())
+                    .auditedOnlyIf(place -> !PlaceNameField.namesInOtherLanguages(place.translatedNames())
                             .isEmpty()),
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
@@ -311,7 +311,7 @@ final class RecordColumns {
 
     private static String otherNamesJson(PlaceDetails place) {
         var json = new JsonObject();
-        PlaceNameField.namesWithoutField(place.translatedNames()).forEach(json::addProperty);
+        PlaceNameField.namesInOtherLanguages(place.translatedNames()).forEach(json::addProperty);
         return json.toString();
     }
 

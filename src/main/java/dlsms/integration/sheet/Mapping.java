@@ -28,7 +28,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
      */
     private static final int LISTED_WORDS_MAX = 30;
 
-    /** Replaces each cell in {@code column} whose whole text is {@code word} with {@code meaning}. */
+    /** A substitution: cells of {@code column} that equal {@code word} are read as {@code meaning}. */
     public record Word(String column, String word, String meaning) {}
 
     /** Returns the refusal if the mapping exceeds a limit. */

@@ -202,7 +202,7 @@ public final class SheetReader {
         return byColumnCount.isEmpty() ? List.of() : byColumnCount.lastEntry().getValue();
     }
 
-    /** Explains why no header was found, and guesses the titles by taking the fullest row near the top of the file. */
+    /** Returns the error for a missing header. Its titles come from the early row with the most non-empty cells. */
     private SheetFile missingHeaderError(List<RawRows> candidates) throws IOException {
         List<String> fullestRow = List.of();
         for (RawRows rows : candidates) {

@@ -54,8 +54,7 @@ public final class DiskSpace {
             hasLastCheckFailed = false;
             updateHealth(usableBytes);
         } catch (IOException e) {
-            // Only log the failure. If the disk can't even report its free space, the node's next write will fail too,
-            // and that error is handled.
+            // Only log the failure. If the disk is broken, the next write fails and is handled there.
             if (!hasLastCheckFailed) {
                 LOG.warn("event=disk-space-unknown why=\"{}\"", e.toString());
             }

@@ -279,7 +279,7 @@ class PartyChangesTest {
     }
 
     @Test
-    void groupStaysPresentInItsNextReservationAlthoughAGateChecksThatIn() {
+    void partyStaysPresentWhenAGateChecksInItsNextReservation() {
         Reservation next = accepted(ann.reserves(ROOM, campus.from("13:00", "15:00"), ben));
         accepted(ben.confirms(room));
         accepted(ben.confirms(next));

@@ -106,7 +106,7 @@ class KnownRaftBugsTest {
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
     }
 
-    // Verified to fail if AppendHandler.learnCommit commits up to the end of the log.
+    // Verified to fail if AppendHandler.onLeaderCommit commits up to the end of the log.
     @Test
     void bug9ReadGrantCommitsNothingBeyondTheMatchedEntries() {
         wired.run("node b of a,b,c term=2 log=1,2,2", "b receive a Append term=3 prev=1.1", "b read 1");

@@ -20,7 +20,7 @@ public final class AccountReview {
     private static final Duration USE_RECORDING_INTERVAL = NOTICE_PERIOD;
 
     /** How long an erased account stays visible to staff before it is removed. */
-    private static final Duration ERASED_RETENTION = Duration.ofDays(1);
+    private static final Duration ERASED_ACCOUNT_RETENTION = Duration.ofDays(1);
 
     private final LibraryState state;
     private final Optional<UnusedAccountExpiry> expiry;
@@ -56,7 +56,7 @@ public final class AccountReview {
     public Optional<Step> nextStep(User user) {
         if (user.isErasedPlaceholder()) {
             Instant erasedAt = user.details().signedOutTime().orElse(user.created());
-            return stepIf(!now.isBefore(erasedAt.plus(ERASED_RETENTION)) && !hasOpenItems(user), Step.REMOVE);
+            return stepIf(!now.isBefore(erasedAt.plus(ERASED_ACCOUNT_RETENTION)) && !hasOpenItems(user), Step.REMOVE);
         }
         // A reservation counts as a use, because users who reserve at the desk or at a screen never sign in.
         if (!user.lifecycle().endedByStaff() && shouldRecordUse(user) && hasReservation(user)) {

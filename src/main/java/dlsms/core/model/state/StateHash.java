@@ -255,7 +255,7 @@ final class StateHash {
         settings.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
         PlaceNameField.namesWithField(settings.translatedNames())
                 .forEach((language, name) -> hash.add(language.fieldName()).add(name));
-        PlaceNameField.namesWithoutField(settings.translatedNames())
+        PlaceNameField.namesInOtherLanguages(settings.translatedNames())
                 .forEach((tag, name) -> hash.add(tag).add(name));
         settings.picture().hashInto(hash);
         settings.screenOutage().ifPresent(outage -> {

@@ -73,7 +73,7 @@ public final class ReservationExport {
     private final ReservationData data;
     private final Days days;
     private final ExportedRows rowConverter;
-    private final Map<SeatId, Place> seatInfos = new HashMap<>();
+    private final Map<SeatId, Place> seatDescriptions = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final ImportableSize size = new ImportableSize();
 
@@ -119,7 +119,7 @@ public final class ReservationExport {
         for (Seat seat : sameLabelSeats) {
             boolean needsNumber = seat.label().isEmpty() || sameLabelSeats.size() > 1;
             ZoneId zone = ZoneId.of(data.calendars().at(seat).zone().zone());
-            seatInfos.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
+            seatDescriptions.put(seat.id(), new Place(seat, zone, needsNumber ? Integer.toString(seat.number()) : ""));
         }
     }
 
@@ -138,7 +138,7 @@ public final class ReservationExport {
     }
 
     private void add(Reservation reservation) {
-        Place seatInfo = seatInfos.get(reservation.seat());
+        Place seatInfo = seatDescriptions.get(reservation.seat());
         LocalDate day = LocalDate.ofInstant(reservation.slot().start(), seatInfo.zone());
         if (!day.isBefore(days.first()) && !day.isAfter(days.last())) {
             var row = ReservationRow.of(
@@ -177,7 +177,7 @@ public final class ReservationExport {
                 seat.branch(),
                 seat.area(),
                 seat.label(),
-                seatInfos.get(seat.id()).number(),
+                seatDescriptions.get(seat.id()).number(),
                 format.apply(row.slot().start()),
                 format.apply(row.slot().end()),
                 ReservationColumns.cellText(row.status()),
