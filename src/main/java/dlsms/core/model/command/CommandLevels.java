@@ -141,7 +141,8 @@ final class CommandLevels {
         if (place.change().library().containsKey(LibraryDetail.DEFAULT_LANGUAGE)) {
             return Behaviour.FALLBACK_LANGUAGES;
         }
-        if (!PlaceNameField.namesInOtherLanguages(place.change().translatedNames()).isEmpty()) {
+        if (!PlaceNameField.namesInOtherLanguages(place.change().translatedNames())
+                .isEmpty()) {
             return Behaviour.PLACE_NAMES_IN_ANY_LANGUAGE;
         }
         if (!place.change().translatedNames().isEmpty()) {

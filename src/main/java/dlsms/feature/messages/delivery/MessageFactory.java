@@ -164,8 +164,8 @@ public final class MessageFactory {
         return MessagePreferences.channelsFor(user, notice).stream()
                 .filter(channels::contains)
                 .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
-                        .map(target -> new QueuedMessage(
-                                messageId(id, channel, target), channel, target, notice, expiry)));
+                        .map(target ->
+                                new QueuedMessage(messageId(id, channel, target), channel, target, notice, expiry)));
     }
 
     private static String messageId(String id, MessageChannel channel, String target) {
