@@ -8,14 +8,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.SingleNodeTestBase;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the booking rules for users whose clock or time zone differs from the node's. */
 class RulesOverHttpTest extends SingleNodeTestBase {
+
+    /** The rules move a start on the previous day to midnight, which would change the results of these tests. */
+    @BeforeEach
+    void skipTheHoursAroundMidnight() {
+        int hour = node.testNode.clock.now().atOffset(ZoneOffset.UTC).getHour();
+        if (hour == 23 || hour == 0) {
+            node.testNode.clock.advance(Duration.ofHours(2));
+        }
+    }
 
     @Test
     void startTooFarInThePastIsRefusedWithTheEarliestValidStart() {
