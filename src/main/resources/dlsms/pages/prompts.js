@@ -5,17 +5,17 @@
  */
 
 import { ask, onFailedWrite } from './api.js';
+import { retryWithCredentials } from './credentials.js';
+import { askToAccept } from './terms.js';
 
 const credentialRefusals = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
 
 onFailedWrite(async (error, path, options) => {
-  const terms = error.reason === 'TERMS_NOT_ACCEPTED' && (await import('./terms.js').catch(() => {}));
-  if (terms && (await terms.askToAccept(options.token))) {
+  if (error.reason === 'TERMS_NOT_ACCEPTED' && (await askToAccept(options.token))) {
     return ask(path, options);
   }
-  const credentials = credentialRefusals.includes(error.reason) && (await import('./credentials.js').catch(() => {}));
-  if (credentials) {
-    return credentials.retryWithCredentials(error, path, options);
+  if (credentialRefusals.includes(error.reason)) {
+    return retryWithCredentials(error, path, options);
   }
   throw error;
 });
