@@ -3,6 +3,7 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.service.CallTimeouts;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,11 @@ class SmallHeapIT {
                 status = downloads.getLast().status();
             }
             assertThat(status).isEqualTo(429);
+
+            Thread.sleep(CallTimeouts.DEFAULT); // the downloads outlast the deadlines of their calls
+            try (var download = export(port, token)) {
+                assertThat(download.status()).isEqualTo(429);
+            }
 
             downloads.getFirst().skipTo(",S" + SEATS + ",");
             awaitExport(port, token);

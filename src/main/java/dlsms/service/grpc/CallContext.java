@@ -64,7 +64,11 @@ public final class CallContext {
         String id = requestId.isEmpty() ? options.requestId() : requestId;
         Duration timeout =
                 CallTimeouts.subtractSafetyMargin(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-        return new Call(admittedCall.actor(), id, timeout, options.freshness(), context::isCancelled, origin.address());
+        return new Call(admittedCall.actor(), id, timeout, options.freshness(), this::hasEnded, origin.address());
+    }
+
+    private boolean hasEnded() {
+        return context.isCancelled() && !DirectCalls.isSendingResponse(context);
     }
 
     /**

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -42,7 +43,8 @@ public final class DirectCalls {
 
     private static final String GET_SESSION_METHOD = "dlsms.v1.AccountService/GetSession";
 
-    private static final Context.Key<Boolean> IS_DIRECT = Context.keyWithDefault("dlsms-direct", false);
+    /** Set only in direct calls. True from the end of the call until the caller has read a downloaded file. */
+    private static final Context.Key<AtomicBoolean> IS_SENDING = Context.key("dlsms-direct");
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final CallGuard guard;
@@ -110,7 +112,13 @@ public final class DirectCalls {
 
     /** Returns whether the current call was made through this class, rather than over gRPC. */
     public static boolean isInDirectCall() {
-        return IS_DIRECT.get();
+        return IS_SENDING.get() != null;
+    }
+
+    /** Returns whether a call's response is still being sent. A download can outlast the deadline of its call. */
+    static boolean isSendingResponse(Context context) {
+        AtomicBoolean isSending = IS_SENDING.get(context);
+        return isSending != null && isSending.get();
     }
 
     /** Calls a method by its full name. Must be called on the caller's thread. */
@@ -176,7 +184,7 @@ public final class DirectCalls {
         var admission = gate.admit(
                 StreamLimiter.permitKind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
         Context baseContext =
-                Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(admission, false), IS_DIRECT, true);
+                Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(admission, false), IS_SENDING, new AtomicBoolean());
         Context.CancellableContext context = timeoutFor(rule.time())
                 .map(time -> baseContext.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
                 .orElseGet(baseContext::withCancellation);
@@ -285,7 +293,12 @@ public final class DirectCalls {
                     status.isOk() ? Optional.empty() : Optional.of(GrpcErrors.problemOf(status)),
                     Optional.ofNullable(trailers.get(IndexedCall.INDEX_KEY)).orElse(""),
                     trailers.containsKey(IndexedCall.REPLAYED_KEY)));
-            responder.whenSent(() -> context.cancel(null));
+            AtomicBoolean isSending = IS_SENDING.get(context);
+            isSending.set(true);
+            responder.whenSent(() -> {
+                isSending.set(false);
+                context.cancel(null);
+            });
             caller.executor().execute(() -> listener.ifPresent(Listener::onComplete));
         }
 
