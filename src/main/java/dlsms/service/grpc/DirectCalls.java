@@ -183,8 +183,8 @@ public final class DirectCalls {
         MethodRule rule = GrpcApi.METHOD_RULES.of(method.getMethodDescriptor().getFullMethodName());
         var admission = gate.admit(
                 StreamLimiter.permitKind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
-        Context baseContext =
-                Context.ROOT.withValues(StreamInfo.KEY, new StreamInfo(admission, false), IS_SENDING, new AtomicBoolean());
+        Context baseContext = Context.ROOT.withValues(
+                StreamInfo.KEY, new StreamInfo(admission, false), IS_SENDING, new AtomicBoolean());
         Context.CancellableContext context = timeoutFor(rule.time())
                 .map(time -> baseContext.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
                 .orElseGet(baseContext::withCancellation);
