@@ -83,20 +83,23 @@ test('the kiosk offers a check-in only to somebody who is not at their seat', ()
   assert.match(card({ check_in_deadline: at('04T08:30') }), /CHECK_IN/);
 });
 
-test('with fixed slots, the kiosk seats somebody until the nearest allowed end of a slot', async () => {
+test('with fixed slots, the kiosk seats somebody until an allowed end of a slot', async () => {
   setNow('2026-03-04T09:40:00Z');
   useZone('UTC');
-  const endWith = async (rules, seat) => {
+  const endWith = async (rules, seat, open = []) => {
     let sent;
     const visit = Object.assign(new Visit(undefined, 'Main'), {
       ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules }),
       change: async (path, body) => (sent = body),
       look: async () => {},
+      open,
     });
     await visit.sitDown({ id: 1, ...seat });
     return sent.end_time.slice(11, 16);
   };
   assert.equal(await endWith({}), '12:00');
+  assert.equal(await endWith({ slots: '08:00-09:45, 09:45-14:00' }), '14:00');
+  assert.equal(await endWith({ minutes_max: 120 }, {}, [{ start: 0, end: +at('04T11:00') }]), '11:00');
   assert.equal(await endWith({ minutes_max: 120 }), '10:00');
   assert.equal(await endWith({ minutes_min: 180 }), '14:00');
   assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), '10:00');

@@ -40,20 +40,19 @@ function roundEnd(now, millis, rules) {
 }
 
 /**
- * Returns the end time for a stay where the rules set fixed slots. Of the slot ends that are allowed, picks the one
- * nearest to `now + millis`. If none is allowed, returns the end of the current slot.
+ * Returns the first allowed end of a fixed slot that gives the desired length, or else the last allowed one.
  * @param {number} now
  * @param {number} millis the desired length
  * @param {import('dlsms/api').components['schemas']['BookingRules']} rules
  * @param {number} freeUntil when the seat's next reservation starts
+ * @param {number} closesAt the closing time, which ends a slot early
  */
-function nearestSlotEnd(now, millis, rules, freeUntil) {
-  const ends = possibleEnds(rules, new Date(now)) ?? [];
+function chooseSlotEnd(now, millis, rules, freeUntil, closesAt) {
+  const ends = (possibleEnds(rules, new Date(now)) ?? []).map((end) => Math.min(end, closesAt));
   const earliest = now + (rules.minutes_min ?? 0) * minuteMillis;
   const latest = Math.min(freeUntil, now + elapsedMillisMax(rules, new Date(now), rules.minutes_max ?? 24 * 60));
-  const distance = (/** @type {number} */ end) => Math.abs(end - now - millis);
   const allowedEnds = ends.filter((end) => end >= earliest && end <= latest);
-  return allowedEnds.sort((one, other) => distance(one) - distance(other))[0] ?? ends[0] ?? now + millis;
+  return allowedEnds.find((end) => end >= now + millis) ?? allowedEnds.pop() ?? ends[0] ?? now + millis;
 }
 
 /** Maps each kiosk action to its API method. */
@@ -256,10 +255,11 @@ export class Visit {
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
     const millis = this.hours * hourMillis;
     const freeUntil = seat.available_until ? time(seat.available_until).getTime() : Infinity;
+    const closesAt = this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
     const end = Math.min(
-      rules.slots ? nearestSlotEnd(now, millis, rules, freeUntil) : roundEnd(now, millis, rules),
+      rules.slots ? chooseSlotEnd(now, millis, rules, freeUntil, closesAt) : roundEnd(now, millis, rules),
       freeUntil,
-      this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
+      closesAt,
     );
     const newReservation = await this.change(`/v1/seats/${seat.id}:sitDown`, {
       end_time: new Date(end).toISOString(),
