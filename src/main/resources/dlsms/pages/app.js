@@ -4,7 +4,7 @@ import { Problem } from './api.js';
 import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
-import { handleSignInRedirect } from './session.js';
+import { handleSignInRedirect, watchActivity } from './session.js';
 import { meTab } from './student/account/me.js';
 import { signIn } from './student/account/sign-in.js';
 import { enter, enterWithRetries, refreshMine } from './student/data.js';
@@ -27,6 +27,8 @@ import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
 import { seatsTab, updatePlan } from './student/seats/seats.js';
 import { count, say } from './words.js';
+
+watchActivity();
 
 const minute = 60_000;
 

@@ -71,15 +71,18 @@ function reportActivity() {
   }
 }
 
-['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
+/** Keeps a session with an idle timeout alive while the user is active. Pages that show a session's data call this. */
+export function watchActivity() {
+  ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
 
-// Once the server has ended an idle session, reload the page to remove its data from the screen.
-setInterval(() => {
-  if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
-    localStorage.setItem(lastActivityKey, String(Date.now()));
-    location.reload();
-  }
-}, minute);
+  // Once the server has ended an idle session, reload the page to remove its data from the screen.
+  setInterval(() => {
+    if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
+      localStorage.setItem(lastActivityKey, String(Date.now()));
+      location.reload();
+    }
+  }, minute);
+}
 
 /**
  * Returns the label and the minimum length of a field for a new password.

@@ -8,10 +8,12 @@ import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { languageButtons } from '../library.js';
 import { sentence } from '../refusals.js';
-import { signInMethods, universityLinks } from '../session.js';
+import { signInMethods, universityLinks, watchActivity } from '../session.js';
 import { language, say, speak } from '../words.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { Visit } from './visit.js';
+
+watchActivity();
 
 const idleSecondsMax = 15;
 const warnSeconds = 5;

@@ -4,7 +4,7 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { loadLibrary } from '../library.js';
-import { handleSignInRedirect, signOutOfUniversity, mayHaveSession } from '../session.js';
+import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../session.js';
 import { signIn } from './account/sign-in.js';
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
@@ -32,6 +32,8 @@ import { attentionCount } from './reservations/needs.js';
 import { today } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
 import { hasFailedWith } from './view-state.js';
+
+watchActivity();
 
 /** @typedef {import('./desk.js').Page} Page */
 
