@@ -120,7 +120,8 @@ public final class MethodCaller {
                                 context, eventLoop, unary, writeEncoder, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
                         : unary;
                 DirectCalls.Call call = calls.start(binding.name(), request, caller, responder);
-                context.response().closeHandler(closed -> call.cancel());
+                // A close handler on the response would replace the one through which the other end handlers run.
+                context.addEndHandler(ended -> call.cancel());
             }
         } catch (BadInputException e) {
             Responses.sendProblem(context, ProblemJson.of(e));

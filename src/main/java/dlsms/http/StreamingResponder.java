@@ -43,7 +43,7 @@ final class StreamingResponder implements DirectCalls.Responder {
     void attach(DirectCalls.Call startedCall) {
         call = Optional.of(startedCall);
         response.drainHandler(nothing -> startedCall.onReady());
-        response.closeHandler(closed -> {
+        context.addEndHandler(ended -> {
             context.vertx().cancelTimer(keepaliveTimerId);
             startedCall.cancel();
         });
