@@ -92,7 +92,7 @@ final class ClosureTitles {
 
     /** Matches titles such as "Library Thanksgiving", which may be a party, and "Day before Thanksgiving". */
     private static final Pattern NAMED_AFTER_HOLIDAY =
-            compilePattern("(?:librar\\w*|bibliot\\w*|before|eve of) (?:" + HolidayWords.HOLIDAY_NAMES + ")");
+            compilePattern("\\b(?:before|eve of)\\b|(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
 
     private final Pattern branch;
 

@@ -174,6 +174,7 @@ class ClosureTitlesTest {
         "Thanksgiving, true",
         "Early May bank holiday, true",
         "May Day, true",
+        "Day before Spring Bank Holiday, false",
         "Second Christmas Day, true",
         "Day before Thanksgiving, false",
         "Christmas and New Year, true",
