@@ -43,7 +43,11 @@ export function sessionBegins() {
   }
 }
 
+/** Whether this tab's session had an idle timeout when it was last checked. */
+let hadIdleTimeout = false;
+
 export function sessionEnds() {
+  hadIdleTimeout = false;
   localStorage.removeItem(signedInKey);
   localStorage.removeItem(lastActivityKey);
   document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
@@ -75,12 +79,14 @@ function reportActivity() {
 export function watchActivity() {
   ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
 
-  // Once the server has ended an idle session, reload the page to remove its data from the screen.
+  // Once the server has ended an idle session, reload the page to remove its data from the screen. If another tab
+  // noticed it first, that tab has already deleted the cookie.
   setInterval(() => {
-    if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
+    if (idleMinutes() ? idleMillis() > (idleMinutes() + 2) * minute : hadIdleTimeout) {
       localStorage.setItem(lastActivityKey, String(Date.now()));
       location.reload();
     }
+    hadIdleTimeout = idleMinutes() > 0;
   }, minute);
 }
 

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict';
+import { beforeEach, mock, test } from 'node:test';
+import { sessionBegins, sessionEnds, watchActivity } from '/session.js';
+import { setNow } from './environment.js';
+
+const timers = mock.method(globalThis, 'setInterval');
+watchActivity();
+const check = timers.mock.calls[0].arguments[0];
+
+/** Runs the periodic check at the given time, and returns whether it reloads the page. */
+function reloadsAt(time) {
+  setNow(`2026-03-02T${time}Z`);
+  location.reload = mock.fn();
+  check();
+  return location.reload.mock.callCount() > 0;
+}
+
+beforeEach(() => {
+  setNow('2026-03-02T10:00Z');
+  document.cookie = 'dlsms_idle=30';
+  sessionBegins();
+  assert.equal(reloadsAt('10:29'), false);
+});
+
+test('a page reloads after its session has timed out', () => {
+  assert.equal(reloadsAt('10:33'), true);
+});
+
+test('a page also reloads if another tab noticed the timeout first', () => {
+  document.cookie = '';
+  assert.equal(reloadsAt('10:33'), true);
+});
+
+test('a page that has signed out does not reload', () => {
+  sessionEnds();
+  assert.equal(reloadsAt('10:33'), false);
+});
