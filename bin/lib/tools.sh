@@ -96,7 +96,10 @@ get_release_tools() {
     xmltooling-schemas krb5-kdc krb5-admin-server krb5-user ||
     skip "signing in with Shibboleth and Kerberos" "shibd and krb5-kdc"
   if [ "$(id -u)" = 0 ]; then
-    need "command -v debootstrap && command -v gpg" "installed packages" --no-install-recommends debootstrap gnupg
+    # The checks of servers and containers run concurrently, so they can't both call apt-get.
+    need "type debootstrap gpg lintian ip iptables curl age openssl faketime && /usr/bin/python3 -c 'import aiosmtpd'" \
+      "installed packages" --no-install-recommends debootstrap gnupg lintian iproute2 iptables curl age openssl \
+      faketime python3-aiosmtpd
     fetch mail/usr/sbin/postfix postfix dovecot-core dovecot-imapd ||
       skip "email through a real server" "postfix and dovecot-imapd"
   else
