@@ -29,7 +29,7 @@ class PinnedHashTest {
      * change.
      */
     private static final List<String> HASHES =
-            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e", "c83d333562f02e8a");
+            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e", "512b36992b1cf28e");
 
     @ParameterizedTest
     @EnumSource
@@ -40,8 +40,7 @@ class PinnedHashTest {
 
     @Test
     void pinnedStateContainsEveryRecordKind() {
-        assertThat(Stream.concat(PinnedState.records().stream(), PinnedState.levelThreeRecords().stream())
-                        .<Class<?>>map(Object::getClass))
+        assertThat(PinnedState.allRecords().stream().<Class<?>>map(Object::getClass))
                 .containsAll(kinds(StateRecord.class).toList());
     }
 

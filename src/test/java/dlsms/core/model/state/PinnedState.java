@@ -86,15 +86,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A fixed state with every kind of record, for tests that pin hashes and encodings. Each kind has one record in which
- * all optional fields are set. The values must not change, because released versions computed the pinned results.
+ * A fixed state with every kind of record, for tests that pin hashes and encodings. {@link PinnedLevelFour} sets the
+ * remaining fields. The values must not change, because released versions computed the pinned results.
  */
 public final class PinnedState {
 
-    private static final LocalDate DAY = LocalDate.parse("2026-03-02");
+    static final LocalDate DAY = LocalDate.parse("2026-03-02");
     private static final RuleTerms.Days DAYS = new RuleTerms.Days(DAY, DAY.plusDays(90));
     private static final UserId ANN = new UserId(1);
-    private static final UserId BEN = new UserId(2);
+    static final UserId BEN = new UserId(2);
     private static final SeatId SEAT = new SeatId(1);
     private static final Scope AREA = new Scope("Main", "Silent", "");
 
@@ -115,10 +115,20 @@ public final class PinnedState {
         messages.restore(List.of(new Webhook("sms", "https://sms.example.org/", "secret", time(2), "gone")));
         messages.restore(
                 new Announcement(1, 5, 6, time(3), "Paint", UserSet.of(new byte[] {6}), UserSet.of(new byte[] {2})));
+        if (level.compareTo(Level.FOUR) >= 0) {
+            PinnedLevelFour.restoreInto(state);
+        }
         return state;
     }
 
-    /** Returns all records, ordered so that each refers only to earlier ones. */
+    /** Returns the records of all levels, in the order of the lines in the pinned files. */
+    public static List<StateRecord> allRecords() {
+        return Stream.of(records(), levelThreeRecords(), PinnedLevelFour.records())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the records that are pinned at every level, ordered so that each refers only to earlier ones. */
     public static List<StateRecord> records() {
         var ben = new User(BEN, "S2", "Ben", "hash", Role.STAFF, time(0), AccountDetails.NEW);
         Stream<StateRecord> others = Stream.of(ann(), ben, seat(), reservation(), waiting(), rules(), hours(), place());
@@ -333,7 +343,7 @@ public final class PinnedState {
                         Optional.empty()));
     }
 
-    private static AllocationTerms terms(AllocationTerms.Applicants applicants) {
+    static AllocationTerms terms(AllocationTerms.Applicants applicants) {
         return new AllocationTerms(
                 "Summer",
                 "Keys are\nat the desk.",
@@ -349,17 +359,17 @@ public final class PinnedState {
     }
 
     /** Returns a test instant. Odd hours get a microsecond part, which makes their text form longer. */
-    private static Instant time(int hour) {
+    static Instant time(int hour) {
         return Instant.parse("2026-03-02T08:00:00Z")
                 .plusSeconds(3_600L * hour)
                 .plusNanos(hour % 2 == 0 ? 0 : 123_456_000);
     }
 
-    private static Optional<Instant> some(int hour) {
+    static Optional<Instant> some(int hour) {
         return Optional.of(time(hour));
     }
 
-    private static Slot slot(int hour) {
+    static Slot slot(int hour) {
         return new Slot(time(hour), time(hour + 3));
     }
 }
