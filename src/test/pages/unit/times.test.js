@@ -26,6 +26,13 @@ test('repeated and skipped local times resolve as on the server, east and west o
   assert.equal(moment('2026-03-08', '02:30').toJSON(), '2026-03-08T07:30:00.000Z');
 });
 
+test('a period in the skipped hour keeps its length', () => {
+  const ends = ['2026-03-28', '2026-03-29'].map((day) =>
+    timeOfDay(times.endAfter(moment(day, '02:00'), moment(day, '03:00'), 3_600_000)),
+  );
+  assert.deepEqual(ends, ['03:00', '04:00']);
+});
+
 test('dates and times follow a change of the time zone, but calendar days do not', () => {
   const instant = new Date('2026-12-31T23:30:00Z');
   assert.deepEqual([date(instant), timeOfDay(instant)], ['2027-01-01', '00:30']);

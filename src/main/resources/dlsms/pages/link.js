@@ -82,7 +82,7 @@ function renderPage() {
 const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
 
 /** @param {ActionLink} shown */
-function linkView({ action, state, reason, text, details, ...seat }) {
+function linkView({ action, state, reason, text, details, whole_series: isForSeries, ...seat }) {
   const [promptKey, buttonKey, confirmationKey] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
@@ -99,6 +99,7 @@ function linkView({ action, state, reason, text, details, ...seat }) {
       state === 'POSSIBLE'
         ? html`
       <p class="state">${say(promptKey, values)}</p>
+      ${isForSeries ? html`<p>${say('link.whole-series')}</p>` : nothing}
       <button class="main wide" ?disabled=${isBusy} @click=${() =>
         requestLink(':use')}>${say(buttonKey, values)}</button>`
         : state === 'DONE'

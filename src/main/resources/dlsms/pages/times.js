@@ -147,6 +147,13 @@ export function moment(date, time) {
   return new Date(candidates.find((each) => wallTimeAt(each) === wallTime) ?? candidates[0]);
 }
 
+/**
+ * Returns the end of a period that was converted from local times. A start in the skipped hour moves forward, and may
+ * reach the end. As on the server, the period then keeps its length.
+ * @param {Date} start @param {Date} end @param {number} lengthMillis
+ */
+export const endAfter = (start, end, lengthMillis) => (end > start ? end : new Date(+start + lengthMillis));
+
 /** Clock offsets up to this value are ignored, because nodes report the time only to the second. */
 const ignoredOffsetMillisMax = 3_000;
 

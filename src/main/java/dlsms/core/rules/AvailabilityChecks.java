@@ -85,7 +85,7 @@ final class AvailabilityChecks {
         return earliestConflict;
     }
 
-    static Optional<Outcome.Rejected> checkCapacity(BookingAttempt attempt) {
+    static Optional<Outcome.Rejected> checkDataLimits(BookingAttempt attempt) {
         LibraryState state = attempt.context().state();
         Policy policy = state.policy();
         int uncommitted = attempt.request().uncommittedReservations().size();

@@ -121,7 +121,7 @@ final class Eligibility {
                         day.seat(),
                         day.request(),
                         attempt.request().party()));
-            case CAPACITY -> AvailabilityChecks.checkCapacity(attempt);
+            case DATA_LIMITS -> AvailabilityChecks.checkDataLimits(attempt);
         };
     }
 

@@ -36,7 +36,7 @@ enum Requirement {
     DAILY_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, G, N, Y, Y),
     PERIOD_QUOTA(Y, Y, Y, Y, Y, Y, Y, Y, Y, G, N, Y, Y),
     PEOPLE(Y, Y, N, Y, Y, Y, N, N, N, N, N, Y, Y),
-    CAPACITY(Y, Y, N, Y, Y, Y, Y, N, N, N, Y, N, Y);
+    DATA_LIMITS(Y, Y, N, Y, Y, Y, Y, N, N, N, Y, N, Y);
 
     /** Whether and when a path checks a requirement. */
     enum Cell {
@@ -95,7 +95,7 @@ enum Requirement {
         return switch (this) {
             case GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, DAYS_AHEAD, PEOPLE -> true;
             case VALID_TIME, APPROVAL, DRAW_OVER, FREE_SEAT, STANDING, FREE_GUESTS, ONE_ROOM, SEATS_AT_A_TIME -> false;
-            case OPEN_RESERVATIONS, GAP, OPENING_HOURS, DAILY_QUOTA, PERIOD_QUOTA, CAPACITY -> false;
+            case OPEN_RESERVATIONS, GAP, OPENING_HOURS, DAILY_QUOTA, PERIOD_QUOTA, DATA_LIMITS -> false;
         };
     }
 
@@ -105,7 +105,7 @@ enum Requirement {
      */
     boolean exemptsStaff() {
         return switch (this) {
-            case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, CAPACITY -> false;
+            case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, DATA_LIMITS -> false;
             case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME -> true;
             case DRAW_OVER, OPEN_RESERVATIONS, GAP, OPENING_HOURS, DAYS_AHEAD, DAILY_QUOTA, PERIOD_QUOTA -> true;
         };

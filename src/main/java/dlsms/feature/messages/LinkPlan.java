@@ -23,7 +23,7 @@ record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<L
      */
     static LinkPlan forPastReservation(ActionLink link, Optional<Reservation> pastReservation) {
         var linkedAction = new LinkedActions.LinkedAction(
-                link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());
+                link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty(), false);
         Outcome.Rejected rejection = switch (link.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
             case CHECK_IN -> toRejection(Refusal.CANNOT_CHECK_IN, pastReservation);

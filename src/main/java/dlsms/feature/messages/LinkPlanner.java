@@ -72,8 +72,7 @@ final class LinkPlanner {
             case GIVE_BACK, STAY_LONGER ->
                 currentReservation(pastReservation, state.reservationsOf(link.user()))
                         .map(this::planChange);
-            case ACCEPT_INVITATION, DECLINE_INVITATION ->
-                findInvitation(pastReservation).map(this::planAnswer);
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> planInvitation(pastReservation);
         };
     }
 
@@ -87,17 +86,18 @@ final class LinkPlanner {
                 .or(() -> liveReservation);
     }
 
-    /** Returns the link's invitation or, if that is over, the next unanswered invitation of its series. */
-    private Optional<Reservation> findInvitation(Optional<Reservation> pastReservation) {
+    /** Plans the answer for the unanswered dates if the link is for a series that has any, or else for its own date. */
+    private Optional<LinkPlan> planInvitation(Optional<Reservation> pastReservation) {
         List<Reservation> invitations = state.parties().invitationsOf(link.user());
         Optional<Reservation> current = currentReservation(pastReservation, invitations);
-        return current.filter(room -> room.status().isOpen())
-                .or(() -> current.or(() -> pastReservation)
-                        .flatMap(linkedReservation -> invitations.stream()
-                                .filter(each -> each.isInSeriesWith(linkedReservation)
-                                        && each.party().awaitsAnswerOf(link.user()))
-                                .findFirst()))
-                .or(() -> current);
+        return current.or(() -> pastReservation)
+                .filter(link::isForSeriesOf)
+                .flatMap(linkedReservation -> Stream.concat(current.stream(), invitations.stream())
+                        .filter(linkedReservation::isInSeriesWith)
+                        .filter(each -> each.status().isOpen() && each.party().awaitsAnswerOf(link.user()))
+                        .findFirst())
+                .map(unanswered -> planAnswer(unanswered, true))
+                .or(() -> current.map(room -> planAnswer(room, false)));
     }
 
     private LinkPlan planTakeSeat() {
@@ -145,11 +145,10 @@ final class LinkPlanner {
                 .toList();
     }
 
-    private LinkPlan planAnswer(Reservation reservation) {
-        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+    private LinkPlan planAnswer(Reservation reservation, boolean isForWholeSeries) {
+        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()))
+                .withWholeSeries(isForWholeSeries);
         boolean isAccepting = link.action() == ActionLink.Action.ACCEPT_INVITATION;
-        boolean isForWholeSeries = reservation.details().series().isPresent()
-                && reservation.party().awaitsAnswerOf(link.user());
         return reservation
                         .party()
                         .findGuest(link.user())
@@ -210,7 +209,12 @@ final class LinkPlanner {
 
     private LinkedAction possibleAction(Optional<Seat> seat, Optional<Slot> slot) {
         return new LinkedAction(
-                link.action(), State.POSSIBLE, Optional.empty(), seat.map(each -> LinkedSeat.of(state, each)), slot);
+                link.action(),
+                State.POSSIBLE,
+                Optional.empty(),
+                seat.map(each -> LinkedSeat.of(state, each)),
+                slot,
+                false);
     }
 
     private LinkPlan withoutCommand(LinkedAction linkedAction) {
@@ -228,8 +232,6 @@ final class LinkPlanner {
         } else if (dryRun.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }
-        var possible =
-                new LinkedAction(linkedAction.action(), State.POSSIBLE, Optional.empty(), linkedAction.place(), slot);
-        return new LinkPlan(possible, actor, Optional.of(dryRun.command()));
+        return new LinkPlan(linkedAction.withSlot(slot), actor, Optional.of(dryRun.command()));
     }
 }

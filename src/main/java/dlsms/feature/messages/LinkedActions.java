@@ -59,20 +59,30 @@ public final class LinkedActions {
      * @param refused the reason, present if the state is REFUSED
      * @param place empty if the link is not about a seat, or if its reservation ended long ago
      * @param slot the reservation's slot after the action
+     * @param isForWholeSeries whether an answer also applies to the other unanswered dates of the series
      */
     public record LinkedAction(
             ActionLink.Action action,
             State state,
             Optional<Problem> refused,
             Optional<LinkedSeat> place,
-            Optional<Slot> slot) {
+            Optional<Slot> slot,
+            boolean isForWholeSeries) {
+
+        LinkedAction withSlot(Optional<Slot> other) {
+            return new LinkedAction(action, state, refused, place, other, isForWholeSeries);
+        }
+
+        LinkedAction withWholeSeries(boolean isWhole) {
+            return new LinkedAction(action, state, refused, place, slot, isWhole);
+        }
 
         LinkedAction asDone() {
-            return new LinkedAction(action, State.DONE, Optional.empty(), place, slot);
+            return new LinkedAction(action, State.DONE, Optional.empty(), place, slot, isForWholeSeries);
         }
 
         LinkedAction asRefused(Failure why) {
-            return new LinkedAction(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot);
+            return new LinkedAction(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot, isForWholeSeries);
         }
     }
 

@@ -209,7 +209,8 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     private static ActionLink toMessage(LinkedActions.LinkedAction linkedAction) {
         var message = ActionLink.newBuilder()
                 .setAction(ActionLink.Action.valueOf(linkedAction.action().name()))
-                .setState(ActionLink.State.valueOf(linkedAction.state().name()));
+                .setState(ActionLink.State.valueOf(linkedAction.state().name()))
+                .setWholeSeries(linkedAction.isForWholeSeries());
         linkedAction
                 .refused()
                 .ifPresent(problem -> message.setReason(problem.reason())

@@ -1,13 +1,14 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
-import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LibraryCommand.ReserveSeveral;
 import dlsms.core.model.command.LibraryCommand.SeatTime;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Makes several reservations atomically. The request names either specific seats, optionally repeated weekly, or
@@ -110,7 +110,7 @@ public final class BatchReservations {
     private static List<SeatTime> repeatWeekly(LibraryState state, List<SeatTime> requested, int weeks) {
         return IntStream.range(0, weeks)
                 .boxed()
-                .flatMap(week -> requested.stream().map(each -> plusWeeks(state, each, week)))
+                .flatMap(week -> requested.stream().map(each -> week == 0 ? each : plusWeeks(state, each, week)))
                 .toList();
     }
 
@@ -118,11 +118,10 @@ public final class BatchReservations {
         ZoneOffsets zone = state.seat(requested.seat())
                 .map(seat -> state.calendars().at(seat).zone())
                 .orElse(ZoneOffsets.UTC);
-        List<Instant> times = Stream.of(
-                        requested.slot().start(), requested.slot().end())
-                .map(time ->
-                        weeks == 0 ? time : zone.toInstant(zone.toLocal(time).plusWeeks(weeks)))
-                .toList();
-        return new SeatTime(requested.seat(), new Slot(times.getFirst(), times.getLast()));
+        Slot first = requested.slot();
+        Slot slot = LocalPeriod.of(first, zone).plusDays(7L * weeks).toSlot(zone);
+        // A start in the skipped hour moves forward, and may reach the end. The slot then keeps its length.
+        Instant end = slot.length().isPositive() ? slot.end() : slot.start().plus(first.length());
+        return new SeatTime(requested.seat(), new Slot(slot.start(), end));
     }
 }

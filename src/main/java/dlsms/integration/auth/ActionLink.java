@@ -1,5 +1,6 @@
 package dlsms.integration.auth;
 
+import dlsms.core.model.Reservation;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 
@@ -12,6 +13,16 @@ import java.time.Instant;
  * @param expiresAt the link's expiry time
  */
 public record ActionLink(Action action, UserId user, int target, Instant targetTime, Instant expiresAt) {
+
+    /**
+     * Returns whether this link answers a whole series. The link in an invitation to a series targets the first
+     * reservation of a stay. The link in a message about one moved or restored date always targets a later one.
+     *
+     * @param room any reservation of the target's stay
+     */
+    public boolean isForSeriesOf(Reservation room) {
+        return room.details().series().isPresent() && room.stayId().value() == target;
+    }
 
     /** The kinds of action. The constants' names are part of the API. */
     public enum Action {

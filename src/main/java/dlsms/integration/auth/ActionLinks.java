@@ -78,7 +78,7 @@ public final class ActionLinks {
                         .map(action -> new ActionLink(
                                 action,
                                 notice.user(),
-                                reservation.number(),
+                                notice.isForSeries() ? reservation.stayId().value() : reservation.number(),
                                 reservation.slot().end(),
                                 reservation.slot().end().plus(GRACE_PERIOD))))
                 .toList();

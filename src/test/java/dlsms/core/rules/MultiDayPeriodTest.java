@@ -132,14 +132,7 @@ class MultiDayPeriodTest {
 
     @Test
     void repeatingEntryReturnsToItsTimeAfterTheClocksChange() {
-        var berlin =
-                new LibraryCommand.UsualHours(TimeZones.offsetTable("Europe/Berlin", library.now()), new TreeMap<>());
-        library.does(new LibraryCommand.SetOpeningHours(
-                Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false));
-        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
-        campus.waitsUntil("2026-03-27 08:00");
-        ann.does(new DrawCommand.EnterDraw(
-                ann.criteria(campus.from("2026-03-28 01:30", "05:00"), anyIn("")), List.of(DayOfWeek.values())));
+        enterDailyBeforeClocksGoForward("05:00");
 
         campus.draws();
         assertThat(nextPeriod())
@@ -147,6 +140,27 @@ class MultiDayPeriodTest {
                 .isEqualTo(campus.from("2026-03-29 01:30", "04:00"));
         campus.draws();
         assertThat(nextPeriod()).as("02:30 again").isEqualTo(campus.from("2026-03-30 00:30", "04:00"));
+    }
+
+    @Test
+    void repeatingEntrySkipsTheDayOnWhichItsPeriodDoesNotExist() {
+        enterDailyBeforeClocksGoForward("02:00");
+
+        campus.draws();
+
+        assertThat(nextPeriod()).isEqualTo(campus.from("2026-03-30 00:30", "01:00"));
+    }
+
+    /** Enters the draw from 02:30 in Berlin. */
+    private void enterDailyBeforeClocksGoForward(String endUtc) {
+        var berlin =
+                new LibraryCommand.UsualHours(TimeZones.offsetTable("Europe/Berlin", library.now()), new TreeMap<>());
+        library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false));
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        campus.waitsUntil("2026-03-27 08:00");
+        ann.does(new DrawCommand.EnterDraw(
+                ann.criteria(campus.from("2026-03-28 01:30", endUtc), anyIn("")), List.of(DayOfWeek.values())));
     }
 
     private Slot nextPeriod() {

@@ -6,13 +6,17 @@ import static dlsms.http.WebNode.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,22 +173,82 @@ class RoomsOverHttpTest {
     void seriesIsOneInvitationOneAnswerAndOneApproval() {
         lane.setRules("'approval_hours':4,'confirmations_min':1");
         node.send(WebNode.patch(node.byStaff("/v1/users/" + CHARLIE), "{\"staff_of\":{\"branches\":[\"Lane\"]}}"));
-        Instant start = node.testNode.clock.now().plus(TOMORROW);
-        String weekly =
-                "{'weeks':3,'guests':['S2021002'],'reservations':[{'seat_id':%d,'start_time':'%s','end_time':'%s'}]}"
-                        .formatted(seat, start, start.plus(Duration.ofHours(1)));
-        JsonArray made =
-                lane.postAs(ALICE, "/v1/reservations:batchCreate", weekly).getAsJsonArray("reservations");
-        JsonObject first = made.get(0).getAsJsonObject();
+        List<JsonObject> made = reserveThreeWeeks(node.testNode.clock.now().plus(TOMORROW));
+        JsonObject first = made.getFirst();
         assertThat(lane.notices(BOB)).containsOnlyOnce("INVITED");
         assertThat(lane.notices(CHARLIE)).containsOnlyOnce("APPROVAL_REQUESTED");
 
         lane.postAs(BOB, LaneLibrary.path(first) + ":answer", "{'accept':true,'whole_series':true}");
         lane.postAs(CHARLIE, LaneLibrary.path(first) + ":decide", "{'approve':true,'whole_series':true}");
 
-        JsonObject last = lane.get(ALICE, LaneLibrary.path(made.get(2).getAsJsonObject()));
+        JsonObject last = lane.get(ALICE, LaneLibrary.path(made.getLast()));
         assertThat(last.get("series_id")).isEqualTo(first.get("id"));
         assertThat(last.get("party").toString()).doesNotContain("deadline");
+    }
+
+    @Test
+    void linkForAMovedDateAnswersItAloneAndTheInvitationsLinkAnswersTheRest() {
+        List<JsonObject> series = reserveThreeWeeks(node.testNode.clock.now().plus(TOMORROW));
+        JsonObject moved = moveToNextHour(series.getFirst());
+
+        assertThat(useLink(ActionLink.Action.DECLINE_INVITATION, moved)).doesNotContain("\"whole_series\":true");
+        assertThat(partyOf(series.getLast())).doesNotContain("DECLINED");
+
+        assertThat(useLink(ActionLink.Action.ACCEPT_INVITATION, series.getFirst()))
+                .contains("\"whole_series\":true");
+        assertThat(partyOf(moved)).contains("DECLINED");
+        assertThat(partyOf(series.getLast())).contains("Bob");
+    }
+
+    @Test
+    void linkForAMovedDateThatIsCancelledAnswersNoOtherDate() {
+        List<JsonObject> series = reserveThreeWeeks(node.testNode.clock.now().plus(TOMORROW));
+        JsonObject moved = moveToNextHour(series.get(1));
+        lane.postAs(ALICE, LaneLibrary.path(moved) + ":cancel", "{}");
+
+        assertThat(useLink(ActionLink.Action.DECLINE_INVITATION, moved)).contains("NOT_INVITED");
+    }
+
+    @Test
+    void weeklyDateInTheSkippedHourKeepsItsLength() {
+        lane.postAsStaff("/v1/openingHours:set", "{'branch':'Lane','time_zone':'Europe/Berlin'}");
+        var rules = ZoneId.of("Europe/Berlin").getRules();
+        var next = rules.nextTransition(node.testNode.clock.now().plus(Duration.ofDays(8)));
+        Instant gap = (next.isGap() ? next : rules.nextTransition(next.getInstant())).getInstant();
+
+        List<JsonObject> series = reserveThreeWeeks(gap.minus(Duration.ofDays(7)));
+
+        assertThat(endOf(series.get(1))).isEqualTo(gap.plus(Duration.ofHours(1)));
+        assertThat(endOf(series.get(2))).isEqualTo(gap.plus(Duration.ofDays(7)));
+    }
+
+    private List<JsonObject> reserveThreeWeeks(Instant start) {
+        String weekly = "{'weeks':3,'guests':['S2021002'],'reservations':[" + hourFrom(start) + "]}";
+        JsonArray made =
+                lane.postAs(ALICE, "/v1/reservations:batchCreate", weekly).getAsJsonArray("reservations");
+        return made.asList().stream().map(JsonElement::getAsJsonObject).toList();
+    }
+
+    private JsonObject moveToNextHour(JsonObject room) {
+        return lane.postAs(ALICE, LaneLibrary.path(room) + ":move", hourFrom(endOf(room)));
+    }
+
+    private String hourFrom(Instant start) {
+        return "{'seat_id':%d,'start_time':'%s','end_time':'%s'}".formatted(seat, start, start.plusSeconds(3_600));
+    }
+
+    private static Instant endOf(JsonObject room) {
+        return Instant.parse(room.get("end_time").getAsString());
+    }
+
+    private String useLink(ActionLink.Action action, JsonObject room) {
+        String path = node.actionLink(BOB, action, room.get("id").getAsInt(), endOf(room));
+        return lane.postAnonymously(path.replace(ActionLinks.PATH_PREFIX, "/v1/actionLinks/") + ":use", "{}")
+                .toString();
+    }
+
+    private String partyOf(JsonObject room) {
+        return lane.get(ALICE, LaneLibrary.path(room)).get("party").toString();
     }
 
     @Test

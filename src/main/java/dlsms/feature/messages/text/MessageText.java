@@ -181,12 +181,13 @@ public record MessageText(Language language, String subject, String advice, List
     /** Formats a slot's day, start and end. A long slot that passes midnight also shows its last day. */
     private static String formatSlot(Slot slot, ZoneId zone, MessageFormatter formatter) {
         String start = formatDateTime(slot.start(), zone, formatter);
-        Instant midnight = slot.start()
-                .atZone(zone)
-                .toLocalDate()
-                .plusDays(1)
-                .atStartOfDay(zone)
-                .toInstant();
+        LocalDate day = LocalDate.ofInstant(slot.start(), zone);
+        Instant midnight = day.plusDays(1).atStartOfDay(zone).toInstant();
+        if (slot.equals(new Slot(day.atStartOfDay(zone).toInstant(), midnight))) {
+            return formatter
+                    .format("all-day", Map.of("day", formatter.formatDay(slot.start(), zone)))
+                    .orElseThrow();
+        }
         if (slot.end().isAfter(midnight) && slot.length().compareTo(Duration.ofHours(12)) >= 0) {
             return start + " – " + formatDateTime(slot.end(), zone, formatter);
         }

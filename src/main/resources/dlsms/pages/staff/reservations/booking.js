@@ -3,7 +3,7 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isReported, isRoom } from '../../standing.js';
-import { date, formatEnd, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { date, endAfter, formatEnd, libraryNow, moment, time, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
 import {
@@ -89,6 +89,10 @@ const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from 
 /** Returns the end time. An end at or before the start time falls on the next day. */
 function end() {
   const sameDayEnd = moment(state.date, state.until || '00:00');
+  const lengthMillis = Date.parse(`${state.date}T${state.until}Z`) - Date.parse(`${state.date}T${state.from}Z`);
+  if (!state.isNow && lengthMillis > 0) {
+    return endAfter(start(), sameDayEnd, lengthMillis);
+  }
   return sameDayEnd > start()
     ? sameDayEnd
     : moment(date(new Date(sameDayEnd.getTime() + 24 * hour)), state.until || '00:00');

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { date, libraryNow, moment, timeOfDay } from '../../times.js';
+import { date, endAfter, libraryNow, moment, timeOfDay } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 import { daysAfter } from './slots.js';
@@ -102,7 +102,9 @@ export function weeksChoice() {
 export function weeklyReservations(seats, from, until) {
   const addWeeks = (/** @type {Date} */ at, /** @type {number} */ week) =>
     week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at;
-  return Array.from({ length: weeksWanted() }, (_, week) =>
-    seats.map(({ id }) => ({ seat_id: id, start_time: addWeeks(from, week), end_time: addWeeks(until, week) })),
-  ).flat();
+  return Array.from({ length: weeksWanted() }, (_, week) => {
+    const start = addWeeks(from, week);
+    const end = endAfter(start, addWeeks(until, week), +until - +from);
+    return seats.map(({ id }) => ({ seat_id: id, start_time: start, end_time: end }));
+  }).flat();
 }

@@ -54,6 +54,16 @@ class MessageTextTest {
     }
 
     @Test
+    void periodFromMidnightToMidnightIsAllDay() {
+        var day = new Slot(Instant.parse("2026-12-08T23:00:00Z"), Instant.parse("2026-12-09T23:00:00Z"));
+        var notice = SampleMessages.notice(PersonalNotice.Kind.SEAT_FREE, 1, "").withPeriod(day);
+
+        MessageText text = MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE));
+
+        assertThat(text.details()).contains("Wednesday 9 December, all day");
+    }
+
+    @Test
     void periodUntilTheNextMorningNamesItsLastDay() {
         var day = new Slot(SampleMessages.NOW, SampleMessages.NOW.plus(Duration.ofHours(24)));
         var notice = SampleMessages.notice(PersonalNotice.Kind.SEAT_FREE, 1, "").withPeriod(day);
