@@ -129,8 +129,8 @@ final class ClusterOptions {
         }
     }
 
-    // Returns the token to send. Reads the token file on every call, because a node renews its token and has none until
-    // the cluster is founded.
+    // Returns the token to send. The token file is read on every call, because the node replaces the token from time to
+    // time, and writes the first one only after the cluster is founded.
     private Optional<String> token() {
         if (isGiven(tokenFile)) {
             return Optional.of(LocalNodes.readToken(Path.of(tokenFile)));

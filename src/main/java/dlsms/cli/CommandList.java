@@ -71,8 +71,10 @@ final class CommandList {
 
     /**
      * Adds the command named in the arguments, with all its options. The other commands are skipped, because building
-     * them all takes longer than running most commands. If the command name is not the first argument, the names and
-     * descriptions of the other commands are still added for the help text.
+     * them all takes longer than running most commands.
+     *
+     * <p>If the first argument is not a command name, as in {@code --help}, the general help may be needed. The other
+     * commands are then added with only their names and descriptions.
      */
     static void addForArguments(CommandLine main, String... arguments) {
         String commandName = Stream.of(arguments)

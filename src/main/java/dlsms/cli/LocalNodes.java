@@ -22,9 +22,9 @@ record LocalNodes(List<Path> roots) {
     private static final Path DEFAULT_DATA_DIR = Path.of("/var/lib/dlsms");
 
     /**
-     * Creates an instance that searches the data folders of the installed node, the source checkout and
-     * {@code dlsms-cluster}. The start scripts tell this process where the checkout and the folder of
-     * {@code dlsms-cluster} are.
+     * Creates an instance that searches three locations: the data folder of an installed node, the data folder in a
+     * source checkout, and the folder used by {@code dlsms-cluster}. The start scripts pass the last two locations to
+     * this process.
      */
     static LocalNodes ofThisProcess() {
         Stream<Path> folders = Stream.of(

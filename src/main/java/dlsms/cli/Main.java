@@ -54,11 +54,11 @@ public final class Main {
 
     /**
      * Disables the JVM's DNS cache, because a restarted server or container may have a new address. By default the JVM
-     * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL.
+     * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL. Call this
+     * before the first lookup.
      *
-     * <p>Call this before the first lookup. Setting {@link #DNS_CACHE_PROPERTIES} at run time makes the JVM scan the
-     * whole class path. To avoid this cost, the start scripts set the properties in advance, in which case this method
-     * does nothing.
+     * <p>This method does nothing if the start scripts have already set {@link #DNS_CACHE_PROPERTIES}. The scripts do
+     * so to save time: setting these properties at run time makes the JVM scan the whole class path.
      */
     static void disableDnsCache() {
         for (String property : DNS_CACHE_PROPERTIES) {

@@ -9,7 +9,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
-/** Writes the output files of commands. A partly written file is deleted, because it would block the retry. */
+/**
+ * Writes the output files of commands. If writing fails, the partial file is deleted; otherwise a retry would fail
+ * because the file already exists.
+ */
 final class OutputFiles {
 
     private OutputFiles() {}

@@ -69,8 +69,8 @@ final class RetentionCommand implements Callable<Integer> {
         }
     }
 
-    // Returns whether to print the retention period for names. The period is shown only if it is set or being changed,
-    // so that existing scripts see the same output.
+    // Returns whether to print the retention period for names. It is printed only if it is set or being changed. For
+    // libraries that don't use this setting, the output thus stays as existing scripts expect it.
     private boolean showsNameRetention(Settings settings) {
         return settings.getKeepNamesDays() > 0 || !keepNames.isEmpty();
     }

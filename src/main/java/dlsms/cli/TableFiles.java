@@ -46,8 +46,8 @@ final class TableFiles {
     private static final int PRINTED_ROWS_MAX = 50;
 
     /**
-     * The largest file that is imported without first printing the import's id. The id is needed to look up an
-     * interrupted import, but small imports usually finish too quickly to be interrupted.
+     * The file size above which the import's id is printed before the file is sent. The operator needs the id to look
+     * up an interrupted import. Smaller imports usually finish too quickly to be interrupted.
      */
     private static final int QUICK_IMPORT_BYTES_MAX = 64 << 10;
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Aligns rows in columns. If a row has fewer cells than the table has columns, its last cell may overflow. */
+/**
+ * Aligns rows in columns. If a row has fewer cells than the table has columns, its last cell may extend into the unused
+ * columns.
+ */
 final class TextTable {
 
     private static final String COLUMN_SEPARATOR = "  ";

@@ -52,7 +52,7 @@ final class TrainingCommand implements Callable<Integer> {
     private static final int INITIAL_NODE_COUNT = 3;
     private static final int JOINING_NODE_INDEX = INITIAL_NODE_COUNT;
     private static final String LOG_ENTRIES_MAX = "400"; // so that the fourth node needs a snapshot
-    private static final int ROUNDS_MIN = 20; // per caller
+    private static final int ATTEMPTS_PER_CALLER_MIN = 20; // per caller
     private static final Duration LOAD_DURATION = Duration.ofSeconds(8);
     private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(10);
@@ -279,7 +279,7 @@ final class TrainingCommand implements Callable<Integer> {
                 .map(server -> target(server, openClient(grpcAddress(server))))
                 .toList();
         try {
-            awaitAll(new TrainingLoad(ROUNDS_MIN, LOAD_DURATION)
+            awaitAll(new TrainingLoad(ATTEMPTS_PER_CALLER_MIN, LOAD_DURATION)
                     .createCallers(nodes).stream().map(threads::submit).toList());
         } finally {
             nodes.forEach(node -> node.client().close());

@@ -38,7 +38,7 @@ final class TrainingLoad {
      */
     private static final int LEGACY_VISIT_INTERVAL = 8;
 
-    private final int roundsMin;
+    private final int attemptsMin;
     private final long deadlineNanos;
     private final Instant firstHour =
             Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
@@ -48,13 +48,13 @@ final class TrainingLoad {
     record Target(NodeAddress address, LibraryClient client, int httpPort) {}
 
     /** One attempt to reserve a seat. */
-    private interface Round {
+    private interface ReservationAttempt {
         void run(int number, int seat, Instant start, Instant end) throws IOException;
     }
 
-    /** @param roundsMin the minimum number of attempts per caller, even if they take longer than {@code time} */
-    TrainingLoad(int roundsMin, Duration time) {
-        this.roundsMin = roundsMin;
+    /** @param attemptsMin the minimum number of attempts per caller, even if they take longer than {@code time} */
+    TrainingLoad(int attemptsMin, Duration time) {
+        this.attemptsMin = attemptsMin;
         this.deadlineNanos = System.nanoTime() + time.toNanos();
     }
 
@@ -64,23 +64,23 @@ final class TrainingLoad {
         for (Target node : nodes) {
             for (int i = 0; i < BROWSERS_PER_NODE; i++) {
                 int student = 2 + BROWSERS_PER_NODE * nodes.indexOf(node) + i; // the API callers reserve for student 1
-                callers.add(() -> repeat(browserRound(new TrainingBrowser(node.httpPort()), student)));
+                callers.add(() -> repeat(browserAttempt(new TrainingBrowser(node.httpPort()), student)));
             }
             for (int i = 0; i < CALLERS_PER_API; i++) {
-                callers.add(() -> repeat(apiRound(node.client())));
-                callers.add(() -> repeat(originalApiRound(node)));
+                callers.add(() -> repeat(apiAttempt(node.client())));
+                callers.add(() -> repeat(originalApiAttempt(node)));
             }
         }
         return callers;
     }
 
-    private int repeat(Round round) {
+    private int repeat(ReservationAttempt attempt) {
         int successCount = 0;
-        for (int number = 0; number < roundsMin || System.nanoTime() - deadlineNanos < 0; number++) {
+        for (int number = 0; number < attemptsMin || System.nanoTime() - deadlineNanos < 0; number++) {
             int slot = nextSlot.getAndIncrement();
             Instant start = firstHour.plus(slot / SEAT_COUNT, ChronoUnit.HOURS);
             try {
-                round.run(number, slot % SEAT_COUNT + 1, start, start.plus(1, ChronoUnit.HOURS));
+                attempt.run(number, slot % SEAT_COUNT + 1, start, start.plus(1, ChronoUnit.HOURS));
                 successCount += 1;
             } catch (ClusterError | IOException e) {
                 continue; // Some calls may fail on a busy machine, which does no harm.
@@ -89,7 +89,7 @@ final class TrainingLoad {
         return successCount;
     }
 
-    private static Round browserRound(TrainingBrowser browser, int student) {
+    private static ReservationAttempt browserAttempt(TrainingBrowser browser, int student) {
         return (number, seat, start, end) -> {
             if (!browser.isSignedIn()) {
                 browser.signIn(student);
@@ -103,7 +103,7 @@ final class TrainingLoad {
         };
     }
 
-    private static Round apiRound(LibraryClient client) {
+    private static ReservationAttempt apiAttempt(LibraryClient client) {
         return (number, seat, start, end) -> {
             Timestamp from = Timestamps.fromMillis(start.toEpochMilli());
             Timestamp to = Timestamps.fromMillis(end.toEpochMilli());
@@ -126,8 +126,11 @@ final class TrainingLoad {
         };
     }
 
-    /** Returns a round that uses the original system's API. Like that system's clients, it sends no request ids. */
-    private static Round originalApiRound(Target node) {
+    /**
+     * Returns a reservation attempt that uses the original system's API. Like that system's clients, it sends no
+     * request ids.
+     */
+    private static ReservationAttempt originalApiAttempt(Target node) {
         return (number, seat, start, end) -> {
             if (number % 2 == 0) {
                 var availabilityRequest = CheckAvailabilityRequest.newBuilder()

@@ -23,8 +23,9 @@ import picocli.CommandLine.Mixin;
 final class UpgradeCommand {
 
     /**
-     * The prefix of the text operation that puts an upgrade on hold or releases the hold. {@code seat.UpgradeHold}
-     * parses the text. Plain text is used instead of a dedicated command, so that nodes of the first release accept it.
+     * The prefix of the text that is submitted to the log to put an upgrade on hold or release the hold.
+     * {@code UpgradeHold} parses the text. Plain text is used instead of a dedicated command, so that nodes of the
+     * first release accept it.
      */
     private static final String OPERATION_PREFIX = "upgrade ";
 

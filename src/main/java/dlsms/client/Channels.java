@@ -35,7 +35,10 @@ import java.util.stream.Collectors;
 /** The connections to the nodes, one per node, opened on first use. */
 final class Channels implements AutoCloseable {
 
-    /** The maximum size of a response. The export or the codes of 100,000 people exceed gRPC's default of 4 MiB. */
+    /**
+     * The maximum size of a response. gRPC's default of 4 MiB is too small for an export of 100,000 people, or for
+     * their sign-in codes.
+     */
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
     private static final Metadata.Key<String> AUTHORIZATION =
@@ -46,8 +49,9 @@ final class Channels implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_MILLIS = 1_000;
 
     /**
-     * The I/O thread for all connections, shut down together with them. gRPC's shared threads aren't used, because they
-     * linger for a second and delay JVM exit by 0.3 s, as long as a whole command takes.
+     * The I/O thread for all connections, which is shut down when they are closed. gRPC's shared threads aren't used,
+     * because they linger for a second and delay JVM exit by 0.3 s. That delay would double the run time of a typical
+     * command.
      */
     private final EventLoopGroup eventLoopGroup =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("client", true), NioIoHandler.newFactory());

@@ -19,7 +19,10 @@ public final class ClusterError extends RuntimeException {
 
     /** The status description that Java gRPC servers send when a service throws an exception. */
     private static final String SERVICE_FAILED = "Application error processing RPC";
-    /** The detail key that identifies lost-majority errors. */
+    /**
+     * The key of the error detail that gives the number of voters needed for a majority. An error with this detail
+     * means that the cluster has lost its majority.
+     */
     private static final String VOTERS_NEEDED_KEY = "needed";
 
     private static final String NO_MAJORITY = "NO_MAJORITY";

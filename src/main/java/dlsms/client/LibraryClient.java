@@ -61,8 +61,8 @@ public final class LibraryClient implements AutoCloseable {
     private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * The number of attempts that may time out before the client assumes that the call itself is slow, and gives a
-     * healthy node all the remaining time.
+     * The number of timed-out attempts after which the client assumes that the call is slow, rather than that a node
+     * hangs. From then on, an attempt at a healthy node may use all of the call's remaining time.
      */
     private static final int SHORT_ATTEMPTS = 2;
 

@@ -21,7 +21,7 @@ public final class AccountLinkCookie {
         set(context, token, ConfirmationTokens.ACCOUNT_LINK_LIFETIME.toSeconds());
     }
 
-    /** Adds the cookie's confirmation token to a sign-in request that contains only a password. */
+    /** If a sign-in request contains only a password, adds the confirmation token from the cookie to the request. */
     static Message addTokenTo(RoutingContext context, Message request) {
         Cookie cookie = context.request().getCookie(NAME);
         return cookie != null

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  */
 public final class FieldValues {
 
-    /** Matches a time of day whose offset has a space instead of its plus sign. */
+    /** Matches a time in which the plus sign of the UTC offset has become a space, as in {@code T10:00 01:00}. */
     private static final Pattern OFFSET_WITHOUT_PLUS =
             Pattern.compile("([T ]\\d\\d:?\\d\\d\\S*) (\\d\\d(?::?\\d\\d)?)$");
 

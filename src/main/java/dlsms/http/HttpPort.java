@@ -84,7 +84,7 @@ public final class HttpPort implements AutoCloseable {
     /** The HSTS header value, which makes browsers use only TLS for one year. */
     private static final String HSTS = "max-age=31536000";
 
-    private static final Pattern BAD_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
+    private static final Pattern INVALID_PERCENT_ENCODING = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpPort.class);
 
@@ -370,8 +370,8 @@ public final class HttpPort implements AutoCloseable {
     private void beginRequest(RoutingContext context) {
         errorPage.enableForBrowser(context);
         String uri = context.request().uri();
-        // The router would report a bad escape as an internal error.
-        if (uri.contains("%") && BAD_ESCAPE.matcher(uri).find()) {
+        // Refuse invalid percent-encoding here, because the router would report it as an internal error.
+        if (uri.contains("%") && INVALID_PERCENT_ENCODING.matcher(uri).find()) {
             Responses.sendProblem(context, 400, "BAD_REQUEST", "The address has a % that two digits must follow");
         } else {
             context.next();

@@ -62,7 +62,7 @@ final class JsonBytes {
         int copiedUpTo = from;
         for (int at = from; at < to; at++) {
             int next = utf8[at] & 0xff;
-            if (isSpecial(next)) {
+            if (needsEscaping(next)) {
                 add(utf8, copiedUpTo, at).add(escape(next));
                 copiedUpTo = at + 1;
             } else if (next == 0xe2 && utf8[at + 1] == (byte) 0x80 && (utf8[at + 2] & 0xfe) == 0xa8) {
@@ -73,7 +73,7 @@ final class JsonBytes {
         add(utf8, copiedUpTo, to).add('"');
     }
 
-    private static boolean isSpecial(int character) {
+    private static boolean needsEscaping(int character) {
         return switch (character) {
             case '"', '\\', '<', '>', '&', '=', '\'' -> true;
             default -> character < ' ';

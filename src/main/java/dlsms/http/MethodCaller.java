@@ -34,8 +34,8 @@ public final class MethodCaller {
             "TermsService");
 
     private final DirectCalls calls;
-    private final Function<Message, Optional<ResponseBody>> readEncoder;
-    private final Function<Message, Optional<ResponseBody>> writeEncoder;
+    private final Function<Message, Optional<ResponseBody>> readResponseEncoder;
+    private final Function<Message, Optional<ResponseBody>> writeResponseEncoder;
     private final IdentityCache<Message, Optional<ResponseBody>> responseCache;
     private final IdentityCache<Message, StreamEvent> eventCache;
 
@@ -46,13 +46,13 @@ public final class MethodCaller {
 
     private MethodCaller(
             DirectCalls calls,
-            Function<Message, Optional<ResponseBody>> readEncoder,
-            Function<Message, Optional<ResponseBody>> writeEncoder,
+            Function<Message, Optional<ResponseBody>> readResponseEncoder,
+            Function<Message, Optional<ResponseBody>> writeResponseEncoder,
             Function<Message, StreamEvent> eventEncoder) {
         this.calls = calls;
-        this.readEncoder = readEncoder;
-        this.writeEncoder = writeEncoder;
-        this.responseCache = new IdentityCache<>(CACHE_SIZE, readEncoder);
+        this.readResponseEncoder = readResponseEncoder;
+        this.writeResponseEncoder = writeResponseEncoder;
+        this.responseCache = new IdentityCache<>(CACHE_SIZE, readResponseEncoder);
         this.eventCache = new IdentityCache<>(CACHE_SIZE, eventEncoder);
     }
 
@@ -112,15 +112,16 @@ public final class MethodCaller {
                 var stream = new StreamingResponder(context, eventLoop, eventCache);
                 stream.attach(calls.start(binding.name(), request, caller, stream));
             } else {
-                var encode = binding.verb() == HttpMethod.GET ? readEncoder : writeEncoder;
+                var encode = binding.verb() == HttpMethod.GET ? readResponseEncoder : writeResponseEncoder;
                 var unary = new UnaryResponder(
                         context, eventLoop, responseCache, encode, status, isNonPersonal(binding.name()));
                 var responder = binding.allowsKeepalivePadding()
                         ? new KeepaliveResponder(
-                                context, eventLoop, unary, writeEncoder, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
+                                context, eventLoop, unary, writeResponseEncoder, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
                         : unary;
                 DirectCalls.Call call = calls.start(binding.name(), request, caller, responder);
-                // A close handler on the response would replace the one through which the other end handlers run.
+                // Don't use the response's closeHandler here. Vert.x runs all end handlers from its own close handler,
+                // and setting another one would replace it.
                 context.addEndHandler(ended -> call.cancel());
             }
         } catch (BadInputException e) {

@@ -34,7 +34,10 @@ public final class OldClients {
     /** The releases whose document had version 1, oldest first. */
     private static final List<String> RELEASES = List.of("0.3", "0.4");
 
-    /** Errors have the same schema in both releases. */
+    /**
+     * Restricts error responses for all old clients. One instance is enough, because releases 0.3 and 0.4 have the same
+     * error schema.
+     */
     private static final OldClients ERROR_SCHEMAS = of(RELEASES.getLast());
 
     private final Supplier<Map<String, Map<String, Field>>> schemas;
@@ -78,7 +81,11 @@ public final class OldClients {
         return new OldClients(() -> readPinnedSchemas(release));
     }
 
-    /** Returns the release, or throws an {@link IllegalArgumentException} if its schemas are not pinned. */
+    /**
+     * Validates a release number and returns it unchanged.
+     *
+     * @throws IllegalArgumentException if no schemas are stored for the release
+     */
     public static String checkRelease(String release) {
         if (!RELEASES.contains(release)) {
             throw new IllegalArgumentException(
@@ -116,9 +123,8 @@ public final class OldClients {
     }
 
     /**
-     * Returns the rules that an old client has sent, together with the scope's stored rules that are unknown to old
-     * clients. A request replaces all rules of its scope, so an old client would otherwise delete every rule that it
-     * doesn't know.
+     * Completes the booking rules that an old client has sent by adding the stored rules that old clients don't know.
+     * Without this step, the request would delete those rules, because it replaces all rules of its scope.
      */
     BookingRules withHiddenRules(BookingRules requestedRules, ListBookingRulesResponse storedRules) {
         Map<String, Field> visibleFields = schemas.get().get("BookingRules");
@@ -151,9 +157,9 @@ public final class OldClients {
                 : Optional.of(json); // the response of a method that the release did not have
     }
 
-    // Restricts an object to its pinned schema. A field with an enum value that the client doesn't know is omitted,
-    // because any substitute would be wrong. If that field is required, this method returns empty, so the whole object
-    // is omitted. The same rule then applies to the parent object.
+    // Removes everything from a JSON object that the old client's schema doesn't allow. A field with an unknown enum
+    // value is removed, because any other value would be wrong. @return empty if a required field had to be removed.
+    // The whole object is then removed from its parent, which may in turn lose a required field
     private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
         var restrictedJson = new JsonObject();

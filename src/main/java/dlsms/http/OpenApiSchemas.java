@@ -48,7 +48,10 @@ final class OpenApiSchemas {
     private final Set<String> referencedNames = new TreeSet<>();
     private final Queue<Schema> pendingSchemas = new ArrayDeque<>();
 
-    /** @param methods the API methods; the schemas of their response messages get no suffix */
+    /**
+     * @param methods the API methods, used to find out which messages occur in responses. Response schemas are named
+     *     after their message, without a suffix
+     */
     OpenApiSchemas(ApiComments comments, List<HttpBinding> methods) {
         this.comments = comments;
         methods.forEach(binding -> addResponseType(binding.method().getOutputType()));

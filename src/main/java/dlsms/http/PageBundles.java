@@ -14,11 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Serves the pages' scripts, styles and texts at addresses that change with their content, so that they can be cached
+ * Serves the pages' scripts, styles and texts. A file's URL changes whenever its content does, so browsers can cache it
  * forever. Thread-safe.
  *
- * <p>Files are at {@code /static/BUILD/NAME}. The library can change texts at any time, so those are at {@code
- * /static/BUILD/TEXTS/GROUP/PREFERRED-LANGUAGES.js}.
+ * <p>Scripts and styles are at {@code /static/BUILD/NAME}, where BUILD identifies the build. Staff can change texts at
+ * any time, so the URLs of texts contain a second version, TEXTS:
+ * {@code /static/BUILD/TEXTS/GROUP/PREFERRED-LANGUAGES.js}.
  */
 final class PageBundles {
 

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Serves a section of a language as a script module, at {@code /texts/PREFERRED-LANGUAGES/SECTION.js}. */
+/** Serves one section of a language file as a JavaScript module, at {@code /texts/PREFERRED-LANGUAGES/SECTION.js}. */
 final class PageTexts {
 
     private static final Pattern PATH_PATTERN = Pattern.compile("/texts/([A-Za-z0-9,-]{2,250})/([a-z]+)\\.js");

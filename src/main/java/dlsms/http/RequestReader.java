@@ -109,7 +109,8 @@ public final class RequestReader {
         }
     }
 
-    // Sets the default update mask to the fields in the body. The caller can override the mask with a query parameter.
+    // Sets the update mask to the fields that are present in the body. This is only a default, which the caller can
+    // override with a query parameter.
     private void setDefaultMask(Set<FieldDescriptor> presentFields) {
         FieldDescriptor mask = message.getDescriptorForType().findFieldByName("update_mask");
         if (mask != null) {

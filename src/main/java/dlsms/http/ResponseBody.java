@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** An HTTP response body. Each of its forms is computed on first use. Thread-safe. */
+/** An HTTP response body. The plain bytes, the gzip bytes and the ETag are each computed on first use. Thread-safe. */
 final class ResponseBody {
 
     private static final int ETAG_BYTES = 12;

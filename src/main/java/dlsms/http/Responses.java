@@ -29,7 +29,7 @@ public final class Responses {
     private record DateHeader(long epochSecond, CharSequence text) {}
 
     /** The content security policy of pictures. It stops an SVG opened as a page from running or loading anything. */
-    private static final String PICTURE_POLICY =
+    private static final String PICTURE_SECURITY_POLICY =
             "default-src 'none'; style-src 'unsafe-inline'; img-src data:; font-src data:; sandbox";
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -161,7 +161,7 @@ public final class Responses {
         }
         if (isPicture(file)) {
             response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.CACHE_FOREVER)
-                    .putHeader("Content-Security-Policy", PICTURE_POLICY);
+                    .putHeader("Content-Security-Policy", PICTURE_SECURITY_POLICY);
         } else {
             response.putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
                     .putHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment");

@@ -27,18 +27,18 @@ public final class SessionCookie {
     static final String NAME = "dlsms_session";
 
     /**
-     * The cookie that tells scripts that the session stays signed in. It holds no secret. Local storage would not do,
-     * because Safari clears it after a week without a visit.
+     * The cookie from which the pages' scripts learn that the user chose to stay signed in. It holds no secret. Local
+     * storage is unsuitable, because Safari clears it after a week without a visit.
      */
     private static final String STAY_SIGNED_IN_COOKIE = "dlsms_stays";
 
-    /** The cookie that tells scripts after how many idle minutes the session ends. */
+    /** The cookie from which the pages' scripts read the session's idle timeout, in minutes. */
     private static final String IDLE_MINUTES_COOKIE = "dlsms_idle";
 
     /** The context key that marks a request whose response must move the token into the cookie. */
     private static final String USE_COOKIE_KEY = "dlsms.cookie";
 
-    /** The value with which Vert.x omits Max-Age. */
+    /** The special lifetime that makes Vert.x omit a cookie's Max-Age attribute. */
     private static final long UNTIL_BROWSER_CLOSES = Long.MIN_VALUE;
 
     private static final List<String> SAME_SITE_VALUES = List.of("same-origin", "none");

@@ -27,8 +27,8 @@ final class StaticPages {
             Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
     /**
-     * The path prefix of the unbundled modules. The unprefixed paths of release 0.4 serve stubs that re-export these
-     * modules.
+     * The path prefix of the unbundled JavaScript modules. Release 0.4 served the modules without this prefix. Each of
+     * the old paths now serves a stub that re-exports the module from its new path.
      */
     private static final String MODULES_PREFIX = "/modules";
 
@@ -69,8 +69,9 @@ final class StaticPages {
             Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
-     * The order of the pages' route, which must come before the API routes. Vert.x decides from the last route that
-     * matches a path whether to answer 405 Method Not Allowed, and this route matches every path.
+     * The position of the pages' route in the router, before the API routes. Vert.x uses the last route that matches a
+     * path to decide whether to answer 405 Method Not Allowed. The pages' route matches every path, so it must not be
+     * last.
      */
     static final int ROUTE_ORDER = -1;
 
@@ -156,7 +157,7 @@ final class StaticPages {
         if (isTemplate) {
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
-        // Lets nginx answer from its own copy for a second. nginx 1.22 needs this header before Cache-Control.
+        // Let nginx cache the response for one second. nginx 1.22 requires this header to precede Cache-Control.
         context.response().putHeader("X-Accel-Expires", "1");
         // The service worker is compatible with every version of the pages, so browsers may cache it instead of
         // revalidating it on each visit.

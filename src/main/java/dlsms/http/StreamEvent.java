@@ -20,7 +20,10 @@ final class StreamEvent {
     private final Encoding plain;
     private final Encoding gzip;
 
-    /** @param withPreamble the event preceded by the beginning of a stream, so that one write sends both */
+    /**
+     * @param withPreamble the bytes to send if this is the first event of a stream. They include the stream's preamble,
+     *     which saves a separate write
+     */
     record Encoding(Buffer withPreamble, Buffer withoutPreamble) {
 
         private static Encoding of(Buffer preamble, byte[] event) {

@@ -83,8 +83,9 @@ final class UnaryResponder implements DirectCalls.Responder {
     }
 
     /**
-     * Runs the action immediately or, if the response is a file download, when the download has ended. Pictures are not
-     * treated as downloads, because all callers share one copy of a picture in memory.
+     * Runs the action once the response no longer occupies memory. For a file download, this is when the download has
+     * ended. For any other response, the action runs immediately. That includes pictures, because all callers share one
+     * copy of a picture.
      */
     @Override
     public void whenSent(Runnable action) {

@@ -53,17 +53,17 @@ final class DayPlan {
     private final class SeatTimeline {
 
         private final SampleSeat place;
-        private final Instant until;
-        private final Instant from;
+        private final Instant dayEnd;
+        private final Instant dayStart;
         private Instant takenUntil;
         private Instant bookableFrom = Instant.MIN; // until then, a no-show or cancellation blocks the seat
 
         SeatTimeline(SampleSeat place) {
             int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
             this.place = place;
-            this.from = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
-            this.until = day.plusDays(1).atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
-            this.takenUntil = from;
+            this.dayStart = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
+            this.dayEnd = day.plusDays(1).atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
+            this.takenUntil = dayStart;
         }
     }
 
@@ -100,7 +100,7 @@ final class DayPlan {
         for (Instant time = day.atStartOfDay(ZONE).toInstant(); time.isBefore(end); time = time.plus(TIME_STEP)) {
             Instant now = time;
             List<SeatTimeline> activeTimelines = timelines.stream()
-                    .filter(timeline -> !now.isBefore(timeline.from) && now.isBefore(timeline.until))
+                    .filter(timeline -> !now.isBefore(timeline.dayStart) && now.isBefore(timeline.dayEnd))
                     .toList();
             List<SeatTimeline> freeTimelines = activeTimelines.stream()
                     .filter(timeline -> !timeline.takenUntil.isAfter(now))
@@ -141,7 +141,7 @@ final class DayPlan {
     private int countAvailableSteps(SeatTimeline timeline, Instant start, int max) {
         return (int) Stream.iterate(start, time -> time.plus(TIME_STEP))
                 .limit(max)
-                .takeWhile(time -> time.isBefore(timeline.until)
+                .takeWhile(time -> time.isBefore(timeline.dayEnd)
                         && timeline.place.room().building().isOpen(LocalDateTime.ofInstant(time, ZONE)))
                 .count();
     }

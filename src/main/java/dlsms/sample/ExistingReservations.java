@@ -48,8 +48,8 @@ final class ExistingReservations {
     }
 
     /**
-     * Finds the reservation for a planned visit. Ignores a no-show that occurred only because the simulation wasn't
-     * running.
+     * Finds the reservation for a planned visit. If the user was meant to show up, a reservation that became a no-show
+     * is ignored: the check-in was missed only because the simulation wasn't running.
      */
     Optional<Entry> find(Visit visit) {
         return findOverlapping(visit)
@@ -59,7 +59,7 @@ final class ExistingReservations {
     }
 
     /**
-     * Finds the reservation of a simulated user who took over the visit's seat for the remaining time and checked in.
+     * Finds the checked-in reservation of a simulated user who took over the seat after the planned visitor left early.
      */
     Optional<Entry> findSuccessor(Visit visit) {
         return findOverlapping(visit)

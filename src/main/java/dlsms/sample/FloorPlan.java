@@ -140,9 +140,9 @@ final class FloorPlan {
     }
 
     /**
-     * Returns the rectangle of walls whose top left corner is the {@code [} at this position. The opposite corner is
-     * the nearest {@code ]} below and to the right. The exception is the room's outline: it starts at the only
-     * {@code [} of the first line, and ends in the last line.
+     * Returns the rectangle of walls whose top left corner is the {@code [} at this position. For inner walls, the
+     * opposite corner is the nearest {@code ]} below and to the right. The room's outer walls start at the only
+     * {@code [} in the drawing's first line, and always extend to its last line.
      */
     private PlanShape.Builder parseWalls(int column, int line) {
         boolean isOutline = line == 0 && lines.getFirst().lastIndexOf('[') == 0;

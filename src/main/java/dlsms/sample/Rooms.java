@@ -20,8 +20,8 @@ final class Rooms {
     static final List<Building> BUILDINGS = List.of(CITY_CAMPUS, LAW_LIBRARY);
 
     /**
-     * The area that the pages show first. The student page starts with the area of the branch's first seat, and the
-     * staff page with the first area in alphabetical order.
+     * The area that the pages show first. It must contain the branch's first seat, which the student page starts with.
+     * It must also be first in alphabetical order, which the staff page uses.
      */
     static final Room FIRST_ROOM = new Room(
             CITY_CAMPUS,

@@ -93,7 +93,8 @@ final class SampleClient implements AutoCloseable {
     /**
      * Calls a method as the given student. Returns empty if the call is refused.
      *
-     * @param request builds the request, given the value of its user field
+     * @param request builds the request. Its argument is the value for the request's user field: {@code me} if the
+     *     student has signed in, otherwise {@code student:ID}
      */
     <Q, A> Optional<A> callAs(String studentId, MethodDescriptor<Q, A> method, Function<String, Q> request) {
         signInIfDue(studentId);

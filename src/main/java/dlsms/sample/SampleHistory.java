@@ -22,11 +22,11 @@ final class SampleHistory {
     private SampleHistory() {}
 
     /** @return the number of reservations that were added */
-    static int importMissing(SampleClient client, List<SampleSeat> places, int days, Instant now) {
+    static int importMissing(SampleClient client, List<SampleSeat> sampleSeats, int days, Instant now) {
         LocalDate firstDay = DayPlan.toLocalDate(now).minusDays(days);
         var existingReservations = new ExistingReservations(
                 client, firstDay.atStartOfDay(DayPlan.ZONE).toInstant(), now);
-        List<String> rows = DayPlan.planVisits(places, firstDay, DayPlan.toLocalDate(now))
+        List<String> rows = DayPlan.planVisits(sampleSeats, firstDay, DayPlan.toLocalDate(now))
                 .filter(visit -> !visit.end().isAfter(now))
                 .filter(visit -> existingReservations.find(visit).isEmpty()
                         && !(visit.showsUp() && existingReservations.isSeatTaken(visit)))
@@ -37,7 +37,8 @@ final class SampleHistory {
         if (report.getDone()) {
             return report.getAdded();
         }
-        // Retry without the refused rows: below level 3, the visits of erased users are refused.
+        // Retry without the refused rows. For example, a cluster that still runs below level 3 refuses the visits of
+        // erased users.
         Set<Integer> refusedRows =
                 report.getProblemsList().stream().map(ImportProblem::getRow).collect(Collectors.toSet());
         report = upload(

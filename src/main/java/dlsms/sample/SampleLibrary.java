@@ -91,18 +91,18 @@ public final class SampleLibrary implements AutoCloseable {
     /** @return the number of past reservations that were imported */
     private int startSimulation(Runnable onSeated) {
         client.renewAppKey();
-        List<SampleSeat> places = loadPlaces();
+        List<SampleSeat> sampleSeats = loadSeats();
         Instant startTime = client.now();
-        var simulation = new VisitorSimulation(client, places);
+        var simulation = new VisitorSimulation(client, sampleSeats);
         simulation.begin();
         onSeated.run();
-        int importedCount = SampleHistory.importMissing(client, places, historyDays, startTime);
+        int importedCount = SampleHistory.importMissing(client, sampleSeats, historyDays, startTime);
         runningSimulation = Optional.of(simulation);
         return importedCount;
     }
 
     /** Finds the sample seats by their labels. Seats that staff have renamed or removed get no visitors. */
-    private List<SampleSeat> loadPlaces() {
+    private List<SampleSeat> loadSeats() {
         var response = client.call(
                 SeatServiceGrpc.getListSeatsMethod(),
                 ListSeatsRequest.newBuilder().setBranch("-").build());

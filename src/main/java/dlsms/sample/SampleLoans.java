@@ -78,8 +78,8 @@ record SampleLoans(SampleClient client) {
     }
 
     /**
-     * Lends a locker or carrel. The loans end on different days, and every fourth borrower has not collected the key
-     * yet.
+     * Lends a locker or carrel to a sample student. For variety, the end date depends on the place, and the key is
+     * handed over for only three loans in four.
      */
     private void lend(LoanPlace place) {
         var request = CreateLoanRequest.newBuilder()

@@ -11,8 +11,8 @@ final class SampleStudents {
     static final int REGULAR_VISITOR_COUNT = 1_400;
 
     /**
-     * The total number of students. Students beyond {@link #REGULAR_VISITOR_COUNT} take seats that have just become
-     * free.
+     * The total number of students. Those numbered from {@link #REGULAR_VISITOR_COUNT} upwards have no planned visits,
+     * and take seats that have just become free.
      */
     static final int TOTAL_COUNT = REGULAR_VISITOR_COUNT + 150;
 

@@ -20,15 +20,15 @@ final class VisitorSimulation {
     private static final Duration BREAK_DURATION = Duration.ofMinutes(18);
 
     private final StudentActions actions;
-    private final List<SampleSeat> places;
+    private final List<SampleSeat> sampleSeats;
     private final Agenda agenda = new Agenda();
     private final DemoActivity activity;
     private final Instant startTime;
 
     /** Creates a simulation that continues from the reservations of an earlier run, if any. */
-    VisitorSimulation(SampleClient client, List<SampleSeat> places) {
+    VisitorSimulation(SampleClient client, List<SampleSeat> sampleSeats) {
         this.actions = new StudentActions(client);
-        this.places = places;
+        this.sampleSeats = sampleSeats;
         this.startTime = client.now();
         this.activity = new DemoActivity(actions, agenda);
     }
@@ -44,7 +44,7 @@ final class VisitorSimulation {
         var existingReservations = new ExistingReservations(
                 actions.client(), startTime.minus(Duration.ofDays(1)), startTime.plus(Duration.ofDays(3)));
         LocalDate today = DayPlan.toLocalDate(startTime);
-        DayPlan.planVisits(places, today.minusDays(1), today.plusDays(2))
+        DayPlan.planVisits(sampleSeats, today.minusDays(1), today.plusDays(2))
                 .filter(visit -> visit.end().isAfter(startTime))
                 .sorted(Comparator.comparing((Visit visit) -> visit.start().isAfter(startTime))
                         .thenComparing(visit -> visit.place().room() != Rooms.FIRST_ROOM))
@@ -64,7 +64,7 @@ final class VisitorSimulation {
 
     private void scheduleDayPlanning(LocalDate day) {
         agenda.schedule(day.atStartOfDay(DayPlan.ZONE).toInstant().minus(DayPlan.BOOKING_LEAD_TIME_MAX), () -> {
-            DayPlan.planVisits(places, day, day).forEach(this::scheduleVisit);
+            DayPlan.planVisits(sampleSeats, day, day).forEach(this::scheduleVisit);
             scheduleDayPlanning(day.plusDays(1));
         });
     }

@@ -32,7 +32,8 @@ final class CertificateChecks {
     private CertificateChecks() {}
 
     /**
-     * Reads the files again, because a running node keeps its old certificates if the renewed ones are invalid.
+     * Checks the certificate files on disk rather than the certificates in use. A running node keeps its old
+     * certificates if the renewed files are invalid, so the problem would otherwise stay hidden until the next restart.
      *
      * @param isSingleNode whether the node is the cluster's only member
      */

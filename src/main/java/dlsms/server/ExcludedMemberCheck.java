@@ -10,10 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the restart of a node that a recovery has excluded from the cluster. Such a node must not serve requests,
- * because several excluded nodes could form a majority of the old cluster. However, if the node has been serving for a
- * while when it learns of the recovery, the recovery may have been a mistake. In that case the node keeps running, and
- * an operator must decide what to do.
+ * Stops a starting node if {@code dlsms recover} has excluded it from the cluster. Otherwise, several excluded nodes
+ * could form a majority and run the old cluster beside the recovered one.
+ *
+ * <p>A node that learns of the recovery after {@link #STARTUP_PERIOD} only logs an error. It is already serving
+ * requests, so the recovery may have been a mistake, and an operator must decide which cluster to keep.
  */
 final class ExcludedMemberCheck {
 

@@ -84,10 +84,10 @@ final class MemberAddressUpdater {
         }
     }
 
-    // Returns whether a member's address may be recorded in the log. If a cluster has several members and none has a
-    // recorded address, that is deliberate and must stay so: its founding nodes reach each other by different
-    // addresses, for example through relays. If only this member lacks an address, it started as a single-node cluster,
-    // and its address may be added.
+    // Returns whether a member's address may be recorded in the log. Returns false only if the cluster has several
+    // members and none has a recorded address. Such a cluster omits the addresses on purpose, because its nodes use
+    // different addresses for the same peer, for example through relays. <p>If other members have an address and this
+    // member has none, this member started as a single-node cluster, and its address may be added.
     private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1

@@ -51,7 +51,8 @@ final class NodeTls implements AutoCloseable {
 
     /** @throws IllegalArgumentException if a file is invalid */
     static TlsFolder readFolder(ServerConfig config, ServerConfig.Tls settings) {
-        // If plain text is allowed, the nodes can connect to each other even with a server-only certificate.
+        // The certificate must also be valid for client authentication if this node has peers and may not connect to
+        // them in plain text.
         return new TlsFolder(settings.folder(), config.peers().size() > 1 && !settings.allowsPlainText());
     }
 

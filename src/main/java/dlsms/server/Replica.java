@@ -133,8 +133,8 @@ final class Replica {
         return node.status().membership().membership();
     }
 
-    ClusterWrongPasswords wrongPasswordCounter() {
-        return new ClusterWrongPasswords(node, links);
+    ClusterWrongPasswordCounter wrongPasswordCounter() {
+        return new ClusterWrongPasswordCounter(node, links);
     }
 
     boolean reachesMajority() {
@@ -151,8 +151,8 @@ final class Replica {
     }
 
     /**
-     * Returns the future for reporting that this node's state has diverged from the majority's. To report that,
-     * complete it exceptionally.
+     * Returns a future that the caller completes exceptionally to report that this node's state has diverged from the
+     * majority's.
      */
     CompletableFuture<Void> divergenceFuture() {
         return divergenceFuture;

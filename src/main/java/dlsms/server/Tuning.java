@@ -29,7 +29,10 @@ final class Tuning {
     /** The election timeout: a follower waits 500 to 1,000 ms for its leader. */
     static final int ELECTION_TICKS = 20;
 
-    /** The heartbeat interval, 100 ms. Followers learn of a commit with the next tick. */
+    /**
+     * The heartbeat interval, 100 ms. A commit does not wait for a heartbeat: the leader announces it to the followers
+     * at the next tick.
+     */
     static final int HEARTBEAT_TICKS = 4;
 
     /** The number of threads that hash passwords. Half of the cores stay free for other work. */

@@ -186,7 +186,10 @@ public final class CallGuard {
         return isAllowed ? Optional.empty() : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
-    /** Watches for a sign-out during a stream. Other calls end too soon for that to matter. */
+    /**
+     * Returns a check for whether the caller has been signed out since the call began. Only open-ended streams last
+     * long enough to need the check; for other calls it always returns false.
+     */
     private BooleanSupplier revocationCheck(MethodRule method, UserId user, Optional<String> sentToken) {
         if (method.time() != MethodRule.Time.ENDLESS) {
             return () -> false;
@@ -209,8 +212,9 @@ public final class CallGuard {
                     : unauthenticated(Failure.CredentialsError.TOKEN_REQUIRED);
         }
         TokenStatus status = verify(token.get());
-        // Read the rights before checking the session. A promotion grants new rights and ends the user's sessions. In
-        // the opposite order, a promotion between the two steps would give the new rights to the old token.
+        // Read the rights before checking the session. Promoting a user grants new rights and ends the user's sessions.
+        // If the session were checked first, a promotion right after that check would give the new rights to a session
+        // that has just ended.
         Rights accountRights =
                 status instanceof TokenStatus.Valid validToken ? currentRights(validToken.actor()) : Rights.NONE;
         return switch (status) {
@@ -270,8 +274,9 @@ public final class CallGuard {
     }
 
     /**
-     * Removes an API key's administrative rights if they exceed the issuer's rights, or if the issuer is blocked or
-     * erased. The key keeps its other rights, so that programs that serve users keep working.
+     * Removes an API key's administrative rights in two cases: the key has operator rights but was issued by an
+     * administrator, or its issuer is blocked or erased. The key keeps its other rights, so that programs that serve
+     * users keep working.
      */
     private Rights limitByIssuer(Rights rights, TokenStatus.Origin origin) {
         UserId issuer = origin.issuer();

@@ -19,8 +19,9 @@ import java.util.Set;
 public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
 
     /**
-     * Returns the first command that would be accepted, assuming a proof of presence is given. If there is none,
-     * returns the first command with its refusal. Doesn't change the state.
+     * Tries the commands in order without changing the state, and returns the dry run of the first one that would be
+     * accepted. A missing proof of presence doesn't count as a refusal. If all commands would be refused, returns the
+     * dry run of the first command.
      */
     public static DryRun firstAccepted(
             Gateway gateway, LibraryState state, Actor actor, Instant now, List<? extends LibraryCommand> commands) {
@@ -42,7 +43,7 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
 
     /**
      * Returns whether the command would be accepted, assuming a proof of presence is given. The rules check presence
-     * last.
+     * last, so a command that is refused for lack of presence has passed all other checks.
      */
     public boolean isAcceptedWithPresence() {
         return refusal.stream()

@@ -13,7 +13,8 @@ public final class Exports {
     private Exports() {}
 
     /**
-     * Records an export of other people's data before it is handed out. Below level 3 nothing is recorded.
+     * Records an export in the audit log before the data is handed out. Records nothing if callers export their own
+     * data, or if the cluster still runs below level 3.
      *
      * @param user the user whose data is exported, or empty for the list of all accounts
      */

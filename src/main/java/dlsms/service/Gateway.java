@@ -122,12 +122,12 @@ public final class Gateway implements AutoCloseable {
                                         : write));
     }
 
-    /** Returns whether the cluster's level has the behaviour. */
+    /** Returns whether the given {@link Behaviour} is enabled at the cluster's current level. */
     public boolean has(Behaviour behaviour) {
         return machine.level().has(behaviour);
     }
 
-    /** Returns a failure if the cluster's level doesn't have the behaviour yet. */
+    /** Returns a failure if the given {@link Behaviour} is not yet enabled at the cluster's current level. */
     public Optional<Failure> checkLevel(Behaviour requirement) {
         return checkLevel(requirement.level());
     }
@@ -153,8 +153,8 @@ public final class Gateway implements AutoCloseable {
         if (freshness.stale()) {
             return read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline);
         }
-        // A linearizable read already covers every committed index that the caller has seen. The second read is needed
-        // only to wait for an index that is not committed yet.
+        // A linearizable read sees all committed entries, so it normally satisfies minIndex. If minIndex is not
+        // committed yet, a second read waits for that index.
         return read(new ReadLevel.Linearizable(), query, deadline)
                 .thenCompose(result -> result.index() >= freshness.minIndex()
                         ? CompletableFuture.completedFuture(result)
@@ -199,8 +199,8 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes with the same value on the I/O thread. An abandoned request may otherwise
-     * complete on the main loop's thread.
+     * Returns a future that completes with the value of {@code answer}, but on the I/O thread. This keeps dependent
+     * stages off the main loop's thread, which may complete {@code answer} if the request is abandoned.
      */
     public <A> CompletableFuture<A> onIoThread(CompletableFuture<A> answer) {
         return answer.thenCompose(value -> io.isCurrent() ? answer : answer.thenApplyAsync(Function.identity(), io));
@@ -258,7 +258,10 @@ public final class Gateway implements AutoCloseable {
         return Voters.of(node.majority());
     }
 
-    /** Returns the failure for a request that got no answer. A lost majority takes precedence over the given reason. */
+    /**
+     * Returns the failure for a request that got no answer: {@code NoMajority} if the cluster has lost its majority,
+     * and otherwise {@code Unavailable} with the given reason.
+     */
     public Failure unavailable(Failure.Reason reason, String why) {
         Voters voters = voters();
         return voters.majorityLost()
@@ -279,7 +282,10 @@ public final class Gateway implements AutoCloseable {
         return machine.cluster().map(Cluster::tokenSecret).orElseThrow();
     }
 
-    /** Returns the secrets with which a user's keys may have been signed, including those from before a restore. */
+    /**
+     * Returns the secrets with which a user's keys may have been signed: the cluster's current secret, followed by any
+     * secrets from before a restore.
+     */
     public List<byte[]> secretsFor(UserId user) {
         return machine.cluster().orElseThrow().secretsFor(user);
     }

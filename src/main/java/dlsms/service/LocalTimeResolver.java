@@ -26,7 +26,10 @@ public final class LocalTimeResolver {
         this.gateway = gateway;
     }
 
-    /** The seat, reservation and branch that a request names. The first one that exists determines the time zone. */
+    /**
+     * The seat, reservation and branch that a request names. The time zone is that of the seat if it exists, otherwise
+     * that of the reservation, otherwise that of the branch.
+     */
     public record Subject(Optional<SeatId> seat, Optional<ReservationId> reservation, Optional<String> branch) {}
 
     /** Returns a function that converts the subject's local time to an instant. Uses UTC if no time zone is set. */

@@ -39,7 +39,7 @@ public final class Sessions {
     private final boolean isStrict;
     private final LongAdder renewalCount = new LongAdder();
 
-    /** The sessions whose sign-out at this node is not in the log yet. */
+    /** The sessions that were signed out on this node, but whose revocation has not reached the log yet. */
     private final Set<PendingSignOut> pendingSignOuts = ConcurrentHashMap.newKeySet();
 
     private record PendingSignOut(UserId user, Instant signIn) {}
@@ -96,9 +96,10 @@ public final class Sessions {
     }
 
     /**
-     * Ends the token's session. Does nothing below cluster level 4, or for API keys and invalid tokens. If the cluster
-     * has no majority, this node rejects the session immediately, and the other nodes do so once the majority is
-     * restored.
+     * Ends the token's session. If the cluster has no majority, this node still rejects the session immediately, and
+     * the other nodes reject it once the majority is restored.
+     *
+     * <p>Does nothing for an API key or an invalid token, or if the cluster runs below level 4.
      */
     public CompletableFuture<?> signOut(String token) {
         if (gateway.has(Behaviour.SESSION_REVOCATION)
@@ -194,7 +195,7 @@ public final class Sessions {
 
     /** Returns whether the token was revoked by a sign-out or by the removal of the account. */
     boolean isRevoked(TokenStatus.Valid validToken) {
-        return isSignedOut(validToken)
+        return isSignedOutEverywhere(validToken)
                 || gateway.machine()
                         .accountTracker()
                         .isRemoved(validToken.actor().user())
@@ -208,7 +209,8 @@ public final class Sessions {
         RevokedSessions revokedSessions = userAccess.revokedSessions(user);
         return !pendingSignOuts.isEmpty() && pendingSignOuts.contains(new PendingSignOut(user, signIn))
                 || revokedSessions.contains(signIn, validToken.byUniversity(), validToken.staysSignedIn())
-                // Before level 4, a session was identified by its sign-in time in whole seconds.
+                // Also match the sign-in time in whole seconds, which is how revocations made before level 4 identify a
+                // session.
                 || revokedSessions.contains(validToken.signedInAt())
                 || !validToken.staysSignedIn() && userAccess.endedSessions(user).contains(validToken.signedInAt());
     }
@@ -217,7 +219,7 @@ public final class Sessions {
      * Returns whether a sign-out on all devices has revoked the token. Tokens from release 0.4 or earlier store the
      * sign-in time in whole seconds, so they survive a sign-out within the same second.
      */
-    private boolean isSignedOut(TokenStatus.Valid validToken) {
+    private boolean isSignedOutEverywhere(TokenStatus.Valid validToken) {
         return gateway.machine()
                 .userAccess()
                 .lastSignOutTime(validToken.actor().user())
@@ -241,9 +243,9 @@ public final class Sessions {
     }
 
     /**
-     * Returns whether the user of a persistent session must sign in again. Two kinds of account must do so a day after
-     * signing in: accounts with permissions, and accounts that staff have scheduled to expire. For the latter,
-     * continued use of the session would otherwise prevent the expiry.
+     * Returns whether the user of a persistent session must sign in again. A new sign-in is required after one day if
+     * the account has permissions, or if staff have scheduled the account to expire. Without this limit, a user could
+     * keep such an account from expiring by continuing to use the session.
      */
     private boolean needsNewSignIn(TokenStatus.Valid validToken) {
         if (!validToken.staysSignedIn() || !tokens.isLifetimeOver(validToken.signedInAt())) {

@@ -35,7 +35,7 @@ export class Problem extends Error {
     return this.isPassing || ['BUSY', 'DRAW_UNDER_WAY'].includes(this.reason);
   }
 
-  /** Whether the call is too new for the cluster's level, or for a node that has not been upgraded yet. */
+  /** Whether the call failed because it needs a higher cluster level, or because the node has not been upgraded yet. */
   get needsUpgrade() {
     return ['UPGRADE_UNDER_WAY', 'NOT_FOUND', 'METHOD_NOT_ALLOWED'].includes(this.reason);
   }
@@ -78,15 +78,15 @@ const attemptsMax = 3;
  * How long a write with the `isPersistent` option is retried. This is long enough for a cluster under load to elect a
  * new leader.
  */
-const persistentMillisMax = 30_000;
+const persistentRetryMillisMax = 30_000;
 
-const pauseMillisMax = 1_500;
+const retryDelayMillisMax = 1_500;
 
 /**
  * If a write with the `isPersistent` option fails and the user repeats the action within this time, the original
  * request is sent again.
  */
-const unansweredMillisMax = 120_000;
+const resendWindowMillis = 120_000;
 
 /**
  * The last write, if it had the `isPersistent` option and its outcome is unknown. If the user repeats the action, this
@@ -197,7 +197,7 @@ export function ask(path, options = {}) {
       .finally(detectSlowRequest)
       .catch((error) => {
         if (isPersistent && error.isTemporary) {
-          unansweredWrite = { action, request: requestToSend, until: Date.now() + unansweredMillisMax };
+          unansweredWrite = { action, request: requestToSend, until: Date.now() + resendWindowMillis };
         }
         throw error;
       }),
@@ -210,7 +210,7 @@ export function ask(path, options = {}) {
  * @param {number} millisMax the timeout for the response headers
  */
 async function sendWithRetries(path, request, millisMax, isPersistent = false) {
-  const deadlineMillis = Date.now() + (isPersistent ? persistentMillisMax : millisMax);
+  const deadlineMillis = Date.now() + (isPersistent ? persistentRetryMillisMax : millisMax);
   for (let attempt = 1; ; attempt++) {
     const { status, answer } = await send(path, request, Math.min(millisMax, deadlineMillis - Date.now()));
     if (status >= 200 && status < 300) {
@@ -224,7 +224,7 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
       request.headers = { ...request.headers, 'Idempotency-Key': newIdempotencyKey() };
     }
     const shouldKeepRetrying = isPersistent && navigator.onLine && problem.isTemporary;
-    const backoff = Math.min(300 * attempt, pauseMillisMax);
+    const backoff = Math.min(300 * attempt, retryDelayMillisMax);
     const pauseMillis = shouldKeepRetrying
       ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0)
       : backoff;

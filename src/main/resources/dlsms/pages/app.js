@@ -173,8 +173,8 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 
-// Poll during the first five minutes in which the page shows an unanswered invitation. The host may be waiting, and the
-// server sends no event when a guest answers.
+// The maximum number of polls (five minutes' worth) while the page shows an unanswered invitation. The host may be
+// waiting for the answer, and the server sends no event when a guest answers.
 const guestPollsMax = 50;
 let guestPollCount = 0;
 const isAwaitingGuests = () =>

@@ -144,7 +144,8 @@ export async function retryWithCredentials(refusal, path, request) {
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
     response = await setUpAuthenticator(request, accountText('factor.required'));
     if (path.endsWith(':redeem')) {
-      // The sign-in code has already set the password, so say so even if the user cancelled the authenticator setup.
+      // Redeeming the sign-in code has already set the password. Mention this in the error that the user sees after
+      // cancelling the authenticator setup.
       refusal.message = `${say('me.password-set')} ${refusal.message}`;
     }
   } else {

@@ -12,12 +12,12 @@
  */
 
 const storageKey = 'dlsms.language';
-const preferencesMax = 10;
+const preferredLanguagesMax = 10;
 
 /** The language that the user has chosen on this device, followed by the browser's languages. */
 export const preferredLanguages = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag))
-  .slice(0, preferencesMax);
+  .slice(0, preferredLanguagesMax);
 
 const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href');
 const storedLanguage = localStorage.getItem(storageKey);

@@ -60,13 +60,13 @@ export const languageButtons = () => html`
   )}
   </p>`;
 
-/** The id of the user whose language this page has reported. */
+/** The id of the user for whom `rememberLanguage` last sent a request, so that the request is not repeated. */
 let reportedUserId = 0;
 
 /**
- * Reports the page's language to the server if the language has changed and the user has not chosen one for messages.
- * The request is sent after the next frame. It uses `fetch` directly, because `ask` would treat the request as the
- * result of the user's last tap and might open a dialog.
+ * Saves the page's language in the user's message settings, unless that language is already saved or the user has
+ * explicitly chosen a language for messages. The request is sent after the next frame. It uses `fetch` directly,
+ * because `ask` would treat this background write as a user action and might open a dialog.
  * @param {{id?: number, language?: string, page_language?: string}} [user]
  */
 export function rememberLanguage(user) {

@@ -11,7 +11,8 @@ const intervalMillis = 60_000;
 const key = 'dlsms.reloaded';
 
 if (!document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *')) {
-  // Also reload on the next menu click, because staff may cancel the reload below to save their changes.
+  // Staff with unsaved changes may cancel the reload that is started below. In that case, reload when they next click a
+  // menu link.
   addEventListener('click', (event) => {
     if (/** @type {Element} */ (event.target).closest('nav a')) {
       setTimeout(() => location.reload());

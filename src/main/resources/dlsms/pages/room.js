@@ -43,8 +43,8 @@ export const cellMin = 40;
 export const cellOnPictureMax = 800;
 
 /**
- * The maximum width of a plan, in seat widths, however close together its seats are. If a plan has more seats than
- * this, the number of seats is the limit instead.
+ * Keeps a plan with tightly packed seats from becoming too wide. Measured in seat widths, a plan is no wider than this
+ * value or its number of seats, whichever is greater.
  */
 const columnsMax = 80;
 
@@ -338,8 +338,9 @@ export const seatPosition = (seat) => ({ x: seat.position?.x ?? 0, y: seat.posit
 const distance = (one, other) => Math.max(Math.abs(one.x - other.x), Math.abs(one.y - other.y));
 
 /**
- * Returns the distance between neighbours in the densest part of a plan. To keep a misplaced seat from changing the
- * scale, distances far below the median are ignored, as are up to three of the smallest remaining ones.
+ * Returns the distance between neighbouring seats in the densest part of a plan. Measures each seat's distance to its
+ * nearest neighbour, discards distances far below the median, and skips up to three more of the smallest. This keeps a
+ * misplaced seat from changing the plan's scale.
  * @param {Point[]} points
  * @returns {number | undefined} undefined if there are too few points to tell
  */

@@ -79,8 +79,9 @@ function reportActivity() {
 export function watchActivity() {
   ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
 
-  // Once the server has ended an idle session, reload the page to remove its data from the screen. If another tab
-  // noticed it first, that tab has already deleted the cookie.
+  // Once the server has ended an idle session, reload the page so that the user's data leaves the screen. If another
+  // tab noticed the timeout first, the cookie that `idleMinutes` reads is already gone, so fall back on
+  // `hadIdleTimeout`.
   setInterval(() => {
     if (idleMinutes() ? idleMillis() > (idleMinutes() + 2) * minute : hadIdleTimeout) {
       localStorage.setItem(lastActivityKey, String(Date.now()));
@@ -98,8 +99,9 @@ export const newPasswordOptions = (methods) =>
   methods?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
 
 /**
- * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
- * already signed in, for example in another tab or before pressing the back button.
+ * Handles the redirect back from the university's sign-in service, and returns an error message or an empty string. An
+ * invalid ID token is not reported if the user is already signed in. That happens when the user has signed in from
+ * another tab, or returns here with the back button.
  * @returns {string} the refusal message, or an empty string if there is none
  */
 export function handleSignInRedirect() {

@@ -85,7 +85,10 @@ export function availability(seat, { from, until, closing }, ownReservations) {
  */
 export const isReported = ({ report }, from) => Boolean(report) && time(report?.end_time) > from;
 
-/** Requests for "now" start at the current minute, so a seat reserved from within that minute counts as taken. */
+/**
+ * A seat counts as taken if a reservation starts less than this long after the requested start. The margin is needed
+ * because a request for "now" is rounded down to the minute.
+ */
 const minute = 60_000;
 
 /** The latest possible date. It represents an unknown end and is never shown. */
@@ -136,8 +139,8 @@ export function overlaps(slot, from, until) {
 }
 
 /**
- * Whether staff have closed the seat. Lent seats also have the state CLOSED, but are excluded, because that state is
- * not updated when the loan ends.
+ * Whether staff have closed the seat. Returns false for a lent seat: its state is also CLOSED, but the page gets no
+ * update of that state when the loan ends.
  * @param {Seat} seat
  */
 export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;

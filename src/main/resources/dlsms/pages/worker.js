@@ -9,7 +9,7 @@
  */
 const worker = self;
 const cacheName = 'dlsms-pages';
-const anyVariant = { ignoreVary: true };
+const cacheMatchOptions = { ignoreVary: true };
 
 /** Matches the student page paths. Only these pages are cached, because the others are useless offline. */
 const studentPaths = /^\/(s\/\d+)?$/;
@@ -38,7 +38,7 @@ async function cacheVersion({ linked: linkedFiles, textsAddress }) {
   };
   const files = [...new Set([...linkedFiles, textsAddress])];
   await cacheFiles(files);
-  if (!(await isOfVersion(await cache.match('/', anyVariant)))) {
+  if (!(await isOfVersion(await cache.match('/', cacheMatchOptions)))) {
     const page = await fetch('/', { cache: 'force-cache' }).then(async (response) =>
       (await isOfVersion(response)) ? response : fetch('/'),
     );
@@ -48,7 +48,7 @@ async function cacheVersion({ linked: linkedFiles, textsAddress }) {
     await cache.put('/', page);
   }
   const unusedEntries = (await cache.keys()).filter((each) => !['/', ...files].includes(new URL(each.url).pathname));
-  await Promise.all(unusedEntries.map((each) => cache.delete(each, anyVariant)));
+  await Promise.all(unusedEntries.map((each) => cache.delete(each, cacheMatchOptions)));
 }
 
 worker.addEventListener('fetch', (/** @type {any} */ event) => {
@@ -75,7 +75,7 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 async function file(request, clientId) {
   const client = await worker.clients.get(clientId);
   const isForStudents = !client || studentPaths.test(new URL(client.url).pathname);
-  return (isForStudents && (await caches.match(request, anyVariant))) || fetch(request);
+  return (isForStudents && (await caches.match(request, cacheMatchOptions))) || fetch(request);
 }
 
 /** After this time without a response, the stored version is used. */
@@ -86,7 +86,7 @@ const networkTimeoutMillis = 2_000;
  * @param {Request} request
  */
 async function fetchNewestPage(request) {
-  const cachedPage = await caches.match('/', anyVariant);
+  const cachedPage = await caches.match('/', cacheMatchOptions);
   if (!cachedPage) {
     return fetch(request);
   }
@@ -121,7 +121,7 @@ async function filesOf(page) {
 /** @param {string[]} files */
 async function cacheFiles(files) {
   const cache = await caches.open(cacheName);
-  await Promise.all(files.map(async (file) => (await cache.match(file, anyVariant)) ?? cache.add(file)));
+  await Promise.all(files.map(async (file) => (await cache.match(file, cacheMatchOptions)) ?? cache.add(file)));
 }
 
 // Notifications -------------------------------------------------------------------------------------------------------

@@ -7,9 +7,16 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * The format of a backup: {@link #MAGIC}, format (1 byte), length of the header (4), {@link BackupInfo}. Then for each
- * chunk: its length (4), its compressed length (4), its bytes, deflated if that makes them shorter. At the end: a
- * length of 0 (4), the number of chunks (8), and the SHA-256 of everything before it (32).
+ * The format of a backup file. The numbers in parentheses are sizes in bytes.
+ *
+ * <p>The file starts with {@link #MAGIC}, the format version (1), the header's length (4) and the header, a
+ * {@link BackupInfo}.
+ *
+ * <p>Each chunk then has its original length (4), its compressed length (4) and its data. The data is deflated if that
+ * makes it shorter.
+ *
+ * <p>The file ends with a chunk length of 0 (4), the number of chunks (8), and the SHA-256 hash of all preceding bytes
+ * (32).
  */
 final class BackupFormat {
 

@@ -17,8 +17,8 @@ import java.util.zip.DataFormatException;
 /** Reads and verifies a backup. Single use; not thread-safe. */
 public final class BackupReader {
 
-    private static final String AGE_HEADER = "age-encryption.org/";
-    private static final String AGE_ARMOR = "-----BEGIN AGE ENCRYPTED FILE-----";
+    private static final String AGE_ENCRYPTED_BINARY_PREFIX = "age-encryption.org/";
+    private static final String AGE_ENCRYPTED_TEXT_PREFIX = "-----BEGIN AGE ENCRYPTED FILE-----";
 
     private final DigestInputStream digestStream;
     private final DataInputStream input;
@@ -84,9 +84,9 @@ public final class BackupReader {
         byte[] magic = input.readNBytes(BackupFormat.MAGIC.length);
         if (!Arrays.equals(magic, BackupFormat.MAGIC)) {
             String start = new String(magic, StandardCharsets.US_ASCII)
-                    + new String(input.readNBytes(AGE_ARMOR.length()), StandardCharsets.US_ASCII);
+                    + new String(input.readNBytes(AGE_ENCRYPTED_TEXT_PREFIX.length()), StandardCharsets.US_ASCII);
             throw new CorruptDataException(
-                    start.startsWith(AGE_HEADER) || start.startsWith(AGE_ARMOR)
+                    start.startsWith(AGE_ENCRYPTED_BINARY_PREFIX) || start.startsWith(AGE_ENCRYPTED_TEXT_PREFIX)
                             ? "this file is encrypted with age. Decrypt it first:"
                                     + " age --decrypt --identity KEY_FILE --output lib.backup FILE"
                             : "this is no backup of DL-SMS");

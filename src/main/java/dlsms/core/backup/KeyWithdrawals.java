@@ -24,14 +24,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Withdraws keys in a restored database before a node starts to use the database. Depending on the options, withdraws
- * either all keys or only the keys that became invalid after the backup. The latter are found by comparing the backup
- * with a newer state, read from a node's data folder. Passwords and rights are never copied from the newer state,
- * because an intruder may have set them.
+ * Withdraws keys in a restored database before a node starts to use it. Otherwise the restore would make keys valid
+ * again that were revoked after the backup.
+ *
+ * <p>Depending on the options, this class withdraws either all keys or only those revoked keys. It finds them by
+ * comparing the backup with a newer state from a node's data folder. Passwords and rights are never copied from the
+ * newer state, because an intruder may have set them.
  */
 final class KeyWithdrawals {
 
-    private static final String WEBHOOK_PROBLEM = "its secret was withdrawn in a restore: add the webhook again";
+    private static final String WEBHOOK_DISABLED_REASON = "its secret was withdrawn in a restore: add the webhook again";
 
     private final CredentialState backup;
     private final List<CredentialState> newerStates;
@@ -68,14 +70,14 @@ final class KeyWithdrawals {
                     .forEach(each -> webhooks.addWebhooks(
                             isWithdrawn(each)
                                     ? each.toBuilder()
-                                            .setProblem(WEBHOOK_PROBLEM)
+                                            .setProblem(WEBHOOK_DISABLED_REASON)
                                             .build()
                                     : each));
             batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, webhooks.build());
         }
         stagingDb.write(batch);
-        // The lists are known to be complete only if all newer states come from the cluster that made the backup. A
-        // cluster that was restored or recovered since then may have lost some key withdrawals.
+        // The reported access changes are known to be complete only if all newer states come from the cluster that made
+        // the backup. A cluster that was restored or recovered since the backup may have lost some key withdrawals.
         boolean isComplete = !newerStates.isEmpty()
                 && newerStates.stream().allMatch(state -> state.cluster().equals(backup.cluster()));
         return new Restore.AccessChanges(
@@ -122,12 +124,13 @@ final class KeyWithdrawals {
      * Returns whether the account must be signed out everywhere, so that the restore doesn't bring back revoked access.
      */
     private boolean needsSignOut(User user, User newer) {
-        // If the user lost rights after the backup, the restore brings them back. Sessions and keys that were issued in
-        // the meantime must not gain these rights.
+        // If the user lost rights after the backup, the restore brings the rights back. Sessions and keys that were
+        // issued while the user had fewer rights must not gain them.
         boolean hasLostRights = !newer.rights().includes(user.rights());
         boolean isPromoted = user.rights().isNone() && !newer.rights().isNone();
         boolean isBlocked = newer.details().isBlocked() && !user.details().isBlocked();
-        // If a key's issuer is not in the backup, the issuer's user number may be assigned to somebody else.
+        // If the account that created a key is not in the backup, the restored cluster may give that account's number
+        // to somebody else, who would then appear to be the key's issuer.
         boolean hasUnknownIssuer = newer.security().keys().stream()
                 .map(key -> key.issuer().value())
                 .anyMatch(issuer -> issuer
@@ -136,8 +139,8 @@ final class KeyWithdrawals {
                                 .max()
                                 .orElse(0));
         boolean hasUnsafeApiKeys = MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer);
-        // If the backup's level is too old to record the revocation of individual sessions or calendar addresses, the
-        // only way to keep them revoked is to sign the user out everywhere.
+        // A backup from an old level can't record that a single session or calendar address was revoked. To keep it
+        // revoked after the restore, the user must be signed out everywhere.
         boolean losesSessionRevocations = !backupSupports(Behaviour.SESSION_REVOCATION)
                 && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE));
         boolean losesCalendarRevocations = !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)

@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates a new cluster's database from an old cluster's state. The old cluster's later changes are lost, but clients
- * may have seen them, so the new cluster skips the ids and log indexes that these changes may have used. All indexes in
- * the state are shifted by the same amount, which preserves their relative ages. Single use; not thread-safe.
+ * Creates a new cluster's database from a copy of an old cluster's state. Single use; not thread-safe.
+ *
+ * <p>Changes that the old cluster made after the copy are lost, but clients may have seen their ids and log indexes. To
+ * avoid reusing them, the new cluster skips a range of ids and indexes. All indexes stored in the state are increased
+ * by the same amount, so the distances between them stay the same.
  */
 public final class NewClusterDatabase {
 

@@ -24,8 +24,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Finds the accounts that were erased after a backup was made, using a newer data folder of the same cluster. A file in
- * the restored folder lists their ids until the new cluster has erased them again.
+ * Finds the accounts that were erased after a backup was made, by reading a newer data folder of the same cluster. A
+ * restore brings these accounts back, so the new cluster must erase them again. Until it has done so, their ids are
+ * kept in a file in the restored folder.
  */
 public final class PostBackupErasures {
 

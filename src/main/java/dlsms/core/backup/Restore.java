@@ -185,8 +185,9 @@ public final class Restore {
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(backupState.cluster()).firstId());
-        // The old token secret is kept only so that existing keys stay valid. Drop it for a level 0 backup: no keys
-        // existed at that level, and the restored state couldn't record the withdrawal of keys issued after the backup.
+        // Normally the old token secret is kept, so that existing keys stay valid. It is dropped on request, and for a
+        // level 0 backup. Such a backup has no keys to preserve, and its state couldn't record the withdrawal of keys
+        // that were issued later.
         if (renewSecrets || !backupState.appliedState().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
             return cluster.build();
         }

@@ -102,9 +102,9 @@ public final class ChangeCodec {
     }
 
     /**
-     * Reconstructs a change from its cause and a single record. This works only for level 0 causes, from which the
-     * previous record can be inferred. For example, {@code CHECKED_IN} implies that the reservation was confirmed
-     * before.
+     * Reconstructs a change from its cause and the single record that the level 0 format stores. The record's previous
+     * state is inferred from the cause: for example, {@code CHECKED_IN} implies that the reservation was confirmed
+     * before. This works only for causes that existed at level 0.
      */
     public static Changed only(Cause cause, StateRecord record) {
         return switch (cause) {

@@ -122,8 +122,8 @@ public final class OutcomeCodec {
                         .map(name -> new Refusal.Setting(name, rejection.getSetting())));
     }
 
-    // Returns the stored name of the limit, or the refusal's default limit name if none is stored. The level 0 format
-    // omits the name if it equals this default.
+    // Returns the name of the limit that caused the refusal. If the record has no name, returns the default for this
+    // kind of refusal, because the level 0 format omits a name that equals the default.
     private static String limitName(Rejection rejection, Refusal refusal) {
         return rejection.getLimitName().isEmpty() ? refusal.limitName() : rejection.getLimitName();
     }

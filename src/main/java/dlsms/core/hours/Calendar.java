@@ -59,7 +59,7 @@ public final class Calendar {
 
     /** Returns the moment at which a local day begins. */
     public Instant startOfDay(LocalDate day) {
-        return dayOfEpoch(day.toEpochDay()).begin();
+        return dayOfEpochDay(day.toEpochDay()).begin();
     }
 
     /**
@@ -68,7 +68,7 @@ public final class Calendar {
      */
     public LocalDate openingDay(Instant moment) {
         Day day = dayOf(moment);
-        Day previousDay = dayOfEpoch(day.number() - 1);
+        Day previousDay = dayOfEpochDay(day.number() - 1);
         for (Span span : previousDay.spans()) {
             if (span.until().isAfter(moment) && !isAlwaysOpen()) {
                 return previousDay.date();
@@ -77,10 +77,13 @@ public final class Calendar {
         return day.date();
     }
 
-    /** Returns when an opening day begins: at midnight, or later if the day before stays open past midnight. */
+    /**
+     * Returns when an opening day begins. This is midnight, unless the previous day's opening hours run past midnight,
+     * in which case it is the end of those hours.
+     */
     public Instant startOfOpeningDay(LocalDate day) {
         Instant begin = startOfDay(day);
-        return isAlwaysOpen() ? begin : latestEnd(dayOfEpoch(day.toEpochDay() - 1), begin, begin);
+        return isAlwaysOpen() ? begin : latestClosingTime(dayOfEpochDay(day.toEpochDay() - 1), begin, begin);
     }
 
     /**
@@ -138,7 +141,7 @@ public final class Calendar {
         Instant until = moment;
         while (until.isBefore(limit)) {
             Day day = dayOf(until);
-            Instant end = latestEnd(day, until, latestEnd(dayOfEpoch(day.number() - 1), until, until));
+            Instant end = latestClosingTime(day, until, latestClosingTime(dayOfEpochDay(day.number() - 1), until, until));
             if (end.equals(until)) {
                 return until;
             }
@@ -148,10 +151,10 @@ public final class Calendar {
     }
 
     /**
-     * Returns the latest closing time among the day's opening periods that start at or before {@code moment}. Returns
-     * {@code minimumEnd} if none of them ends after {@code minimumEnd}.
+     * Returns the latest closing time among the day's opening periods that have started by {@code moment}. The result
+     * is never earlier than {@code minimumEnd}.
      */
-    private static Instant latestEnd(Day day, Instant moment, Instant minimumEnd) {
+    private static Instant latestClosingTime(Day day, Instant moment, Instant minimumEnd) {
         Instant end = minimumEnd;
         for (Span span : day.spans()) {
             if (!span.from().isAfter(moment) && span.until().isAfter(end)) {
@@ -184,17 +187,17 @@ public final class Calendar {
                 ? Optional.empty()
                 : Stream.iterate(day, next -> next.plusDays(1))
                         .limit(SEARCH_DAYS_MAX)
-                        .flatMap(each -> Stream.of(dayOfEpoch(each.toEpochDay()).spans()))
+                        .flatMap(each -> Stream.of(dayOfEpochDay(each.toEpochDay()).spans()))
                         .map(Span::from)
                         .filter(from -> from.isAfter(moment))
                         .findFirst();
     }
 
     private Day dayOf(Instant moment) {
-        return dayOfEpoch(Math.floorDiv(zone.localSecond(moment), SECONDS_PER_DAY));
+        return dayOfEpochDay(Math.floorDiv(zone.localSecond(moment), SECONDS_PER_DAY));
     }
 
-    private Day dayOfEpoch(long number) {
+    private Day dayOfEpochDay(long number) {
         int cacheIndex = Math.floorMod(number, DAY_CACHE_SIZE);
         Day day = cachedDays[cacheIndex];
         if (day == null || day.number() != number) {

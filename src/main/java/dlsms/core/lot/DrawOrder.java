@@ -13,9 +13,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Orders tickets using a public random number, modelled on RFC 3797. A ticket of weight w is ranked by the smallest of
- * w hashes, so it comes first with probability w divided by the total weight. This algorithm is published in
- * docs/using/allocations.md and must never change. The order can be computed incrementally. Not thread-safe.
+ * Orders tickets using a public random number, modelled on RFC 3797. A ticket of weight w gets w hashes, and the
+ * tickets are sorted by their smallest hash. A ticket's chance of coming first is therefore its share of the total
+ * weight.
+ *
+ * <p>This algorithm is published in docs/using/allocations.md and must never change. The order can be computed
+ * incrementally. Not thread-safe.
  */
 public final class DrawOrder<T> {
 

@@ -5,9 +5,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Assigns free places to tickets. The first ticket in the draw order that can get a better place takes its most
- * preferred free place, and its old place becomes free. This repeats until no ticket can improve, so nobody is ever
- * moved to a less preferred place. docs/using/allocations.md publishes this method, so it must never change.
+ * Assigns free places to tickets. Each step finds the first ticket, in draw order, for which a better place is free.
+ * That ticket gets its most preferred free place and gives up the place that it had before. The steps repeat until no
+ * ticket can get a better place. Nobody is ever moved to a less preferred place.
+ *
+ * <p>docs/using/allocations.md publishes this method, so it must never change.
  */
 public final class Placement {
 

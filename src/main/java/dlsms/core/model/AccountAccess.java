@@ -10,11 +10,12 @@ import java.util.function.Consumer;
 /**
  * The access-control state of an account, other than its {@code Role}.
  *
- * @param rightsBlocked true if the account is blocked and may not use its staff rights either. False for blocks that
- *     were set before level 3
- * @param calendarRenewals increases whenever the address of the user's calendar is renewed; needs level 3
- * @param idChanges how often the student ID was replaced since level 3; see {@link Guest#revision}
- * @param emailChanges how often an email address was replaced or removed since level 3
+ * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. Blocks that were
+ *     set before level 3 leave the staff rights in force
+ * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL; needs level 3
+ * @param idChanges the number of times that the student ID was replaced, counted from level 3 on; see
+ *     {@link Guest#revision}
+ * @param emailChanges the number of times that the email address was replaced or removed, counted from level 3 on
  * @param endedSessions the sessions that were ended individually; empty below level 3
  * @param terms the user's acceptance of the terms of use; empty if there is none, and always empty below level 3
  * @param emailUntrusted whether the user set the email address without entering the password. Such an address can't be

@@ -83,8 +83,8 @@ public record AccountDetails(
     }
 
     /**
-     * Returns the penalties recorded for this place itself, excluding those of any place that contains it or lies
-     * within it.
+     * Returns the penalties that are recorded for exactly this place. For example, the result for a branch includes
+     * neither library-wide penalties nor the penalties of the branch's areas.
      */
     public Penalties penalties(Scope place) {
         return penalties().stream()
@@ -146,8 +146,8 @@ public record AccountDetails(
     }
 
     /**
-     * Like {@link #withSignOutAt}, but ensures that the recorded time is later than that of the previous sign-out, even
-     * if the clock was set back.
+     * Signs the user out everywhere, like {@link #withSignOutAt}. The recorded sign-out time always increases, even if
+     * the clock has been set back since the previous sign-out.
      */
     public AccountDetails withLaterSignOut(Instant now) {
         return withSignOutAt(signedOutTime

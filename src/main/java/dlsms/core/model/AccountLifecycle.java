@@ -6,11 +6,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When an account was last used, and when it ends.
+ * When an account was last used, and when it expires.
  *
- * @param lastUsed the last recorded use. Use is recorded about once a month, and only if unused accounts expire
- * @param expiresAt the announced end of the account, if any
- * @param endedByStaff true if staff announced the end, false if the account ends because it is unused
+ * @param lastUsed the time of the last recorded use. It is updated about once a month, and only if the library is
+ *     configured to erase unused accounts
+ * @param expiresAt the announced time at which the account will be erased, if any
+ * @param endedByStaff true if staff scheduled the expiry, false if the account expires because it is unused
  */
 public record AccountLifecycle(Optional<Instant> lastUsed, Optional<Instant> expiresAt, boolean endedByStaff) {
 

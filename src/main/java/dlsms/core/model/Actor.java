@@ -9,7 +9,8 @@ import dlsms.core.model.value.UserId;
  *
  * @param user the actor's account, or number 0 for the system or an operator without an account
  * @param reason the explanation shown to the affected users; empty if none was given
- * @param rights the rights that apply to the current call. They are not logged; the rules derive them from the account
+ * @param rights the rights that apply to the current call. They are not stored in the replicated log, so the rules look
+ *     them up in the actor's account
  */
 public record Actor(UserId user, Role role, String name, String reason, Rights rights) {
 

@@ -89,7 +89,10 @@ public record Allocation(
         return usesFallbackNumber(moment) ? terms.substitute() : terms.number();
     }
 
-    /** Returns the values that staff have entered for the draw's currently applicable public number. */
+    /**
+     * Returns the values that staff have entered for the public number that would decide a draw now, which is either
+     * the primary or the fallback number.
+     */
     public List<DrawProgress.Entry> enteredNumbersAt(Instant now) {
         return draw.entries().stream()
                 .filter(entry -> terms.usesFallbackNumber(entry.time()) == terms.usesFallbackNumber(now))

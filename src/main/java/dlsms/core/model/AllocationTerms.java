@@ -16,9 +16,10 @@ import java.util.TreeMap;
  * The announced terms of an allocation. They cannot be changed after the announcement.
  *
  * @param places the numbers of the available places, in ascending order; all belong to the branch
- * @param substitute the fallback public number, used if it is published before staff have entered {@code number}
+ * @param substitute the fallback number. It decides the draw if staff have not entered the primary {@code number} by
+ *     the time the fallback number is published
  * @param answerHours how long applicants have to accept an offer
- * @param extensionDays the maximum length of a loan's single extension
+ * @param extensionDays the maximum number of days by which a loan can be extended. Each loan can be extended only once
  */
 public record AllocationTerms(
         String title,

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * public number.
  *
  * @param user the applicant, or {@link LoanRecord#ANONYMOUS_USER} once the retention period for names has passed
- * @param keptAfter the rounds after which the user chose to keep an awarded place. For example, {@code [2]} means that
- *     the user did so once, when two rounds had been completed
+ * @param keptAfter one element for each time that the user chose to keep the awarded place instead of waiting for a
+ *     better one. The element is the number of rounds that had been completed at that time
  */
 public record Application(
         int number,

@@ -26,9 +26,10 @@ public enum BookingRule {
     /** How long before the start a user can check in. */
     CHECK_IN_EARLY_MINUTES(0, 120),
     /**
-     * How long after a reservation's start its seat is released if nobody checks in. If the reservation was created
-     * after its start time, the period runs from its creation instead. The value 0 selects the default grace period,
-     * which always runs from the start time.
+     * The grace period for checking in, after which the seat is released. It runs from the reservation's start time or
+     * from its creation, whichever is later.
+     *
+     * <p>The value 0 selects the default grace period, which always runs from the start time.
      */
     CHECK_IN_LATE_MINUTES(0, 1_440),
     /** The maximum length of a break, during which a checked-in user keeps the seat. */
@@ -127,15 +128,16 @@ public enum BookingRule {
     WEEK_START(1, 7),
     /** Cancelling after the start without having checked in counts as a no-show. */
     LATE_CANCEL_COUNTS(Kind.FLAG),
-    /** Leaving through a gate without checking out or returning counts as a no-show. */
+    /** A user who leaves through a gate without checking out, and does not come back, gets a no-show. */
     LEAVING_COUNTS(Kind.FLAG),
     /** Reservations are checked in automatically at their start. */
     NO_CHECK_IN(Kind.FLAG),
     /** How often a stay can be extended after its start. */
     EXTENSIONS_MAX(0, 100),
     /**
-     * No-shows and suspensions apply only to one branch or area instead of the whole library. That is the place where
-     * this rule is set or the place where {@link #NO_SHOWS_MAX} is set, whichever is narrower.
+     * Limits no-shows and suspensions to one branch or area instead of the whole library. If this rule and
+     * {@link #NO_SHOWS_MAX} are set in different scopes, such as a branch and one of its areas, the narrower scope is
+     * used.
      */
     PAUSE_ONLY_HERE(Kind.FLAG),
     /** No-shows and cancellations after the start count towards the quotas. */
@@ -191,7 +193,9 @@ public enum BookingRule {
         this.textFormat = textFormat;
     }
 
-    /** Returns whether all of these rules and values need only {@link Behaviour#BOOKING_RULES}. */
+    /**
+     * Returns whether a cluster that has only {@link Behaviour#BOOKING_RULES} supports all of these rules and values.
+     */
     public static boolean areAllBasic(Map<BookingRule, Integer> values) {
         return values.keySet().stream().allMatch(rule -> rule.compareTo(HOLD_MINUTES) <= 0)
                 && values.getOrDefault(START_STEP_MINUTES, 1) <= BASIC_STEP_MINUTES_MAX;

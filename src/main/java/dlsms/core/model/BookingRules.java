@@ -95,7 +95,10 @@ public record BookingRules(
         return values.isEmpty() && terms.texts().isEmpty();
     }
 
-    /** Returns a copy with {@code since} filled in: changed rules get {@code now}, unchanged rules keep their time. */
+    /**
+     * Returns a copy in which {@code since} holds the time of each rule's last change. A rule whose value differs from
+     * {@code before} gets the time {@code now}. The other rules keep their recorded time.
+     */
     public BookingRules withChangeTimes(Optional<BookingRules> before, Instant now) {
         var times = new TreeMap<BookingRule, Instant>();
         rules().forEach(rule -> before.filter(old -> old.value(rule).equals(value(rule))

@@ -74,7 +74,10 @@ public enum Cause {
     PLACE_CHANGED,
     /** Staff changed the library's custom texts in a language. */
     TEXTS_SET,
-    /** A waitlist entry cannot be satisfied. The entry is removed if its seats are permanently gone. */
+    /**
+     * A waitlist entry can no longer be satisfied. The entry is removed if no matching seat exists any more, and is
+     * otherwise kept.
+     */
     WAIT_HOPELESS,
     /** The account was linked to an identity at the university's sign-in service. */
     USER_LINKED,
@@ -107,7 +110,7 @@ public enum Cause {
     DEADLINE_EXTENDED,
     /** A waitlist offer was extended after an outage. */
     OFFER_EXTENDED,
-    /** A waitlist offer was withdrawn, because the user's limits no longer allow the seat. */
+    /** A waitlist offer was withdrawn, because reserving the offered seat would now exceed the user's limits. */
     OFFER_WITHDRAWN,
     /**
      * A waitlist entry that didn't ask for a specific seat ended, because the user got a seat for the requested period.
@@ -147,7 +150,9 @@ public enum Cause {
     /** A loan place was marked as out of order, or as repaired. */
     LOAN_PLACE_CHANGED,
     LOAN_PLACE_REMOVED,
-    /** The periods in which a seat is lent or set aside for an allocation changed. */
+    /**
+     * A seat's loan periods changed. These are the periods in which the seat is lent or is set aside for an allocation.
+     */
     SEAT_LENT,
     /** A place was lent to a user. */
     LOAN_MADE,
@@ -261,8 +266,8 @@ public enum Cause {
     /** A closure shortened the period of a waitlist entry, or the time zone changed. */
     WAIT_CHANGED,
     /**
-     * The part of a draw entry's requested period that can be reserved has changed, for example because of a closure.
-     * Also used if the time zone changed.
+     * The period of a draw entry was adjusted, for example because a closure now covers part of the requested time, or
+     * because the time zone changed.
      */
     DRAW_CHANGED,
     /** A draw entry is excluded from a day's draw, because the place is closed or the rules don't allow it. */

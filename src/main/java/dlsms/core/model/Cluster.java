@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param tokenSecret the key that signs tokens if no secret is configured; never shown
  * @param firstId the id that the installation had before any restore or recovery
- * @param predecessors the clusters from whose backups this one descends, oldest first
+ * @param predecessors the earlier clusters in the chain of restores that led to this cluster, oldest first
  */
 public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predecessor> predecessors) {
 
@@ -21,9 +21,11 @@ public record Cluster(String id, byte[] tokenSecret, String firstId, List<Predec
     }
 
     /**
-     * An earlier cluster from whose backup this cluster descends. The earlier cluster's secret is accepted only for the
-     * accounts in that backup, whose ids go up to {@code lastUser}. A higher id may belong to different people in the
-     * two clusters.
+     * An earlier cluster whose backup was restored to create this cluster, directly or through further restores.
+     *
+     * <p>Keys signed with the earlier cluster's secret are accepted only for user ids up to {@code lastUser}, the
+     * highest id in the backup. Higher ids were assigned after the backup, so they may belong to different people in
+     * the two clusters.
      */
     public record Predecessor(byte[] secret, int lastUser, Instant restored) {
 

@@ -25,8 +25,8 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
      * The priority that a user spent to win a stay in the draw. The priority is refunded if the library takes the seat
      * away.
      *
-     * @param isRefunded true if the priority has been refunded. This record is then kept so that the refund can be
-     *     reversed if the user resumes the stay
+     * @param isRefunded true if the priority has been refunded. The record is kept after a refund, because the user may
+     *     still resume the stay, which reverses the refund
      */
     public record Spent(ReservationId stay, int losses, int accessibleLosses, boolean isRefunded) {}
 

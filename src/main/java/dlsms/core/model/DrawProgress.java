@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The progress of an allocation's draw.
+ * The progress of an allocation's draw. Two members of staff must enter the same public number before the draw takes
+ * place.
  *
- * @param entries the last public number that each member of staff entered, until two of them agree
+ * @param entries the latest number entered by each member of staff, while no two of them agree
  * @param mismatches how often an entered number differed from a colleague's
  * @param drawn the number on which two members of staff agreed
  * @param rounds how often the places have been assigned

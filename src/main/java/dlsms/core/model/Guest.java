@@ -6,14 +6,16 @@ import java.util.Optional;
 /**
  * An entry of a reservation's guest list.
  *
- * <p>From level 3 on, a user who is invited by both email address and student ID has two entries, at most one of which
- * has an answer. Merging the entries would reveal to the host that both identifiers belong to one person.
+ * <p>The host invites a guest by an identifier: an email address or a student ID. The identifier is not stored here,
+ * because it would remain in past reservations after the guest's account is erased.
+ *
+ * <p>From level 3 on, a user who is invited by both identifiers has two entries, at most one of which has an answer.
+ * Merging the entries would reveal to the host that both identifiers belong to one person.
  *
  * @param byEmail true if the host entered the guest's email address, false for the student ID. The host sees only the
  *     identifier that they entered
- * @param revision how often the guest's email address or student ID, whichever the host entered, had changed before the
- *     invitation. This count shows whether the account still has the entered identifier. The identifier itself is not
- *     stored, because it would remain in past reservations after the guest's account is erased
+ * @param revision the account's change counter for that identifier at the time of the invitation. If the counter has
+ *     increased since, the account no longer has the identifier that the host entered
  * @param accepted the guest's answer, or empty if the guest has not answered yet
  */
 public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean> accepted) {
@@ -22,7 +24,7 @@ public record Guest(UserId user, boolean byEmail, int revision, Optional<Boolean
         return new Guest(user, byEmail, 0, Optional.empty());
     }
 
-    /** Returns the entry for the account's current address or student ID. */
+    /** Creates a guest list entry for a user who is invited by their current email address or student ID. */
     public static Guest invited(User account, boolean byEmail) {
         AccountAccess access = account.details().access();
         return new Guest(account.id(), byEmail, byEmail ? access.emailChanges() : access.idChanges(), Optional.empty());

@@ -8,17 +8,21 @@ import java.util.Optional;
 /**
  * Records that confirmed guests were removed from a party while the room was in use. Stored from level 4 on.
  *
- * <p>The host is not penalized for leaving while a guest is still present. A gate may report a passage late, after the
- * guest has been removed, so this record keeps the times that are needed to apply that rule.
+ * <p>A host who leaves is not penalized if a guest is still present. However, a gate's report may arrive late, when
+ * that guest is no longer on the guest list. This record keeps the times that show whether the guest was present when
+ * the host left.
  *
  * @param time when a guest was last removed
- * @param guestPresentUntil the latest time at which a removed guest is known to have been present while still in the
- *     party
+ * @param guestPresentUntil the latest time at which one of the removed guests is known to have been present. Presence
+ *     after the guest's removal doesn't count
  * @param hostLeft the time at which the host left and thereby began the current break
  */
 public record GuestRemoval(Instant time, Optional<Instant> guestPresentUntil, Optional<Instant> hostLeft) {
 
-    /** Returns whether the host left while a removed guest was still present. */
+    /**
+     * Returns whether the host is exempt from a penalty for leaving, because a guest who has since been removed was
+     * still present when the host left.
+     */
     public boolean waivesHostPenalty() {
         return hostLeft.flatMap(exit -> guestPresentUntil.filter(exit::isBefore))
                 .isPresent();

@@ -16,7 +16,10 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
 
     public static final int ID_CHARS_MAX = 100;
 
-    /** The source given to the new reservation that is created when staff or a closure move an imported reservation. */
+    /**
+     * The source of an imported reservation after staff or a closure have moved it. A move creates a new reservation,
+     * which has no id in the other system.
+     */
     public static final ImportSource MOVED = new ImportSource("", Optional.empty());
 
     /** Returns whether the reservation was imported and nobody has changed it since, so an import may replace it. */
@@ -39,9 +42,9 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     }
 
     /**
-     * Returns whether the reservation may be a walk-in rather than an import. A walk-in is checked in at the moment of
-     * its creation, normally at its start time. A creation time that is not a whole minute also indicates a walk-in,
-     * because times imported at level 2 are always whole minutes.
+     * Returns whether the reservation may be a walk-in rather than an import. Two conditions must hold. First, it was
+     * checked in at the moment of its creation. Second, that moment either equals its start time or is not a whole
+     * minute. (Times that were imported at level 2 are always whole minutes.)
      */
     private static boolean mayBeWalkIn(Reservation reservation) {
         Instant created = reservation.created();

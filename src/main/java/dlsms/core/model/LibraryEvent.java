@@ -96,8 +96,8 @@ public sealed interface LibraryEvent
     /**
      * These reservations were deleted from the history.
      *
-     * @param next the first reservation number that is still kept; lower numbers that aren't listed were deleted
-     *     earlier
+     * @param next the lowest reservation number that is still kept. All lower numbers have been deleted, by this event
+     *     or an earlier one
      */
     record HistoryDropped(List<Reservation> reservations, int next) implements LibraryEvent {}
 

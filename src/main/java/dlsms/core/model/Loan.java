@@ -21,7 +21,7 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
      * The duration of a loan.
      *
      * @param slot the same period as {@code days}, as instants
-     * @param extensionDays the maximum length of the loan's single extension
+     * @param extensionDays the maximum number of days by which the loan can be extended. It can be extended only once
      * @param ended present if the loan has ended early
      */
     public record Term(RuleTerms.Days days, Slot slot, int extensionDays, boolean extended, Optional<Instant> ended) {
@@ -95,8 +95,8 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
     }
 
     /**
-     * Returns whether an import may correct or delete the loan. This is not allowed if the loan was won in a draw, was
-     * extended or ended early, or if its key was returned, because the import would undo that event.
+     * Returns whether an import may correct or delete the loan. An import must not undo a draw, an extension, an early
+     * end or the return of a key, so the result is false if any of these applies to the loan.
      */
     public boolean canBeReimported() {
         return allocation == 0

@@ -20,8 +20,8 @@ public final class LoanLimits {
     public static final int PLACE_CHANGES_MAX = 1_000;
 
     /**
-     * The number of place changes after which staff can no longer remove places from an allocation or put them back.
-     * Places can still be marked as out of order or as repaired.
+     * The limit on an allocation's recorded place changes. Once it is reached, staff can no longer remove places from
+     * the allocation or put them back, but can still mark places as out of order or as repaired.
      */
     public static final int MANUAL_PLACE_CHANGES_MAX = 500;
 

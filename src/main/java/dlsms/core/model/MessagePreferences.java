@@ -29,7 +29,9 @@ public final class MessagePreferences {
     public enum Group {
         /** Notices about the user's waitlist entries. */
         OFFERS(MessageChannel.MAIL, MessageChannel.PHONE),
-        /** Reminders are sent for every reservation, so they are not emailed by default. */
+        /**
+         * Reminders about reservations. They are not emailed by default, because they are sent for every reservation.
+         */
         REMINDERS(MessageChannel.PHONE),
         /** Somebody else, or a rule, has changed or ended the user's reservation. */
         CHANGES(MessageChannel.MAIL, MessageChannel.PHONE),

@@ -10,16 +10,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The people who share a reservation, and its pending confirmations and approval.
+ * The people who share a reservation, and the confirmations and approval that the reservation still needs.
  *
  * @param people the number of people, including the host
  * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
- * @param confirmedLate whether the last guest confirmed too late for a full check-in window. From level 4 on
- * @param present the members who have checked in and have not been seen to leave. Kept only while a room with confirmed
- *     guests is in use, from level 4 on
- * @param guestLeftLast whether the current break began with a guest's exit. From level 4 on
- * @param guestRemoval present once a confirmed guest has left the party while the room was in use
+ * @param confirmedLate whether the last required confirmation came so late that the host had less than the usual time
+ *     to check in. Needs level 4
+ * @param present the party members who have checked in and are not known to have left. Recorded only while the room is
+ *     in use and has confirmed guests. Needs level 4
+ * @param guestLeftLast whether the current break began when a guest, rather than the host, left. Needs level 4
+ * @param guestRemoval set once a confirmed guest has been removed from the party while the room was in use
  */
 public record Party(
         int people,
@@ -79,7 +80,7 @@ public record Party(
                 .reduce((first, later) -> later.accepted().isPresent() ? later : first);
     }
 
-    /** Returns the guest list entry that matches {@code named} in everything but the answer. */
+    /** Returns the guest list entry that equals {@code named}, ignoring whether the guest has accepted or declined. */
     public Optional<Guest> findEntry(Guest named) {
         return guests.stream()
                 .filter(each -> each.withoutAnswer().equals(named.withoutAnswer()))
@@ -98,8 +99,8 @@ public record Party(
     }
 
     /**
-     * Returns the guest list with an invited user's answer. If the user has several entries, only one is updated, so
-     * that the answer counts once.
+     * Returns a copy of the guest list in which the user has accepted or declined the invitation. If the user has
+     * several entries, only one is updated, so that the answer counts once.
      */
     public List<Guest> guestsWithAnswer(UserId user, boolean accepts) {
         Guest userEntry = findGuest(user).orElseThrow();

@@ -9,9 +9,9 @@ import java.util.TreeMap;
  * One user's use of seats in a week, a month or a term. Only finished reservations are included.
  *
  * @param firstDay the first day of the period, in the time zone of the seats
- * @param unattributed the usage counted below level 2. Its area is unknown, so it counts in every area until the week
- *     ends
- * @param areas the usage counted from level 2 on, by area
+ * @param unattributed the usage that was recorded before level 2, when usage was stored without an area. It counts
+ *     towards every area's quota until the week ends
+ * @param areas the usage recorded from level 2 on, by area
  */
 public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Scope, Amount> areas) {
 
@@ -29,8 +29,9 @@ public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattri
         }
 
         /**
-         * Returns a copy with the same minutes and a reservation count of 0. Used for the part of a stay before a move,
-         * so that the stay is counted as a reservation only once, when it ends at the new seat.
+         * Returns a copy with the same minutes and a reservation count of 0. This is used when a stay moves to another
+         * seat: only the minutes at the old seat are counted then. The stay counts as one reservation later, when it
+         * ends.
          */
         public Amount minutesOnly() {
             return new Amount(minutes, 0);

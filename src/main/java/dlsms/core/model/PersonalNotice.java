@@ -104,7 +104,10 @@ public record PersonalNotice(
                 .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.USUAL);
     }
 
-    /** Returns whether the notice is sent to webhooks. Applications are not disclosed to webhooks before the draw. */
+    /**
+     * Returns whether the notice is sent to webhooks. Notices about an application for a loan are not sent to them
+     * until the allocation's draw has taken place.
+     */
     public boolean isForWebhooks() {
         return loan.filter(update -> update.step().isBeforeDraw()).isEmpty();
     }
@@ -157,15 +160,18 @@ public record PersonalNotice(
                 && reservation.filter(Reservation::startsAutomatically).isPresent();
     }
 
-    /** Returns whether this is an invitation or a request that can be answered for a whole series. */
+    /**
+     * Returns whether this is an invitation or an approval request that the recipient can answer for a whole series of
+     * reservations at once.
+     */
     public boolean isForSeries() {
         return (kind == Kind.INVITED || kind == Kind.APPROVAL_REQUESTED)
                 && reservation.flatMap(room -> room.details().series()).isPresent();
     }
 
     /**
-     * Returns whether this is an invitation without the host's name. The name is missing if staff invited the guest on
-     * the host's behalf, because the log entry then doesn't contain it.
+     * Returns whether this is an invitation that lacks the host's name. This happens if staff invited the guest on the
+     * host's behalf, because the log entry contains only the name of the person who acted.
      */
     public boolean lacksHostName() {
         return kind == Kind.INVITED && reason.isEmpty();
@@ -208,7 +214,10 @@ public record PersonalNotice(
          * on the waitlist.
          */
         WAITS_ON,
-        /** No seat is open at the requested time. The user keeps their position on the waitlist. */
+        /**
+         * None of the seats that the user is waiting for is open at the requested time. The user keeps their position
+         * on the waitlist.
+         */
         CLOSED_THEN,
         /** The requested seats are permanently gone, so the user was removed from the waitlist. */
         WAIT_ENDED,
@@ -234,7 +243,7 @@ public record PersonalNotice(
         UNBLOCKED,
         /** Staff have set the user's password. */
         PASSWORD_SET,
-        /** The account will end unless the user signs in first. */
+        /** The account will expire and be erased unless the user signs in first. */
         ACCOUNT_ENDS,
         /** The user was invited to a room. The notice's {@code reason} holds the host's name. */
         INVITED,
@@ -340,8 +349,8 @@ public record PersonalNotice(
         }
 
         /**
-         * Returns whether webhooks receive this kind only if they opt in. These kinds were added after level 2, so
-         * existing receivers don't expect them and nodes of a lower level can't queue them.
+         * Returns whether a webhook must opt in to receive this kind of notice. This applies to the kinds that were
+         * added after level 2. Existing webhook receivers don't expect these kinds, and older nodes can't queue them.
          */
         public boolean isOptIn() {
             return switch (this) {

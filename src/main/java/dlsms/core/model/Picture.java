@@ -8,7 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The picture of an area or a seat, and its descriptions. Either can exist without the other. Needs level 4.
+ * The picture and the text descriptions of an area or a seat. There can be a picture without descriptions, or
+ * descriptions without a picture. Needs level 4.
  *
  * @param descriptions the descriptions by language tag
  */
@@ -19,7 +20,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
     /** The maximum file size, chosen so that the Base64-encoded file fits into an ordinary HTTP request. */
     public static final int FILE_BYTES_MAX = 700_000;
 
-    /** The maximum size of the files of all areas and seats together. */
+    /** The limit on the sum of the sizes of all picture files in the library. */
     public static final int TOTAL_BYTES_MAX = 500_000_000;
 
     public static final int DESCRIPTIONS_MAX = 25;
@@ -42,8 +43,8 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
         }
 
         /**
-         * Returns the width of a floor plan with this picture, as a fraction of the plan's longer side. A plan without
-         * a picture is square.
+         * Returns the picture's width divided by its longer side, which determines the shape of the floor plan. Returns
+         * 1 if there is no picture, because the plan is then square.
          */
         public double relativeWidth() {
             return width >= height ? 1 : (double) width / height;

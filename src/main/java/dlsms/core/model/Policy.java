@@ -79,9 +79,11 @@ public record Policy(
     /**
      * Refuses a slot that is longer than {@code reservationMax}.
      *
-     * <p>A longer slot is accepted if its wall-clock length is within the limit. This allows a whole-day reservation on
-     * the 25-hour day when daylight saving time ends. Such a slot must not have begun more than {@code reservationMax}
-     * ago, because the completed reservations that it might overlap are then no longer in memory.
+     * <p>There is one exception, which allows a whole-day reservation on the 25-hour day when daylight saving time
+     * ends: a slot is accepted if its wall-clock length is within the limit.
+     *
+     * <p>The exception doesn't apply to a slot that began more than {@code reservationMax} ago. Such a slot can't be
+     * checked for overlaps, because completed reservations of that age are no longer in memory.
      */
     public Optional<Outcome.Rejected> checkLength(Slot slot, Calendar calendar, Instant now) {
         boolean tooLong = slot.length().compareTo(reservationMax) > 0

@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The values of the rule {@link BookingRule#PRESENCE}. Each value also accepts any stronger kind of proof. */
+/**
+ * The values of the rule {@link BookingRule#PRESENCE}, from weakest to strongest. A stronger proof of presence than the
+ * required one is also accepted.
+ */
 public enum PresenceRequirement {
     NONE,
     NETWORK,

@@ -13,7 +13,7 @@ import java.time.Instant;
  *
  * @param asGuest true for a meeting, false for a missed reservation
  * @param interrupted see {@link ReservationDetails#interrupted}
- * @param countsUntil the time after which no quota includes the charge
+ * @param countsUntil when the charge stops counting towards any quota
  */
 public record QuotaCharge(
         ReservationId stay, SeatId seat, Slot slot, boolean asGuest, boolean interrupted, Instant countsUntil) {

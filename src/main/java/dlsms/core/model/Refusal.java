@@ -119,7 +119,10 @@ public enum Refusal {
     CANNOT_EXTEND(Kind.PRECONDITION, "Cannot extend: reservation status is %s"),
     /** Only a confirmed or checked-in reservation can be moved to another seat. Reports the actual status. */
     CANNOT_MOVE(Kind.PRECONDITION, "Cannot move: reservation status is %s"),
-    /** Only a user's own cancellation or check-out can be undone, once, and before the reservation would have ended. */
+    /**
+     * The undo is not possible. Users can undo only their own cancellation or check-out, only once, and only before the
+     * reservation's original end.
+     */
     CANNOT_UNDO(Kind.PRECONDITION, "This reservation has no cancellation or check-out that can still be undone"),
     /** A reservation that has begun cannot be moved to another time. */
     ALREADY_BEGUN(Kind.PRECONDITION, "The reservation has begun, so only its seat and its end can be changed"),
@@ -222,8 +225,8 @@ public enum Refusal {
     /** The user has no reservation in the screen's branch or area. */
     NOTHING_DUE(Kind.PRECONDITION, "The user has no reservation here to check in"),
     /**
-     * A seat can be reported as empty only if it requires proof of presence, and another user is checked in there and
-     * not on a break.
+     * The seat can't be reported as empty. Such a report is possible only at a seat that requires proof of presence,
+     * and only while another user is checked in there and is not on a break.
      */
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
     /** The user has reached the daily limit on seat reports. Reports when the next one is allowed. */

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  *
  * @param created the time stamp of the log entry that created the reservation
  * @param checkedIn the time of the check-in, if any
- * @param checkInDeadline if CONFIRMED: when the seat is released without a check-in; empty means {@link
- *     Policy#noShowGrace} after the start. If CHECKED_IN: the end of a break; empty means the user is present
+ * @param checkInDeadline the time by which the user must arrive or return to keep the seat. For a CONFIRMED
+ *     reservation, this is the check-in deadline, and empty means the default of {@link Policy#noShowGrace} after the
+ *     start. For a CHECKED_IN reservation, it is the end of the current break, and empty means that the user is not on
+ *     a break
  */
 public record Reservation(
         ReservationId id,
@@ -93,7 +95,7 @@ public record Reservation(
         return ReservationDetails.Origin.of(this).id();
     }
 
-    /** Returns the newest of the given reservations that belongs to the same stay. */
+    /** Returns the newest reservation in {@code others} that belongs to the same stay as this one. */
     public Optional<Reservation> findLatestOfStay(Collection<Reservation> others) {
         return others.stream()
                 .filter(each -> each.stayId().equals(stayId()))
@@ -110,7 +112,10 @@ public record Reservation(
         return details.stay().start().map(start -> new Slot(start, slot.end())).orElse(slot);
     }
 
-    /** Returns whether a later reservation continues the stay. Reports then count that reservation instead. */
+    /**
+     * Returns whether a later reservation continues this stay, as after a move. Usage reports count only the last
+     * reservation of a stay.
+     */
     public boolean isContinued() {
         return details.stay().continued();
     }
@@ -121,7 +126,8 @@ public record Reservation(
     }
 
     /**
-     * Returns the part of the slot that counts towards quotas. Doesn't check whether the whole reservation is exempt.
+     * Returns the part of the slot that counts towards quotas. The caller must check separately whether the reservation
+     * counts at all; see {@link ReservationDetails#uncounted}.
      */
     public Slot countedSlot() {
         return details.countedFrom().map(slot::from).orElse(slot);
@@ -174,8 +180,8 @@ public record Reservation(
     }
 
     /**
-     * Returns a copy that no longer records who left the room when the previous break began. That record can exempt the
-     * host from a penalty, for example if a guest was the last to leave.
+     * Returns a copy without the host's exemption from a penalty for the previous break. The host is exempt if, for
+     * example, a guest was the last person to leave the room.
      */
     public Reservation withoutPenaltyWaiver() {
         return party().guestRemoval()
@@ -185,11 +191,12 @@ public record Reservation(
     }
 
     /**
-     * Returns whether this reservation is known to have got its number before {@code moment}. Numbers are assigned in
-     * order, so the same then holds for all lower numbers.
+     * Returns whether this reservation's id was certainly assigned before {@code moment}. Ids are assigned in ascending
+     * order, so in that case all lower ids were too.
      *
-     * <p>The check uses the creation time. It therefore returns false for any reservation that may have been imported,
-     * because an imported reservation was created long before it got its number.
+     * <p>An id is normally assigned at the creation time. An imported reservation, however, keeps its creation time
+     * from the other system and gets its id much later. This method therefore returns false for any reservation that
+     * may have been imported.
      */
     public boolean wasNumberedBefore(Instant moment) {
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
@@ -224,8 +231,8 @@ public record Reservation(
     /**
      * Returns the approval deadline, until which the room stays reserved even if nobody checks in.
      *
-     * <p>Returns empty if the stay had already begun when it was moved to this room. Without this exception, users
-     * could keep postponing their check-in deadline by moving back and forth.
+     * <p>Returns empty if the stay was moved to this room after it had begun. Otherwise each move to a room that needs
+     * approval would postpone the check-in deadline, and a user could repeat this indefinitely.
      */
     public Optional<Instant> heldForApprovalUntil() {
         return details.stay().start().isEmpty() ? party().approveBy() : Optional.empty();

@@ -21,7 +21,10 @@ import java.util.function.ObjLongConsumer;
  */
 public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally tally) {
 
-    /** The alternative check-in deadlines that reports evaluate, in minutes. */
+    /**
+     * The hypothetical check-in deadlines, in minutes. For each of them, reports show how much seat time it would have
+     * freed and how many check-ins would have been too late.
+     */
     public static final List<Integer> CHECK_IN_DEADLINE_MINUTES = List.of(5, 10, 15, 20, 30, 45, 60);
 
     private static final int SECONDS_PER_MINUTE = 60;
@@ -85,8 +88,9 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     }
 
     /**
-     * Adds the slot's length to {@code minutes}, and records +1 at its start and -1 at its end in {@code changes}. A
-     * slot that spans midnight is split there, so that each day's changes sum to zero.
+     * Adds a slot to two figures. {@code minutes} gets the slot's length. {@code changes} tracks how the number of
+     * seats rises and falls during the day, so it gets +1 at the slot's start and -1 at its end. A slot that spans
+     * midnight is split there, so that each day's changes sum to zero.
      */
     private void addTime(Slot slot, Figure minutes, Figure changes) {
         for (LocalDate day = calendar.day(slot.start());

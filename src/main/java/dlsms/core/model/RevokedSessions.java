@@ -31,8 +31,8 @@ public record RevokedSessions(
             new RevokedSessions(List.of(), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH);
 
     /**
-     * The maximum number of entries. If it is exceeded, the oldest entry is dropped and all sessions up to that one are
-     * revoked.
+     * The maximum number of individually revoked sessions. Beyond it, the oldest one is dropped from the list. To keep
+     * the dropped session revoked, all sessions that began at or before its sign-in are revoked too.
      */
     public static final int SESSIONS_MAX = 500;
 
@@ -54,9 +54,10 @@ public record RevokedSessions(
     }
 
     /**
-     * Returns a copy that also revokes the sessions affected by a change of the account. Some sessions are rejected
-     * only because of the account's state: for example, staff can't use a "Stay signed in" session that is more than a
-     * day old. Revoking such sessions permanently keeps them from becoming valid again when that state changes.
+     * Returns a copy that also revokes the sessions that must not be valid after this change of the account.
+     *
+     * <p>For example, a "Stay signed in" session that is more than a day old is rejected while its user is staff. If
+     * the user then loses their staff rights, that session would become valid again, so it is revoked permanently.
      */
     public RevokedSessions revokeForAccountChange(User before, User after, Instant now) {
         boolean endsUniversity = before.isStaffWithPassword() ? !after.isPrivileged() : after.isStaffWithPassword();
@@ -74,7 +75,7 @@ public record RevokedSessions(
         return !user.rights().isNone() || user.lifecycle().endedByStaff();
     }
 
-    /** Returns the sessions that have ended in either record. */
+    /** Merges two records. A session is revoked in the result if it is revoked in either of them. */
     public RevokedSessions merge(RevokedSessions other, Instant now) {
         var expiryBySignIn = new TreeMap<Instant, Instant>();
         Stream.concat(sessions.stream(), other.sessions.stream())

@@ -29,7 +29,7 @@ public enum RuleTextFormat {
     public static final int ITEMS_MAX = 100;
 
     private static final String SEPARATOR = ", ";
-    private static final int DAYS_MAX = 366;
+    private static final int SUSPENSION_DAYS_MAX = 366;
     private static final int NETWORK_CHARS_MAX = 50;
     private static final Pattern INPUT_SEPARATOR = Pattern.compile("[,;\\n\u3001]");
     private static final Pattern DASH = Pattern.compile("[-\u2010-\u2015~]");
@@ -77,7 +77,7 @@ public enum RuleTextFormat {
             case TIMES -> parseSpan(item).map(OpenSpan::toString);
             case DAYS_OF_YEAR -> parseDayOfYear(item).map(day -> day.toString().substring(2));
             case NUMBERS_OF_DAYS ->
-                Optional.of(item).filter(text -> text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= DAYS_MAX);
+                Optional.of(item).filter(text -> text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= SUSPENSION_DAYS_MAX);
             case GROUPS ->
                 Optional.of(ProfileField.GROUP.normalize(item))
                         .filter(group -> TextRule.GROUP.validateRequired(group).isEmpty());

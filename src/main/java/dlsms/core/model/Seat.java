@@ -51,8 +51,10 @@ public record Seat(
     }
 
     /**
-     * Returns the distance on the floor plan to another seat of the same area. If either seat has no position, returns
-     * a value that exceeds any real distance and grows with the difference between the two seat numbers.
+     * Returns the distance on the floor plan to another seat of the same area.
+     *
+     * <p>If either seat is not on the plan, returns a large constant plus the difference between the two seat numbers.
+     * Such seats therefore sort after all seats with a real distance, closest number first.
      */
     public double distanceTo(Seat other, Picture.File picture) {
         return details.position().isPresent() && other.details.position().isPresent()
@@ -94,7 +96,9 @@ public record Seat(
                         .findFirst();
     }
 
-    /** Returns the period of a closure that was added since the earlier version {@code before} of this seat. */
+    /**
+     * Returns the period of the first closure that this seat has and its earlier version {@code before} doesn't have.
+     */
     public Optional<Slot> closureAddedSince(Seat before) {
         return details.closings().stream()
                 .map(SeatDetails.Closure::slot)
@@ -126,7 +130,7 @@ public record Seat(
         return with(details.closings(), details.lent(), details.report(), picture);
     }
 
-    /** Returns whether a report of a problem is open during any part of the slot. */
+    /** Returns whether the seat has an open seat report (occupied or broken) during any part of the slot. */
     public boolean hasOpenReport(Slot slot) {
         return details.report().isPresent() && details.report().get().period().overlaps(slot);
     }

@@ -129,10 +129,13 @@ public record SeatDetails(
      */
     public record Closure(Slot slot, String reason) {
 
-        /** A marker value in a seat change that removes all closures. */
+        /** A special value that, when used in a change to a seat, removes all of the seat's closures. */
         public static final Closure NONE = removalOf(Instant.EPOCH);
 
-        /** Returns a marker value for a seat change that removes the closure with this start. */
+        /**
+         * Returns a special value that, when used in a change to a seat, removes the closure that begins at
+         * {@code start}.
+         */
         public static Closure removalOf(Instant start) {
             return new Closure(new Slot(start, start), "");
         }

@@ -8,8 +8,8 @@ import java.util.Optional;
  * The reservation that holds a seat at a given moment.
  *
  * @param reservation the reservation, or empty if the seat is free
- * @param period the longest interval around the moment in which the holder doesn't change; unbounded ends are {@link
- *     Instant#MIN} and {@link Instant#MAX}
+ * @param period the whole interval, containing that moment, in which the seat is held by this reservation or stays
+ *     free. An interval without a start or an end uses {@link Instant#MIN} or {@link Instant#MAX}
  */
 public record SeatOccupancy(Optional<Reservation> reservation, Slot period) {
 

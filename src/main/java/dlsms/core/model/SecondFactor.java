@@ -6,14 +6,17 @@ import java.time.Instant;
 /**
  * A user's authenticator app (RFC 6238).
  *
- * @param seed nodes derive the app's secret from this value and the cluster's secret
+ * @param seed the value that nodes combine with the cluster's secret to derive the app's secret
  * @param lastStep the time step of the last accepted code. No code of this or an earlier step is accepted again
- * @param failures the number of wrong codes since then
- * @param lockedUntil no code is checked before this time
+ * @param failures the number of wrong codes since the last accepted one
+ * @param lockedUntil the end of the lockout, during which all codes are rejected without being checked
  */
 public record SecondFactor(String seed, long lastStep, int failures, Instant lockedUntil) {
 
-    /** The number of consecutive wrong codes after which every further failure locks the second factor. */
+    /**
+     * The number of consecutive wrong codes that causes the first lockout. Each further wrong code causes another
+     * lockout.
+     */
     public static final int FAILURES_MAX = 5;
 
     private static final Duration LOCKOUT_MIN = Duration.ofMinutes(1);

@@ -10,14 +10,16 @@ import java.util.Optional;
  * cancellation or check-out is undone, or when its released seat is restored. These reservations share one
  * {@link ReservationDetails.Origin} and form one stay, which limits and reports count only once. Needs level 3.
  *
- * @param start when the stay began, if that was before this reservation
+ * @param start when the stay began; present only if it began before this reservation's start
  * @param relinquishedAt when the reservation was cancelled or its user checked out
- * @param resumableUntil the planned end, if the user cancelled or checked out and may undo that
+ * @param resumableUntil the originally planned end; present if the user may undo a cancellation or check-out
  * @param continued true if a later reservation continues the stay
  * @param lastArrival the user's latest known arrival, used to recognize outdated gate reports; needs level 4. It is set
- *     on a return from a break, and on the first real check-in after an automatic one. If a delayed gate report checked
- *     in a user who had already left, it is set to the time of the exit, so that any later entry counts as a return
- * @param releasedUntil the planned end, if the seat was released because its user was away; needs level 4
+ *     when the user returns from a break, and when the user first checks in after an automatic check-in. There is one
+ *     special case: a delayed gate report may check in a user who has already left again. The field then holds the time
+ *     of the exit, so that any later entry counts as a return
+ * @param releasedUntil the originally planned end; present if the seat was released because its user was away. Needs
+ *     level 4
  */
 public record Stay(
         Optional<Instant> start,

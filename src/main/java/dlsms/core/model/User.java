@@ -102,7 +102,10 @@ public record User(
         return details.access().assignment();
     }
 
-    /** Returns whether the account has a role other than student, even if a block withholds its rights. */
+    /**
+     * Returns whether the account has a role other than student. This is also true while the account is blocked and
+     * can't use that role's rights.
+     */
     public boolean isPrivileged() {
         return role != Role.STUDENT || assignment().isAssigned();
     }

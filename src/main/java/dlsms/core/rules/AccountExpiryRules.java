@@ -107,7 +107,10 @@ final class AccountExpiryRules {
         return LibraryEvent.Changed.updated(Cause.ACCOUNT_ENDS, user, user.with(newLifecycle));
     }
 
-    /** Removes the account. The user has no offer, so removing their waitlist entries affects nobody else. */
+    /**
+     * Removes the account and its waitlist entries. An account with an open offer is never removed, so no seat has to
+     * be offered to the next waiting user.
+     */
     private static Stream<LibraryEvent> removeAccount(
             RuleContext context, User user, Optional<LibraryEvent.Changed> erasure) {
         var events = new ArrayList<LibraryEvent>();

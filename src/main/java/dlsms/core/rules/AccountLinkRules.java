@@ -122,16 +122,17 @@ final class AccountLinkRules {
                 || change.role().filter(role -> role != Role.STUDENT).isPresent();
         User after = UserRules.applyChange(
                 context, change, isConfirmed ? withConfirmedIdentity(context, user, command.identity()) : user);
-        // If the account gains rights, revoke its sign-in code. Otherwise the owner could use the code to set a
-        // password. The university can't change the role of an account with a password, so it could never withdraw the
-        // new rights.
+        // If the account gains rights, revoke its sign-in code, which the owner could use to set a password. Once an
+        // account has a password, the university's sign-in can no longer change its role. The owner would then keep the
+        // new rights even after the university withdraws them.
         boolean gainsRights = context.has(Behaviour.CREDENTIAL_ORIGINS)
                 && !user.grantedRights().includes(after.grantedRights());
         return gainsRights ? after.with(after.details().with(Optional.empty())) : after;
     }
 
     /**
-     * If an administrator has changed the student ID, unlinks all identities except the one that confirms the new ID.
+     * Records that the university has confirmed {@code identity} as the account's owner. If an administrator had
+     * changed the student ID, any other linked identities may belong to somebody else, so they are unlinked.
      */
     private static User withConfirmedIdentity(RuleContext context, User user, ExternalIdentity identity) {
         List<ExternalIdentity> linked = user.details().identities();
@@ -147,9 +148,9 @@ final class AccountLinkRules {
     }
 
     /**
-     * Returns whether the university's sign-in may set this role. It may not change the role of an account with a
-     * password, because somebody else may know the password; only the library can. Nor may it demote the last
-     * administrator, so that somebody can always restore rights.
+     * Returns whether a sign-in through the university may give the account this role. There are two restrictions.
+     * First, only library staff can change the role of an account that has a password, because somebody else may know
+     * the password. Second, the last administrator is never demoted, so that somebody can always restore rights.
      */
     private static boolean mayAssignRole(LibraryState state, User user, Role next) {
         return user.passwordHash().isEmpty() && (next == Role.STAFF || !state.isLastAdministrator(user));

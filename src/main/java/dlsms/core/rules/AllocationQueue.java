@@ -32,7 +32,7 @@ final class AllocationQueue {
         return draft.allocation(allocationNumber);
     }
 
-    /** Finds the application whose currently awarded place is lent through the given loan. */
+    /** Finds the application to which the loan belongs: the one whose current award refers to this loan. */
     Optional<Application> applicationFor(Loan loan) {
         return applications
                 .of(loan.user())
@@ -152,8 +152,9 @@ final class AllocationQueue {
     }
 
     /**
-     * Returns the tickets that have a place and one of these statuses. Only tickets that had a place before this log
-     * entry are considered, which is sufficient because an entry runs at most one round.
+     * Returns the tickets that have a place and one of these statuses. Tickets that got their first place in the
+     * current log entry are not found. That is harmless, because places are assigned only by a round, and a log entry
+     * runs at most one round.
      */
     private List<Application> placeHoldersWithStatus(Status... statuses) {
         List<Status> wantedStatuses = List.of(statuses);

@@ -30,7 +30,7 @@ final class AllocationRules {
      * The maximum number of unconfirmed values stored for a draw's public number. The draw runs once two staff members
      * have entered the same value.
      */
-    private static final int NUMBER_ENTRIES_MAX = 10;
+    private static final int UNCONFIRMED_NUMBERS_MAX = 10;
 
     private final Policy policy;
 
@@ -112,7 +112,8 @@ final class AllocationRules {
             LoanDraft draft, Allocation allocation, boolean isFallback) {
         AllocationTerms terms = allocation.terms();
         Instant publishedAt = (isFallback ? terms.substitute() : terms.number()).time();
-        // API keys are refused, because one staff member could create one and then count as two people.
+        // A draw needs two different staff members to enter the number. API keys are refused, because one staff member
+        // could create a key and use it to enter the number a second time.
         if (draft.context()
                 .state()
                 .user(draft.context().actor().user())
@@ -148,7 +149,7 @@ final class AllocationRules {
             new AllocationQueue(draft, allocation.number()).runRound();
         } else {
             List<DrawProgress.Entry> entries = Stream.concat(
-                            entriesByOthers.stream().skip(Math.max(0, entriesByOthers.size() + 1 - NUMBER_ENTRIES_MAX)),
+                            entriesByOthers.stream().skip(Math.max(0, entriesByOthers.size() + 1 - UNCONFIRMED_NUMBERS_MAX)),
                             Stream.of(new DrawProgress.Entry(enteredBy, number, draft.now())))
                     .toList();
             draft.update(

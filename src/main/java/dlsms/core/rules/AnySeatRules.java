@@ -72,8 +72,8 @@ final class AnySeatRules {
                             ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preferenceIndex())))
                             : Optional.empty();
                 });
-        // If the rules allowed the first of the adjacent seats but refused a further one, return that refusal, because
-        // it is the most informative.
+        // A request for several adjacent seats can fail because the rules allow the first seat but refuse another one.
+        // In that case return the rules' refusal, which says more than "no seat is free".
         return choice.orElseGet(() -> new Choice(
                 partialRefusals.isEmpty() ? decideWithoutSeat(context, request, command) : partialRefusals.getFirst(),
                 OptionalInt.empty()));
@@ -106,9 +106,9 @@ final class AnySeatRules {
     }
 
     /**
-     * Handles a request for which no seat was found. Adds the user to the waitlist for the last preference that the
-     * rules allow, or reports that no seat is free. If the rules allow none of the preferences, returns the refusal for
-     * the first preference.
+     * Handles a request for which no free seat was found. If the booking rules allow none of the user's preferences,
+     * returns the refusal for the first one. Otherwise, a user who has asked to wait joins the waitlist for the
+     * lowest-ranked preference that is allowed. Any other user is told that no seat is free.
      */
     private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();

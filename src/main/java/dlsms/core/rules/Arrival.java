@@ -19,13 +19,16 @@ record Arrival(UserId user, Proof proof, Instant time, List<Reservation> reserva
      * Returns whether this is a gate entry that proves presence for a group room. Such an entry is valid even if it
      * happened before another party member checked in.
      */
-    boolean countsForParty(RuleContext context, Reservation room) {
+    boolean provesPartyPresence(RuleContext context, Reservation room) {
         return proof == Proof.GATE
                 && PartyPresence.isTracked(context, room)
                 && time.plus(Passage.PRESENCE_DURATION_MAX).isAfter(room.slot().start());
     }
 
-    /** Marks the user as present after a scan. Gate passages are recorded in the account instead. */
+    /**
+     * Marks the user as present in the reservation if this arrival is a scan of a screen's code. A gate passage needs
+     * no such mark, because it is recorded in the user's account.
+     */
     Reservation markPresent(RuleContext context, Reservation reservation) {
         return proof == Proof.GATE ? reservation : PartyPresence.withPresence(context, reservation, user, true);
     }

@@ -150,8 +150,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Applies a gate entry that is reported out of order, after a later passage. If the user has left since, no seat is
-     * restored, and a break starts at the time of the later passage.
+     * Applies a gate entry whose report arrives after that of a more recent passage. If the more recent passage shows
+     * that the user has left, no released seat is restored, and a break starts at the time when the user left.
      */
     private List<LibraryEvent> applyLateEntry(
             RuleContext context,
@@ -224,8 +224,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the guest's meetings that ended as no-shows, which this arrival may withdraw. They are returned even if
-     * the guest has since been blocked.
+     * Returns the guest's meetings that ended as no-shows. The arrival may prove that the guest came in time, in which
+     * case the no-show is withdrawn. The meetings are returned even if the guest has since been blocked.
      */
     private Stream<Reservation> missedMeetings(RuleContext context, UserId guest, Instant arrival) {
         return context.state().user(guest).stream()
@@ -334,7 +334,7 @@ final class ArrivalRules {
 
     /** Returns whether the user came back from a break before the seat was released. */
     private static boolean isTimelyReturn(RuleContext context, Arrival arrival, Reservation completed) {
-        return (arrival.countsForParty(context, completed)
+        return (arrival.provesPartyPresence(context, completed)
                         || completed
                                 .details()
                                 .stay()
@@ -346,8 +346,8 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns the check-in time or, for a reservation that results from a move, the start of the whole stay. The
-     * earlier time is needed because a break that began at the old seat continues at the new seat.
+     * Returns the time from which the user counts as checked in. This is normally the check-in time. After a move it is
+     * the start of the whole stay, because the user may still be on a break that began at the old seat.
      */
     static Optional<Instant> stayCheckInTime(RuleContext context, Reservation reservation) {
         Instant start = reservation.staySlot().start();
@@ -380,7 +380,7 @@ final class ArrivalRules {
                 .emptyReport()
                 .filter(ReservationDetails.EmptyReport::isOpen)
                 .map(ReservationDetails.EmptyReport::time)
-                .orElseGet(() -> arrival.countsForParty(context, away)
+                .orElseGet(() -> arrival.provesPartyPresence(context, away)
                         ? Instant.EPOCH
                         : Collections.min(List.of(
                                 presentSince(context, arrival.proof(), away),
@@ -414,8 +414,9 @@ final class ArrivalRules {
     }
 
     /**
-     * Returns whether the user was present before the seat was released. A gate entry before the reservation's start
-     * also counts, because the user couldn't check in while the gate was offline.
+     * Returns whether the arrival proves that the user was present before the seat was released. A gate entry counts
+     * even if it was before the reservation's start: had the gate been online, the user would have been checked in
+     * automatically at the start.
      */
     private boolean wasPresentBeforeRelease(Arrival arrival, Reservation missed) {
         Instant released = policy.seatReleaseTime(missed.asConfirmed()).orElseThrow();

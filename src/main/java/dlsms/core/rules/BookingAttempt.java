@@ -35,7 +35,7 @@ record BookingAttempt(
         List<LiveReservation> otherReservations) {
 
     /** An upper bound on the number of days that a valid slot can span. */
-    private static final int DAYS_MAX = 4;
+    private static final int DAYS_PER_SLOT_MAX = 4;
 
     static BookingAttempt of(RuleContext baseContext, Seat seat, SeatRequest request) {
         RuleContext context = baseContext.forSlot(request.slot());
@@ -46,7 +46,7 @@ record BookingAttempt(
 
     /** Returns the user's other reservations that count towards a limit at the seat. */
     List<LiveReservation> reservationsCountedFor(BookingRule limit) {
-        return context.countedTowards(limit, seat, user(), otherReservations);
+        return context.reservationsCountedTowards(limit, seat, user(), otherReservations);
     }
 
     /** Returns a copy that ignores the given reservations of the user. */
@@ -64,7 +64,7 @@ record BookingAttempt(
         }
         List<BookingAttempt> dailyAttempts = new ArrayList<>();
         LocalDate day = calendar.openingDay(slot().start());
-        for (Instant from = slot().start(); from.isBefore(slot().end()) && dailyAttempts.size() < DAYS_MAX; ) {
+        for (Instant from = slot().start(); from.isBefore(slot().end()) && dailyAttempts.size() < DAYS_PER_SLOT_MAX; ) {
             day = day.plusDays(1);
             Slot part = slot().intersection(new Slot(from, calendar.startOfOpeningDay(day)));
             if (part.end().isAfter(from)) {

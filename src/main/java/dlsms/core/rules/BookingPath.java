@@ -15,8 +15,8 @@ enum BookingPath {
     /** Getting a released seat back after a delayed proof of presence. */
     RESTORE,
     /**
-     * Waiting for a seat for a period. The user's other reservations are ignored, because they may be given up
-     * meanwhile.
+     * Joining the waitlist for a period. The checks ignore the user's other reservations, because the user may cancel
+     * them before a seat becomes free.
      */
     WAIT,
     /** Getting an offer from the waitlist. */

@@ -48,7 +48,10 @@ public final class BookingRuleChecks {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.RECORD_NUMBER_MAX)));
     }
 
-    /** Refuses a slot that the rules forbid in every part of the place, unless the user is exempt from the rules. */
+    /**
+     * Refuses a slot that the user can't reserve anywhere in the place. For example, a slot in a branch is accepted if
+     * the rules of at least one of its areas allow it. Users who are exempt from the rules are never refused.
+     */
     public static Optional<Outcome.Rejected> check(
             LibraryState state, Scope place, Optional<User> user, Slot slot, Instant now) {
         Rights userRights = user.map(User::rights).orElse(Rights.NONE);
@@ -94,9 +97,12 @@ public final class BookingRuleChecks {
     /**
      * Checks the length and the start time of a request.
      *
-     * <p>If the request continues a stay that has started, as in a move, the minimum length doesn't apply, and the
-     * maximum length applies to the whole stay. If the old and the new seat fall under the same maximum, the stay may
-     * exceed that maximum by {@code EXTRA_MINUTES} (below level 4, by any amount).
+     * <p>If the request continues a stay that has started, as in a move, only the maximum length is checked, and it
+     * applies to the whole stay.
+     *
+     * <p>A stay may already have been extended beyond that maximum. So if the same maximum governs both the old and the
+     * new seat, {@code EXTRA_MINUTES} are allowed in addition. Below level 4 the length is not checked at all in that
+     * case.
      */
     static Optional<Outcome.Rejected> checkLengthAndStart(BookingAttempt attempt) {
         RuleContext context = attempt.context();
@@ -144,10 +150,11 @@ public final class BookingRuleChecks {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.START_STEP_MINUTES);
-        // Below level 2, the permitted start times are counted from midnight in UTC instead of local midnight.
+        // The permitted start times are counted from local midnight. Below level 2 they are counted from midnight in
+        // UTC.
         Instant nextValidStart = state.has(Behaviour.LOCAL_START_STEPS)
                 ? calendar.nextStep(slot.start(), step)
-                : nextUtcStep(slot.start(), step);
+                : nextValidStartInUtc(slot.start(), step);
         return nextValidStart.equals(slot.start())
                 ? Optional.empty()
                 : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(nextValidStart));
@@ -161,7 +168,7 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
-    private static Instant nextUtcStep(Instant start, int minutes) {
+    private static Instant nextValidStartInUtc(Instant start, int minutes) {
         Duration step = Duration.ofMinutes(minutes);
         long millisPastStep = start.toEpochMilli() % step.toMillis();
         return millisPastStep == 0 ? start : start.minusMillis(millisPastStep).plus(step);
@@ -177,7 +184,7 @@ public final class BookingRuleChecks {
             return SimultaneousSeatLimit.check(attempt, slot);
         }
         return attempt.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
-            List<Slot> overlappingSlots = openSlots(attempt.now(), attempt.otherReservations())
+            List<Slot> overlappingSlots = openReservationSlots(attempt.now(), attempt.otherReservations())
                     .filter(slot::overlaps)
                     .toList();
             return overlappingSlots.size() >= max
@@ -191,7 +198,7 @@ public final class BookingRuleChecks {
         if (attempt.otherReservations().size() < max) {
             return Optional.empty();
         }
-        List<Slot> openSlots = openSlots(
+        List<Slot> openSlots = openReservationSlots(
                         attempt.now(), attempt.reservationsCountedFor(BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
         // The user can reserve again as soon as enough open reservations have ended.
@@ -229,7 +236,7 @@ public final class BookingRuleChecks {
     }
 
     /** Returns the slots of the open reservations, ordered by their end. */
-    private static Stream<Slot> openSlots(Instant now, List<LiveReservation> reservations) {
+    private static Stream<Slot> openReservationSlots(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()
                 .map(LiveReservation::toReservation)
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))

@@ -22,15 +22,19 @@ import java.util.stream.Stream;
 /**
  * Prevents privilege escalation through credentials that were issued for another user.
  *
- * <p>Only administrators and full staff can issue such credentials. An administrator already has the rights of every
- * staff role, and so gains nothing from a credential unless its account is promoted to operator or full staff. Such a
- * promotion therefore revokes all of the account's credentials that an administrator may know.
+ * <p>Only administrators and full staff can issue such credentials. An administrator who sets a user's password, for
+ * example, could sign in as that user. This normally gains nothing, because an administrator already has the rights of
+ * every staff role. It would gain rights if the user were later promoted to operator or full staff. Such a promotion
+ * therefore revokes all of the user's credentials that an administrator may know.
  */
 final class CredentialRules {
 
     private CredentialRules() {}
 
-    /** Returns whether the actor counts as staff through a staff role, rather than as full staff. */
+    /**
+     * Returns whether the actor's staff rights come from an assigned role, such as administrator, rather than from a
+     * full-staff account.
+     */
     static boolean isByAdministrator(RuleContext context) {
         return context.actor().isStaff()
                 && context.state()
@@ -128,9 +132,9 @@ final class CredentialRules {
     }
 
     /**
-     * Refuses to set a password for a program, or for the actor's own university account. The university can't change
-     * the role of an account with a password, so the actor would keep the role after leaving the university group that
-     * grants it.
+     * Refuses to set a password for a program's account. Also refuses if staff who sign in through the university set a
+     * password for themselves. The university can't change the role of an account that has a password, so they would
+     * keep their role after leaving the university group that grants it.
      */
     private static Optional<Outcome.Rejected> checkPasswordAllowed(RuleContext context, User user) {
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)) {
@@ -184,30 +188,30 @@ final class CredentialRules {
     }
 
     /** Refuses the request if the password or code has become invalid since the receiving node verified it. */
-    private static Optional<Outcome.Rejected> check(RuleContext context, User user, String proof) {
-        if (proof.isEmpty()) {
+    private static Optional<Outcome.Rejected> check(RuleContext context, User user, String credentialHash) {
+        if (credentialHash.isEmpty()) {
             return checkPasswordAllowed(context, user);
         }
-        boolean isValid = proof.equals(LibraryCommand.SetPassword.PROOF_BY_EMAIL)
+        boolean isValid = credentialHash.equals(LibraryCommand.SetPassword.PROOF_BY_EMAIL)
                 ? !user.isPrivileged()
-                : proof.equals(user.passwordHash()) || matchingCode(user, proof).isPresent();
+                : credentialHash.equals(user.passwordHash()) || matchingCode(user, credentialHash).isPresent();
         return isValid ? Optional.empty() : Optional.of(Refusal.NOT_ALLOWED.rejected());
     }
 
-    private static Optional<OneTimeCode> matchingCode(User user, String proof) {
-        return user.details().signInCode().filter(code -> code.hash().equals(proof));
+    private static Optional<OneTimeCode> matchingCode(User user, String credentialHash) {
+        return user.details().signInCode().filter(code -> code.hash().equals(credentialHash));
     }
 
-    private static AccountSecurity securityAfterPasswordSet(RuleContext context, User user, String proof) {
+    private static AccountSecurity securityAfterPasswordSet(RuleContext context, User user, String credentialHash) {
         AccountSecurity security = user.security();
         boolean isByOwner = context.actor().user().equals(user.id());
         if (!context.has(Behaviour.CREDENTIAL_ORIGINS)
-                || isByOwner && (proof.isEmpty() || proof.equals(user.passwordHash()))) {
+                || isByOwner && (credentialHash.isEmpty() || credentialHash.equals(user.passwordHash()))) {
             return security;
         }
         // An administrator may know an emailed code, because administrators can change the email address.
         boolean isKnownToAdministrator = isByOwner
-                ? matchingCode(user, proof).filter(OneTimeCode::byFullStaff).isEmpty()
+                ? matchingCode(user, credentialHash).filter(OneTimeCode::byFullStaff).isEmpty()
                 : isByAdministrator(context);
         return security.withKnownToAdministrator(isKnownToAdministrator);
     }

@@ -47,10 +47,10 @@ final class DailyDraw {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
 
     /** A draw that runs later than this is assumed to have been delayed by an outage. */
-    private static final Duration DELAY_MAX = Duration.ofMinutes(2);
+    private static final Duration OUTAGE_DELAY_THRESHOLD = Duration.ofMinutes(2);
 
     /** The time that the winner of a delayed draw needs to see the result and get to the library. */
-    private static final Duration NOTICE_PERIOD_MIN = Duration.ofHours(1);
+    private static final Duration WINNER_LEAD_TIME_MIN = Duration.ofHours(1);
 
     private final RuleContext context;
     private final LibraryState state;
@@ -92,8 +92,8 @@ final class DailyDraw {
     }
 
     /**
-     * Returns the time at which an entry is considered to be requested: the scheduled time of the draw, even if the
-     * draw runs late.
+     * Returns the time that the booking rules treat as the time of a draw entry's request. This is the scheduled time
+     * of the draw, even if the draw runs late.
      */
     static Instant requestTime(BookingAttempt attempt) {
         return attempt.context()
@@ -222,8 +222,8 @@ final class DailyDraw {
         }
         ZoneOffsets zone = openTimes.calendar(entry.area()).zone();
         Slot slot = effectiveEntry.criteria().slot();
-        // If the entry was shortened earlier, its remaining time may be too short for longestOpenPart() to return it.
-        // In that case use the rest of the entry's period, provided that the period has started.
+        // longestOpenPart() finds nothing if too little time remains, as can happen to an entry that was shortened
+        // earlier. If the entry's period has already started, fall back to the rest of that period.
         return openTimes
                 .longestOpenPart(effectiveEntry.criteria(), entry.requestedSlot(zone))
                 .or(() -> slot.contains(context.now()) ? Optional.of(context.remainingSlot(slot)) : Optional.empty())
@@ -245,16 +245,16 @@ final class DailyDraw {
         if (choice.preference().isPresent() || request.requestedSlot().isEmpty()) {
             return choice;
         }
-        // Retry with the rules checked against the shortened period. Some seats may allow it although they don't allow
-        // the originally requested period.
+        // The rules were checked against the originally requested period. Try again with the shortened period, which
+        // the rules of some seats may allow.
         AnySeatRules.Choice shortenedChoice =
                 choose.apply(new SeatRequest(BookingPath.DRAW, effectiveEntry.user(), request.slot()));
         return shortenedChoice.preference().isPresent() ? shortenedChoice : choice;
     }
 
     /**
-     * Returns whether this is the branch's last draw for the day. An entry that accepts seats in an area with a later
-     * draw has not lost yet.
+     * Returns whether no area of the branch has a later draw for this day. Areas can be drawn at different times, and
+     * an entry has not lost while it can still win a seat in a later draw.
      */
     private boolean isLastDraw(String branch, LocalDate day) {
         return state.seatIndex()
@@ -290,19 +290,19 @@ final class DailyDraw {
     }
 
     /**
-     * Returns whether the entry's period starts within {@link #NOTICE_PERIOD_MIN} for a reason that the user couldn't
-     * foresee. One such reason is an outage that delayed the draw. The other is a change, such as a new time zone,
-     * after which the period starts before the draw or on an earlier day.
+     * Returns whether a winner would unexpectedly have less than {@link #WINNER_LEAD_TIME_MIN} to get to the seat. This
+     * can happen in two ways. An outage may have delayed the draw. Or a change, such as a new time zone, may have moved
+     * the start of the entry's period to before the draw or to an earlier day.
      */
     private boolean isShortNotice(DrawEntry effectiveEntry) {
         Slot slot = effectiveEntry.criteria().slot();
         if (!context.has(Behaviour.DISPLACED_REQUESTS)
-                || !slot.start().isBefore(context.now().plus(NOTICE_PERIOD_MIN))) {
+                || !slot.start().isBefore(context.now().plus(WINNER_LEAD_TIME_MIN))) {
             return false;
         }
         Calendar calendar = openTimes.calendar(effectiveEntry.area());
         Instant due = state.draws().dueTime(effectiveEntry.area(), effectiveEntry.day());
-        return context.now().isAfter(due.plus(DELAY_MAX))
+        return context.now().isAfter(due.plus(OUTAGE_DELAY_THRESHOLD))
                 || effectiveEntry.requestedSlot(calendar.zone()).start().isBefore(due)
                 || calendar.openingDay(slot.start()).isBefore(effectiveEntry.day());
     }

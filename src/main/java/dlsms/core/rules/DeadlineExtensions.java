@@ -16,8 +16,9 @@ import java.util.Optional;
  * Postpones deadlines that nobody could meet: during an outage, while the place was closed, or while a room awaited
  * approval or guests. Below level 3 no deadline is postponed.
  *
- * <p>The state stores only when the latest outage ended. A record is updated by the next tick or command that concerns
- * it, so that no single log entry rewrites thousands of records after an outage.
+ * <p>Deadlines are postponed lazily, so that no single log entry rewrites thousands of records after an outage. The
+ * state stores only when the latest outage ended. Each reservation or offer is updated when a tick or command next
+ * concerns it.
  */
 final class DeadlineExtensions {
 
@@ -38,12 +39,12 @@ final class DeadlineExtensions {
         if (reservation.status() != Reservation.Status.CONFIRMED) {
             return reservation;
         }
-        Reservation extendedReservation = withPartyDeadlines(context, reservation);
+        Reservation extendedReservation = extendPartyDeadlines(context, reservation);
         if (context.now().isBefore(reservation.slot().start())) {
             return extendedReservation;
         }
         return postponeTo(
-                postponeTo(extendedReservation, extendedWindowEnd(context, reservation)),
+                postponeTo(extendedReservation, extendedCheckInDeadline(context, reservation)),
                 extendedReservation.heldForApprovalUntil().orElse(Instant.EPOCH));
     }
 
@@ -65,7 +66,7 @@ final class DeadlineExtensions {
         }
         Instant deadline = policy.seatReleaseTime(reservation).orElseThrow();
         boolean isExtended = deadline.isAfter(reservation.usableFrom().plus(checkInWindow(context, reservation)));
-        return later(extendedWindowEnd(context, reservation), isExtended ? deadline : Instant.EPOCH)
+        return later(extendedCheckInDeadline(context, reservation), isExtended ? deadline : Instant.EPOCH)
                 .isAfter(reservation.slot().end());
     }
 
@@ -77,9 +78,11 @@ final class DeadlineExtensions {
     }
 
     /**
-     * Starts a new check-in window when the last guest confirms after the start. The total time to check in is capped
-     * at two windows, so that guests cannot hold the room forever by alternately declining and confirming. If the cap
-     * shortens the new window, the host gets no penalty for a no-show.
+     * Gives the host a new check-in window when the last guest confirms after the reservation's start.
+     *
+     * <p>The deadline is postponed by at most one window's length in total. Otherwise guests could hold the room
+     * forever by alternately declining and confirming. If this limit leaves the host less than a full window, a no-show
+     * is not penalized.
      */
     Reservation extendAfterConfirmation(RuleContext context, Reservation reservation) {
         if (!hasStarted(context, reservation)) {
@@ -109,7 +112,7 @@ final class DeadlineExtensions {
     }
 
     /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
-    private Instant extendedWindowEnd(RuleContext context, Reservation reservation) {
+    private Instant extendedCheckInDeadline(RuleContext context, Reservation reservation) {
         Instant from = reservation.usableFrom();
         Instant until = earlier(
                 policy.seatReleaseTime(reservation).orElseThrow(),
@@ -126,8 +129,8 @@ final class DeadlineExtensions {
     }
 
     /**
-     * Returns the deadline for returning from a break after an outage. It never allows more time than a new break
-     * would.
+     * Returns the extended deadline for returning from a break after an outage. This is the end of the outage's grace
+     * period, but no later than one break's length after the end of the outage.
      */
     private Instant extendedBreakEnd(RuleContext context, Reservation away) {
         Instant outageEnd = context.state().outageEnd();
@@ -135,7 +138,7 @@ final class DeadlineExtensions {
                 .reduce(outageGraceEnd(context, Instant.EPOCH), DeadlineExtensions::earlier);
     }
 
-    private Reservation withPartyDeadlines(RuleContext context, Reservation reservation) {
+    private Reservation extendPartyDeadlines(RuleContext context, Reservation reservation) {
         Instant earliest = outageGraceEnd(context, reservation.created());
         return reservation.with(reservation.details().with(reservation.party().withDeadlinesNotBefore(earliest)));
     }

@@ -77,8 +77,8 @@ final class DeadlineRules {
     }
 
     /**
-     * Checks a move into a place with a different deadline for reserving. The move counts as reserving there, or as
-     * sitting down if the user is checked in.
+     * Checks how far in advance the new seat must be reserved, if that rule differs from the old seat's. The move is
+     * treated as a new reservation of the new seat or, if the user is already checked in, as a walk-in there.
      */
     private static Optional<Outcome.Rejected> checkMoveDeadline(BookingAttempt attempt) {
         Reservation oldReservation = attempt.replacedReservation();

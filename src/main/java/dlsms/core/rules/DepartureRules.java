@@ -16,10 +16,11 @@ import java.util.Optional;
 final class DepartureRules {
 
     /** A gate passage that is reported later than this is assumed to come from a gate that was offline. */
-    private static final Duration REPORT_DELAY_MAX = Duration.ofMinutes(1);
+    private static final Duration LATE_REPORT_THRESHOLD = Duration.ofMinutes(1);
 
     /**
-     * The minimum break time that remains when an exit is reported late, because the return may be reported late too.
+     * If a gate reports an exit late, the break lasts at least this long after the report. The user may already be
+     * back, with the report of that entry still to come.
      */
     private static final Duration LATE_REPORT_GRACE = Duration.ofMinutes(5);
 
@@ -29,10 +30,10 @@ final class DepartureRules {
     private DepartureRules() {}
 
     /**
-     * Handles a member's exit through a gate by starting a break, unless another member of the party is still present.
+     * Handles a party member's exit through a gate by starting a break, unless another member is still present.
      *
-     * <p>If the rules neither allow breaks nor penalize leaving, the user simply keeps the seat. Under such rules a
-     * break starts only if the user left before the reservation started.
+     * <p>If the booking rules neither allow breaks nor penalize leaving, no break starts and the user keeps the seat.
+     * The exception is a user who left before the reservation started; see {@link #leftBeforeStart}.
      */
     static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
         if (reservation.status() != Reservation.Status.CHECKED_IN
@@ -87,8 +88,9 @@ final class DepartureRules {
     }
 
     /**
-     * Returns the deadline for returning. A member who leaves before the start neither uses up the party's break nor
-     * shortens its check-in window.
+     * Returns the deadline for returning after an exit, which is normally the end of the break. If a party member
+     * leaves before the reservation starts, the party has at least until its normal check-in deadline, even if the
+     * break would end sooner.
      */
     private static Optional<Instant> returnDeadline(RuleContext context, Reservation reservation, Instant exitTime) {
         Optional<Instant> end = breakEnd(context, reservation, exitTime);
@@ -127,7 +129,7 @@ final class DepartureRules {
     }
 
     private static boolean isReportedLate(RuleContext context, Instant passageTime) {
-        return passageTime.plus(REPORT_DELAY_MAX).isBefore(context.now());
+        return passageTime.plus(LATE_REPORT_THRESHOLD).isBefore(context.now());
     }
 
     private static LibraryEvent startBreak(

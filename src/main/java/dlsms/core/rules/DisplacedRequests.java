@@ -39,7 +39,8 @@ public final class DisplacedRequests {
     // The part of each entry that can still be reserved, by entry number.
     private final SortedMap<Integer, Optional<Slot>> drawEntrySlots = new TreeMap<>();
     private final SortedMap<WaitlistId, Optional<Slot>> waitlistEntrySlots = new TreeMap<>();
-    // Draw entries that a no-show has stopped, and whose local times the new time zone would change if they resumed.
+    // Stopped draw entries that are removed because the time zone has changed. If such an entry resumed, it would be
+    // for different local times than its user requested.
     private final List<DrawEntry> entriesToRemove = new ArrayList<>();
     private final Calendars oldCalendars;
 
@@ -100,7 +101,10 @@ public final class DisplacedRequests {
         }
     }
 
-    /** Applies to a resumed draw entry the closures that staff added while the entry was stopped by a no-show. */
+    /**
+     * Updates a draw entry that has just resumed. While a no-show had stopped the entry, new closures were not applied
+     * to it, so they are applied now.
+     */
     private void applyMissedClosures(DrawEntry resumedEntry) {
         Slot slot = resumedEntry.criteria().slot();
         Optional<Slot> reservablePart = new OpenTimes(context).longestOpenPart(resumedEntry.criteria(), slot);
@@ -236,7 +240,7 @@ public final class DisplacedRequests {
         }
         WaitlistEntry shortenedEntry = entry.withPeriod(part);
         return entry.notified().isEmpty()
-                        && WaitlistRules.checkSpan(context, shortenedEntry, part)
+                        && WaitlistRules.checkRequestedPeriod(context, shortenedEntry, part)
                                 .isEmpty()
                 ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_CHANGED, entry, shortenedEntry))
                 : Optional.empty();

@@ -81,7 +81,8 @@ final class Displacement {
                     Slot remainder = context.remainingSlot(each.slot());
                     boolean placeCloses = becomesClosed(oldHours, hours, remainder);
                     if (placeCloses || !before.isClosed(remainder) && after.isClosed(remainder)) {
-                        // Staff may reserve outside opening hours, so the hours apply only if they have changed.
+                        // Trim the reservation to the opening hours only if this change closes part of its time. Staff
+                        // can reserve outside opening hours, and such time is otherwise kept.
                         List<Slot> openSlots =
                                 placeCloses ? OpeningHoursRules.openParts(hours, remainder) : List.of(remainder);
                         affectedReservations.add(new AffectedReservation(each, after, openParts(after, openSlots)));

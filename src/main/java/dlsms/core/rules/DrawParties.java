@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Groups the entries of a draw that have people in common. Each group gets a single lottery number, so a party cannot
- * improve its odds by entering several times. Grouping doesn't change the odds of an individual entry, so nobody can
- * harm others by naming them as guests.
+ * Groups the entries of a draw that have people in common. All entries of a group share one random rank, so a party
+ * cannot improve its odds by entering several times. A shared rank is as likely to be good as an entry's own rank would
+ * be, so nobody can lower other users' odds by naming them as guests.
  */
 final class DrawParties {
 
@@ -27,7 +27,7 @@ final class DrawParties {
      * The number of users at which {@link #transitiveGuests} stops searching, so that a long chain of entries can't
      * delay the draw.
      */
-    private static final int CYCLE_SIZE_MAX = 50;
+    private static final int TRANSITIVE_GUESTS_MAX = 50;
 
     /** The criteria of the entries that have guests, by user. */
     private final Map<UserId, List<SeatCriteria>> criteriaByUser = new TreeMap<>();
@@ -69,8 +69,8 @@ final class DrawParties {
     }
 
     /**
-     * Finds a room that the user's party already has at the requested time. The user and the room's host must each list
-     * the other as a guest, directly or transitively.
+     * Finds a room that the user's party already has at the requested time. The user and the room's host count as one
+     * party only if each lists the other as a guest, either directly or through a chain of other guests' entries.
      */
     Optional<Reservation> findSharedRoom(LibraryState state, SeatCriteria criteria) {
         if (criteria.party().guests().isEmpty()) {
@@ -96,7 +96,7 @@ final class DrawParties {
     private SortedSet<UserId> transitiveGuests(List<UserId> guests, Slot slot) {
         var reachableGuests = new TreeSet<>(guests);
         var unvisited = new ArrayDeque<>(guests);
-        while (!unvisited.isEmpty() && reachableGuests.size() < CYCLE_SIZE_MAX) {
+        while (!unvisited.isEmpty() && reachableGuests.size() < TRANSITIVE_GUESTS_MAX) {
             criteriaByUser.getOrDefault(unvisited.remove(), List.of()).stream()
                     .filter(criteria -> criteria.slot().overlaps(slot))
                     .flatMap(criteria -> guestIds(criteria.party().guests()).stream())

@@ -18,7 +18,10 @@ final class ExtensionRules {
 
     private ExtensionRules() {}
 
-    /** Checks the length of the whole stay. A checked-in user may have extra time while nobody waits for the seat. */
+    /**
+     * Checks the whole stay against the maximum length. A checked-in user may exceed the maximum by up to
+     * {@code extra_minutes}, provided that nobody is waiting for the seat.
+     */
     static Optional<Outcome.Rejected> checkMaxLength(BookingAttempt attempt) {
         BookingRules rules = attempt.rules();
         Reservation reservation = attempt.replacedReservation();
@@ -96,9 +99,9 @@ final class ExtensionRules {
     /**
      * Returns the end of the window in which the user may request an extension. This is normally the reservation's end.
      *
-     * <p>If the extension would exceed the maximum length, the window ends no earlier than the time at which the stay
-     * reaches that length. Otherwise users could open the window early by shortening their reservation, and get the
-     * extra time immediately.
+     * <p>If the extension needs {@code extra_minutes}, the window ends no earlier than the time at which the stay
+     * reaches its maximum length. Otherwise a user could shorten the reservation to make the window open now, and then
+     * claim the extra minutes immediately.
      */
     private static Instant extensionWindowEnd(BookingAttempt attempt) {
         Slot requestedStay = extendedStay(attempt);

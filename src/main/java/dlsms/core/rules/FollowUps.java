@@ -105,8 +105,9 @@ final class FollowUps {
     }
 
     /**
-     * Offers the seat to the waitlist when its problem report ends. The seat is offered from now, and also from the end
-     * of each reservation that ends before the report would have expired.
+     * Offers the seat to the waitlist when its problem report is closed. Existing reservations may split the seat's
+     * free time into several gaps, so this method offers the gap that starts now and each gap that starts before the
+     * report's original expiry time.
      */
     private void offerSeatAfterReport(Seat reportedSeat) {
         Seat seat = context.state().seat(reportedSeat.id()).orElseThrow();

@@ -92,10 +92,7 @@ final class LoanDraft {
         events.add(LibraryEvent.Changed.removed(cause, record));
     }
 
-    /**
-     * Adds a loan place. If the place is a seat that is in maintenance, the seat stays closed, whereas marking a place
-     * as repaired reopens its seat.
-     */
+    /** Adds a loan place. Unlike marking a place as repaired, adding one never takes its seat out of maintenance. */
     LoanPlace addPlace(LoanPlace place) {
         events.add(LibraryEvent.Changed.added(Cause.LOAN_PLACE_ADDED, place));
         newPlaces.put(place.number(), place);

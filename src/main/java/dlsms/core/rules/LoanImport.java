@@ -25,7 +25,7 @@ final class LoanImport {
 
     private final RuleContext context;
     private final Policy policy;
-    private final LoanBook book;
+    private final LoanBook loanBook;
     private final SortedSet<String> placeKeys = new TreeSet<>(); // filled when the first place is added
     private final SortedSet<Integer> changedPlaces = new TreeSet<>();
     private int addedPlaceCount;
@@ -34,7 +34,7 @@ final class LoanImport {
     LoanImport(RuleContext context, Policy policy) {
         this.context = context;
         this.policy = policy;
-        this.book = context.state().loans();
+        this.loanBook = context.state().loans();
     }
 
     Decision decide(ImportLoans command) {
@@ -61,22 +61,22 @@ final class LoanImport {
             return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
         }
         if (placeKeys.isEmpty()) {
-            book.places().forEach(place -> placeKeys.add(LoanPlaceRules.uniqueKey(place)));
+            loanBook.places().forEach(place -> placeKeys.add(LoanPlaceRules.uniqueKey(place)));
         }
         if (!placeKeys.add(LoanPlaceRules.uniqueKey(newPlace))) {
             return Decision.of(Refusal.PLACE_IN_USE.rejected());
         }
-        if (book.places().size() + addedPlaceCount >= LoanLimits.LOAN_PLACES_MAX) {
+        if (loanBook.places().size() + addedPlaceCount >= LoanLimits.LOAN_PLACES_MAX) {
             return Decision.of(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX));
         }
-        int number = LoanBook.nextNumber(book.places()) + addedPlaceCount;
+        int number = LoanBook.nextNumber(loanBook.places()) + addedPlaceCount;
         addedPlaceCount += 1;
         return setLoans(draft, draft.addPlace(newPlace.withNumber(number)), item);
     }
 
     private Decision updatePlace(LoanDraft draft, ImportLoans.Item item) {
         LoanPlace after = item.place();
-        Optional<LoanPlace> before = book.place(after.number())
+        Optional<LoanPlace> before = loanBook.place(after.number())
                 .filter(place -> place.withKind(after.kind())
                         .withOutOfOrder(after.outOfOrder())
                         .equals(after));
@@ -84,7 +84,7 @@ final class LoanImport {
             return Decision.of(Refusal.LOAN_PLACE_UNKNOWN.rejected());
         }
         if (!before.get().equals(after)) {
-            if (book.unarchivedAllocations().anyMatch(each -> each.terms().hasPlace(after.number()))) {
+            if (loanBook.unarchivedAllocations().anyMatch(each -> each.terms().hasPlace(after.number()))) {
                 return Decision.of(Refusal.PLACE_IN_USE.rejected());
             }
             if (after.seat()
@@ -100,7 +100,7 @@ final class LoanImport {
 
     private Decision setLoans(LoanDraft draft, LoanPlace place, ImportLoans.Item item) {
         SortedMap<Integer, Loan> reimportableLoans = new TreeMap<>();
-        book.loansAt(place.number())
+        loanBook.loansAt(place.number())
                 .filter(Loan::canBeReimported)
                 .forEach(loan -> reimportableLoans.put(loan.number(), loan));
         for (int number : item.removed()) {
@@ -139,7 +139,7 @@ final class LoanImport {
                         .map(importedKey -> new LoanKey(
                                 LoanKey.State.OUT, importedKey.name(), importedKey.isCode(), draft.now(), List.of())))
                 .orElse(LoanKey.NONE);
-        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(book.loans()) + addedLoanCount);
+        int number = before.map(Loan::number).orElse(LoanBook.nextNumber(loanBook.loans()) + addedLoanCount);
         var after =
                 new Loan(number, place.number(), row.user(), 0, term, key, LoanRules.needsNoExpiryNotice(draft, slot));
         if (before.isPresent()) {
@@ -166,7 +166,7 @@ final class LoanImport {
         if (draft.loansAt(place.number()).filter(loan -> loan.key().isOut()).count() > 1) {
             return Optional.of(Refusal.KEY_STILL_OUT.rejected());
         }
-        return book.loans().size() + addedLoanCount > LoanLimits.LOANS_MAX
+        return loanBook.loans().size() + addedLoanCount > LoanLimits.LOANS_MAX
                 ? Optional.of(Refusal.limitReached("loansMax", LoanLimits.LOANS_MAX))
                 : Optional.empty();
     }

@@ -46,7 +46,10 @@ final class LoanPlaceRules {
                 : add(context, requestedPlaces(context, branch.get(), command, seats));
     }
 
-    /** Returns the requested places, not yet numbered. An existing area keeps its spelling. */
+    /**
+     * Returns the requested places, not yet numbered. If the area name matches an existing area, the stored spelling is
+     * used.
+     */
     private static List<LoanPlace> requestedPlaces(
             RuleContext context, String branch, LoanCommand.AddLoanPlaces command, List<Seat> seats) {
         String area = context.state().loans().places().stream()

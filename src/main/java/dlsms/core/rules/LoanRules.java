@@ -170,8 +170,8 @@ final class LoanRules {
     }
 
     /**
-     * Pins the holder's ticket to its place. After getting a key or an extension, a holder no longer moves to a
-     * preferred place.
+     * Stops the allocation from moving the loan's holder to a place that they ranked higher. Called when the holder
+     * gets a key or an extension.
      */
     private static void pinPlace(LoanDraft draft, Loan loan) {
         var queue = new AllocationQueue(draft, loan.allocation());

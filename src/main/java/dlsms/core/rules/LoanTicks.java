@@ -30,7 +30,10 @@ final class LoanTicks {
         this.recordsMax = recordsMax;
     }
 
-    /** Returns the events of one step of an allocation, or of one step for each of several loans. */
+    /**
+     * Runs the next tasks that are due, and returns their events. One call runs either a single allocation task or up
+     * to {@code recordsMax} loan tasks.
+     */
     static List<LibraryEvent> runDueTasks(RuleContext context, int recordsMax) {
         List<LoanTask> dueTasks = context.state().loanTasks().stream()
                 .takeWhile(task -> !task.due().isAfter(context.now()))
@@ -64,7 +67,7 @@ final class LoanTicks {
                 anonymize(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
             case DELETE_LOAN ->
                 draft.remove(Cause.LOAN_FORGOTTEN, draft.loan(number).withoutUser());
-            case FREEZE -> freeze(draft.allocation(number), applications);
+            case FREEZE -> freezeTicketList(draft.allocation(number), applications);
             case TELL_LIST ->
                 notifyApplicants(applications.withStatus(Status.APPLIED), Cause.APPLICATION_LISTED, Status.LISTED);
             case TELL_WAITING ->
@@ -91,7 +94,7 @@ final class LoanTicks {
      * Closes the application period. Weights are based on the applicants' groups at this moment, so the time of
      * applying doesn't matter.
      */
-    private void freeze(Allocation allocation, Applications applications) {
+    private void freezeTicketList(Allocation allocation, Applications applications) {
         // Don't emit these events in ticket code order: the audit log would then reveal who owns each ticket.
         if (!allocation.terms().applicants().weights().isEmpty()) {
             var weightsByGroup = new TreeMap<String, Integer>();

@@ -56,8 +56,8 @@ final class LocalDayRules {
     }
 
     /**
-     * Checks how many days in advance the request is made. From level 2 on the slot's last day counts, so users can't
-     * reserve a day early by starting on the day before.
+     * Checks how many days in advance the request is made. From level 2 on, the days are counted up to the slot's end
+     * instead of its start, so that an overnight slot can't reach into a day that is not yet open for reservations.
      */
     static Optional<Outcome.Rejected> checkDaysAhead(BookingAttempt attempt) {
         Instant referenceTime = attempt.context().has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)

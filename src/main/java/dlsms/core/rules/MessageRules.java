@@ -61,9 +61,10 @@ final class MessageRules {
     }
 
     /**
-     * Adds the part to the previous announcement if it continues that announcement, or else starts a new one. A new
-     * announcement overwrites the previous one if that affected only one user, so that routine desk work doesn't push
-     * other announcements out of the list.
+     * Returns {@code previous} with the part added if the two belong together, and otherwise a new announcement.
+     *
+     * <p>If {@code previous} affected only one user, the new announcement reuses its number and overwrites it. This
+     * keeps routine desk work from pushing other announcements out of the list.
      */
     private static Announcement nextAnnouncement(Announcement previous, Announcement.Part part) {
         return previous.isContinuedBy(part)
@@ -133,7 +134,10 @@ final class MessageRules {
                 .toList();
     }
 
-    /** Removes all messages to these users, and the invitations that contain their names. */
+    /**
+     * Removes the queued messages to these users. Also removes the invitations that they sent, because an invitation
+     * contains the host's name.
+     */
     static Optional<LibraryEvent> removeMessagesOf(RuleContext context, Predicate<UserId> users) {
         List<String> removedIds = messageIds(
                 context,

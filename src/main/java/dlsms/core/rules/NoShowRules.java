@@ -37,7 +37,7 @@ final class NoShowRules {
         boolean isMissed = cause == Cause.STAYED_AWAY
                 ? isLateReturn(context, reservation)
                 : cause == Cause.NO_SHOW
-                        && !wasMadeTooLate(context, reservation)
+                        && !wasCreatedAfterDeadline(context, reservation)
                         && !reservation.party().confirmedLate()
                         && !context.seatOf(reservation)
                                 .hasOpenReport(new Slot(reservation.slot().start(), context.now()));
@@ -74,7 +74,7 @@ final class NoShowRules {
     }
 
     /** Returns whether the reservation was created after its own check-in deadline. */
-    private static boolean wasMadeTooLate(RuleContext context, Reservation reservation) {
+    private static boolean wasCreatedAfterDeadline(RuleContext context, Reservation reservation) {
         return context.has(Behaviour.LATE_RESERVATIONS_REFUSED)
                 && context.state().policy().isCheckInOverdue(reservation, reservation.created());
     }
@@ -130,7 +130,7 @@ final class NoShowRules {
     /** Counts a user's own cancellation after the start as a no-show, if {@code late_cancel_counts} is set. */
     static Optional<LibraryEvent> recordLateCancellation(RuleContext context, Reservation open) {
         return context.rules(open).isEnabled(BookingRule.LATE_CANCEL_COUNTS) && isCancelledLate(context, open)
-                ? recordNoShow(context, usablePart(open), new PartialDecision())
+                ? recordNoShow(context, trimToCreationTime(open), new PartialDecision())
                 : Optional.empty();
     }
 
@@ -166,7 +166,7 @@ final class NoShowRules {
     /** Withdraws the no-show of a late cancellation when the cancellation is undone. */
     static Optional<LibraryEvent> withdrawLateCancellation(RuleContext context, Reservation cancelled) {
         return cancelled.checkedIn().isEmpty() && context.rules(cancelled).isEnabled(BookingRule.LATE_CANCEL_COUNTS)
-                ? withdrawNoShow(context, usablePart(cancelled), new PartialDecision())
+                ? withdrawNoShow(context, trimToCreationTime(cancelled), new PartialDecision())
                 : Optional.empty();
     }
 
@@ -175,7 +175,7 @@ final class NoShowRules {
      * No-shows with the same start count as one, so without the trimming a user could hide a second no-show by
      * reserving again with the same start.
      */
-    private static Reservation usablePart(Reservation reservation) {
+    private static Reservation trimToCreationTime(Reservation reservation) {
         return reservation.withSlot(
                 new Slot(reservation.usableFrom(), reservation.slot().end()));
     }

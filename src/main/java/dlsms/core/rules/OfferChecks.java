@@ -196,7 +196,10 @@ final class OfferChecks {
                                         .isEmpty()));
     }
 
-    /** Returns whether {@link #tryConvertToMove} can be used, which requires an offer and a party of one. */
+    /**
+     * Returns whether the user could take the seat through {@link #tryConvertToMove}. This requires that the seat's
+     * rules enable offers and that the entry is for one person.
+     */
     private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
         BookingRules rules = context.rules(seat, entry.user());
         boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);

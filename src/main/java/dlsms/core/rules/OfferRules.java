@@ -179,7 +179,7 @@ final class OfferRules {
                 .and(entry -> partial.user(context.state(), entry.user())
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
-                .and(entry -> mayRequest(
+                .and(entry -> passesGroupAndAdvanceRules(
                         context.asUser(entry.user()), seat, entry.desired().orElse(slot.start())))
                 .and(entry -> OfferChecks.canAcceptOffer(context, seat, entry, slot, partial));
         Optional<WaitlistEntry> priorityEntry = findPriorityEntry(context, seat, slot, next);
@@ -217,9 +217,10 @@ final class OfferRules {
     }
 
     /**
-     * Finds a waitlist entry that requests a specific period and takes precedence over entries without a period. Users
-     * have precedence if they ask for an accessible desk or have lost the daily draw. Without it, the draw's losers
-     * would rank behind users who joined the waitlist before the day opened for reservations.
+     * Finds the oldest waitlist entry that has priority for the seat. An entry has priority if it requests a specific
+     * period, and its user asks for an accessible desk or has lost the daily draw. Such entries rank before entries
+     * without a period. Otherwise the draw's losers would rank behind users who joined the waitlist before the day
+     * opened for reservations.
      */
     private static Optional<WaitlistEntry> findPriorityEntry(
             RuleContext context, Seat seat, Slot freeSlot, Predicate<WaitlistEntry> isEligible) {
@@ -247,7 +248,7 @@ final class OfferRules {
     }
 
     /** Returns whether the actor's group may reserve the seat this far ahead. Otherwise an offer would be useless. */
-    static boolean mayRequest(RuleContext baseContext, Seat seat, Instant start) {
+    static boolean passesGroupAndAdvanceRules(RuleContext baseContext, Seat seat, Instant start) {
         RuleContext own = baseContext.forSlot(new Slot(start, start));
         BookingRules rules = own.enforcedRules(seat, own.actor().user());
         return BookingRuleChecks.checkGroup(rules)

@@ -57,8 +57,8 @@ final class OpenTimes {
     }
 
     /**
-     * Returns the longest remaining part of the slot in which one of the seats is open to the user, unless it is too
-     * short to be useful. Maintenance is ignored, because it may end at any time.
+     * Returns the longest future part of the slot in which one of the seats is open to the user. Returns empty if that
+     * part is too short to be useful. Maintenance is ignored, because it may end at any time.
      */
     Optional<Slot> longestOpenPart(BitSet seats, UserId user, Slot slot) {
         var query = new Query(seats, User.groupOf(context.state().user(user)), slot);

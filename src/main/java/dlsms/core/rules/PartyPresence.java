@@ -53,14 +53,14 @@ final class PartyPresence {
 
     /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
     static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
-        Reservation attendedRoom = isUnattended(room) && context.seatOf(room).isShared()
+        Reservation attendedRoom = isCheckedInWithoutArrival(room) && context.seatOf(room).isShared()
                 ? Stays.withArrival(context, room, context.now())
                 : room;
         return eventIfChanged(room, withPresence(context, attendedRoom, member, true));
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */
-    private static boolean isUnattended(Reservation room) {
+    private static boolean isCheckedInWithoutArrival(Reservation room) {
         return room.details().noCheckIn() && room.details().stay().lastArrival().isEmpty();
     }
 
@@ -79,7 +79,7 @@ final class PartyPresence {
                     : Optional.empty();
         }
         if (!hasLeft(context, room, room.user())) {
-            return isTracked(context, before) || isUnattended(room)
+            return isTracked(context, before) || isCheckedInWithoutArrival(room)
                     ? Optional.empty()
                     : updatePresence(context, room, room.user(), true);
         }
@@ -230,7 +230,7 @@ final class PartyPresence {
     static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation endedReservation) {
         if (!context.has(Behaviour.PARTY_PRESENCE)
                 || endedReservation.isAway()
-                || isUnattended(endedReservation)
+                || isCheckedInWithoutArrival(endedReservation)
                 || !context.seatOf(endedReservation).isShared()) {
             return Optional.empty();
         }

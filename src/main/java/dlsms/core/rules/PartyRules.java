@@ -288,7 +288,10 @@ final class PartyRules {
         });
     }
 
-    /** Carries over a guest's earlier answer. From level 3 on, the guest must be invited by the same identifier. */
+    /**
+     * Returns the guest with the answer that they gave in {@code currentParty}, if any. From level 3 on, the answer is
+     * kept only if the host invites the guest by the same identifier as before.
+     */
     private static Guest withPreviousAnswer(RuleContext context, Party currentParty, Guest named) {
         return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
                 ? currentParty.findEntry(named).orElse(named.withoutAnswer())

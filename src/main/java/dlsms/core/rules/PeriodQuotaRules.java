@@ -76,7 +76,7 @@ final class PeriodQuotaRules {
                                 .plus(toAmount(QuotaExemptions.countedSlot(attempt)))
                                 .minutes()
                         > rules.get(minutesRule)) {
-            return Optional.of(minutesRefusal(period.kind())
+            return Optional.of(tooManyMinutesRefusal(period.kind())
                     .rejected(rules.get(minutesRule))
                     .retryableFrom(period.time().end()));
         }
@@ -86,7 +86,7 @@ final class PeriodQuotaRules {
                         && computeUsage(attempt, countRule, period).reservations()
                                         - alreadyCountedStays(attempt, period)
                                 >= rules.get(countRule)
-                ? Optional.of(countRefusal(period.kind())
+                ? Optional.of(tooManyReservationsRefusal(period.kind())
                         .rejected(rules.get(countRule))
                         .retryableFrom(period.time().end()))
                 : Optional.empty();
@@ -111,7 +111,7 @@ final class PeriodQuotaRules {
                 && !reservation.details().uncounted();
     }
 
-    private static Refusal minutesRefusal(QuotaPeriod kind) {
+    private static Refusal tooManyMinutesRefusal(QuotaPeriod kind) {
         return switch (kind) {
             case WEEK -> Refusal.WEEK_TOO_LONG;
             case MONTH -> Refusal.MONTH_TOO_LONG;
@@ -119,7 +119,7 @@ final class PeriodQuotaRules {
         };
     }
 
-    private static Refusal countRefusal(QuotaPeriod kind) {
+    private static Refusal tooManyReservationsRefusal(QuotaPeriod kind) {
         return switch (kind) {
             case WEEK -> Refusal.WEEK_HAS_ENOUGH;
             case MONTH -> Refusal.MONTH_HAS_ENOUGH;
@@ -226,7 +226,10 @@ final class PeriodQuotaRules {
                 : Optional.empty();
     }
 
-    /** Returns whether the reservation and its continuation count as one under the limit. */
+    /**
+     * Returns whether the decision continues {@code previous} at a seat that falls under the same limit, so that the
+     * two reservations count as one. Always true without {@link Behaviour#LIMITS_PER_PLACE}.
+     */
     private static boolean isContinued(
             RuleContext context, BookingRule limit, Reservation previous, Decision decision) {
         return !context.has(Behaviour.LIMITS_PER_PLACE)
@@ -252,7 +255,7 @@ final class PeriodQuotaRules {
                             context.calendar(seat).day(completed.slot().start()), rules)
                     .first();
             if (cause == Cause.UNDONE) {
-                return wasInterrupted ? Stream.empty() : undoCorrection(context, completed, kind, firstDay).stream();
+                return wasInterrupted ? Stream.empty() : usageCorrectionForUndo(context, completed, kind, firstDay).stream();
             }
             PeriodUsage.Amount amount = toAmount(completed.countedSlot());
             boolean isContinued =
@@ -271,7 +274,7 @@ final class PeriodQuotaRules {
      * reservations, because the stay was counted at the check-out and will be counted again when it ends. The minutes
      * already used still count.
      */
-    private static Optional<PeriodUsage> undoCorrection(
+    private static Optional<PeriodUsage> usageCorrectionForUndo(
             RuleContext context, Reservation completed, QuotaPeriod kind, LocalDate firstDay) {
         Scope area = Scope.of(context.seatOf(completed));
         return context.state()

@@ -36,8 +36,8 @@ final class PlaceRules {
     }
 
     /**
-     * Marks the library's details so that the audit log shows them from now on. Values that were set earlier get a
-     * separate event, so that they appear in the audit log too.
+     * Marks the library's details as audited, so that the audit log shows their values from now on. If the details
+     * already had values, adds a preceding event that records those old values in the audit log.
      */
     private static Decision markAudited(Decision decision) {
         if (!(decision.outcome() instanceof Outcome.Changed(PlaceDetails unauditedDetails))

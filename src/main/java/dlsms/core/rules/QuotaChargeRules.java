@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class QuotaChargeRules {
 
     private final RuleContext context;
-    private final PartialDecision partial = new PartialDecision();
+    private final PartialDecision partialDecision = new PartialDecision();
     private final List<LibraryEvent> events = new ArrayList<>();
 
     private QuotaChargeRules(RuleContext context) {
@@ -70,7 +70,10 @@ final class QuotaChargeRules {
         return attempt.request().replaced().map(Reservation::stayId).equals(Optional.of(charge.stay()));
     }
 
-    /** Counts the distinct stays among the charges, except interrupted ones and the one that the request continues. */
+    /**
+     * Counts the distinct stays that the charges belong to. Interrupted stays are excluded, as is the stay that the
+     * request continues.
+     */
     static int countStays(BookingAttempt attempt, Stream<QuotaCharge> charges) {
         List<QuotaCharge> allCharges = charges.toList();
         boolean excusesAllParts = attempt.context().has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
@@ -100,7 +103,7 @@ final class QuotaChargeRules {
         changes.stream()
                 .map(LibraryEvent.Changed::record)
                 .filter(User.class::isInstance)
-                .forEach(user -> rules.partial.putUser((User) user));
+                .forEach(user -> rules.partialDecision.putUser((User) user));
         for (LibraryEvent.Changed changed : changes) {
             if (changed.before().orElse(null) instanceof Reservation before) {
                 rules.chargeOrRefund(changed.cause(), before, (Reservation) changed.record());
@@ -154,11 +157,11 @@ final class QuotaChargeRules {
     }
 
     private void updateCharges(UserId id, UnaryOperator<List<QuotaCharge>> change) {
-        partial.user(context.state(), id).filter(user -> !user.isErased()).ifPresent(before -> {
+        partialDecision.user(context.state(), id).filter(user -> !user.isErased()).ifPresent(before -> {
             AccountHistory history = before.details().history();
             User after = before.with(before.details().with(history.withCharges(change.apply(history.charges()))));
             if (!after.equals(before)) {
-                partial.putUser(after);
+                partialDecision.putUser(after);
                 events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, before, after));
             }
         });

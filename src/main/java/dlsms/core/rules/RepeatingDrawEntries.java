@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Moves a repeating draw entry to its next possible day, at the same local time, or ends it. */
 final class RepeatingDrawEntries {
 
-    /** The number of days that a repeating entry can skip, such as holidays. */
+    /** How many days ahead to search for the entry's next possible day, for example across holidays. */
     private static final int SKIPPED_DAYS_MAX = 28;
 
     private final RuleContext context;
@@ -52,8 +52,8 @@ final class RepeatingDrawEntries {
     }
 
     /**
-     * Moves the entry to its next available day, skipping days for which the user has another entry. The user is
-     * notified of the first unavailable day.
+     * Moves the entry to its next available day, skipping days for which the user has another entry. If requested days
+     * are skipped because they are unavailable, the user is notified only about the first.
      */
     private List<LibraryEvent> advance(DrawEntry previousEntry) {
         Optional<Instant> accountExpiry = context.state()

@@ -60,7 +60,7 @@ final class ReservationImport {
         for (int i = 0; i < command.rows().size(); i++) {
             Row row = command.rows().get(i);
             List<Row> seatRows = rowsBySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
-            overlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(seatRows::add);
+            findOverlapping(state, row, withdrawn.keySet()).map(Row::of).ifPresent(seatRows::add);
             boolean isNew = seatRows.stream().noneMatch(row::isSameReservation);
             Optional<Outcome.Rejected> refusal =
                     checkRow(context, row).or(() -> isNew ? checkConflicts(row, seatRows) : Optional.empty());
@@ -116,7 +116,7 @@ final class ReservationImport {
     }
 
     /** Returns the earliest live reservation that overlaps the row and is not withdrawn. */
-    private static Optional<Reservation> overlapping(LibraryState state, Row row, Set<ReservationId> withdrawn) {
+    private static Optional<Reservation> findOverlapping(LibraryState state, Row row, Set<ReservationId> withdrawn) {
         Optional<Reservation> reservation = state.findOverlapping(row.seat(), row.slot());
         while (reservation.isPresent() && withdrawn.contains(reservation.get().id())) {
             var rest = new Slot(reservation.get().slot().end(), row.slot().end());

@@ -131,7 +131,7 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
      * Returns the user's reservations that count towards a limit at the seat. These are the reservations in the place
      * that sets the limit, except in areas that override it. Below level 2 all reservations count.
      */
-    List<LiveReservation> countedTowards(
+    List<LiveReservation> reservationsCountedTowards(
             BookingRule limit, Seat seat, UserId user, List<LiveReservation> reservations) {
         if (reservations.isEmpty()
                 || !has(Behaviour.LIMITS_PER_PLACE)
@@ -188,8 +188,8 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
 
     /**
      * Returns the slot to use for a new reservation. Any time before today is cut off, so that users can't take
-     * advantage of yesterday's rules and quotas. So is any
-     * {@linkplain #trimToFreeTime time before the seat became free}.
+     * advantage of yesterday's rules and quotas. Any {@linkplain #trimToFreeTime time before the seat became free} is
+     * also cut off.
      */
     Slot effectiveSlot(SeatId id, Slot slot) {
         if (!has(Behaviour.PER_DAY_RULE_CHECKS)
@@ -201,7 +201,9 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return trimToFreeTime(id, slot.from(calendar.startOfOpeningDay(calendar.openingDay(now))));
     }
 
-    /** Returns the slot to compare with length limits. If it has already started, seconds are ignored. */
+    /**
+     * Returns the slot to compare with length limits. A slot that has already started is truncated to whole minutes.
+     */
     Slot truncatedIfStarted(Slot slot) {
         return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.truncatedToMinutes();
     }
@@ -211,12 +213,12 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return new Slot(notBeforeNow(slot.start()), slot.end());
     }
 
-    /** Returns {@code time}, or now if that is earlier. A device's clock may be ahead. */
+    /** Returns the earlier of {@code time} and now. Used for times reported by devices, whose clocks may be ahead. */
     Instant notAfterNow(Instant time) {
         return time.isAfter(now) ? now : time;
     }
 
-    /** Returns {@code start}, or now if that is later. */
+    /** Returns the later of {@code start} and now. */
     Instant notBeforeNow(Instant start) {
         return start.isAfter(now) ? start : now;
     }

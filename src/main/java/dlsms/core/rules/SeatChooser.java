@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  */
 final class SeatChooser {
 
-    private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.fieldName();
+    private static final String ACCESSIBLE_FEATURE_NAME = SeatFeature.ACCESSIBLE.fieldName();
 
     private SeatChooser() {}
 
@@ -50,7 +50,7 @@ final class SeatChooser {
             Predicate<Seat> isUsable,
             Function<Candidate, Optional<T>> attempt) {
         boolean hasAccessible =
-                !context.state().seatIndex().seatsWithFeature(ACCESSIBLE).isEmpty();
+                !context.state().seatIndex().seatsWithFeature(ACCESSIBLE_FEATURE_NAME).isEmpty();
         for (boolean skipsAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
             for (int i = 0; i < criteria.preferences().size(); i++) {
                 var search =
@@ -152,12 +152,12 @@ final class SeatChooser {
     }
 
     static boolean requestsAccessible(SeatPreference preference) {
-        return preference.features().contains(ACCESSIBLE);
+        return preference.features().contains(ACCESSIBLE_FEATURE_NAME);
     }
 
     static boolean requestsAccessible(WaitlistEntry entry) {
         return entry.requirements()
-                .filter(requirements -> requirements.features().contains(ACCESSIBLE))
+                .filter(requirements -> requirements.features().contains(ACCESSIBLE_FEATURE_NAME))
                 .isPresent();
     }
 }

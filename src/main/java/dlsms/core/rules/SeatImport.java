@@ -87,8 +87,8 @@ final class SeatImport {
     }
 
     /**
-     * Finds the seat with the row's label. Labels can be reused, so a retired seat matches only a row that marks it as
-     * retired.
+     * Finds the seat with the row's label. A retired seat is found only if the row also says "retired", because a new
+     * seat may reuse a retired seat's label.
      */
     private Optional<Seat> findByLabel(String branch, String area, LibraryCommand.SeatRow row) {
         Optional<String> key =

@@ -91,8 +91,9 @@ final class SeatPreferences {
     }
 
     /**
-     * Returns whether a loss in the draw was beyond the user's control: the criteria matched every desk of the branch,
-     * or every room that is large enough, and the draw gave such a seat to somebody else.
+     * Returns whether the user lost the draw even though they would have accepted any suitable seat. This requires that
+     * the criteria matched all desks of the branch (or all rooms that are large enough), and that somebody else won one
+     * of those seats.
      */
     static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant drawTime) {
         var anyRoom = new SeatRequirements(

@@ -40,8 +40,10 @@ final class SeatProblemRules {
     private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
 
     /**
-     * How long a seat that was reported as occupied is assumed to stay occupied. Below level 4, where seats store no
-     * reports, this is how long after the reporter has left that the seat is not used as a replacement.
+     * How long a seat that was reported as occupied is assumed to stay occupied.
+     *
+     * <p>Below level 4, seats store no reports. Instead, a seat is not used as a replacement for this long after the
+     * reporter has left it.
      */
     private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 
@@ -88,14 +90,14 @@ final class SeatProblemRules {
                 .toList();
     }
 
-    private static Optional<User> rateLimitedReporter(RuleContext context) {
+    private static Optional<User> findNonStaffReporter(RuleContext context) {
         return context.actor().isStaff()
                 ? Optional.empty()
                 : context.state().user(context.actor().user());
     }
 
     private static Optional<Outcome.Rejected> checkReportLimit(RuleContext context) {
-        return rateLimitedReporter(context)
+        return findNonStaffReporter(context)
                 .map(user -> recentReports(context, user))
                 .filter(reportTimes -> reportTimes.size() >= REPORTS_MAX)
                 .map(reportTimes -> Refusal.TOO_MANY_REPORTS
@@ -115,7 +117,7 @@ final class SeatProblemRules {
                 .orElse(new SeatReport(kind, new Slot(context.now(), end)));
         List<LibraryEvent> events = new ArrayList<>();
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
-        rateLimitedReporter(context).ifPresent(user -> {
+        findNonStaffReporter(context).ifPresent(user -> {
             List<Instant> times = Stream.concat(recentReports(context, user).stream(), Stream.of(context.now()))
                     .toList();
             events.add(LibraryEvent.Changed.updated(
@@ -203,7 +205,7 @@ final class SeatProblemRules {
         }
         Optional<Seat> replacementSeat = context.has(Behaviour.UNIFIED_SEAT_RANKING)
                 ? SeatChooser.findReplacement(context, from, isFree)
-                : replacementAtLevelThree(context, context.seatOf(from), isFree);
+                : findLegacyReplacement(context, context.seatOf(from), isFree);
         return replacementSeat
                 .map(seat -> changeRules.continueAtNewSeat(
                         context, from, ReservationRules.newReservation(context, seat.id(), request)))
@@ -211,7 +213,7 @@ final class SeatProblemRules {
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }
 
-    private static Optional<Seat> replacementAtLevelThree(
+    private static Optional<Seat> findLegacyReplacement(
             RuleContext context, Seat currentSeat, Predicate<Seat> isFree) {
         return SeatChangeRules.equivalentSeats(context.state(), currentSeat).stream()
                 .sorted(Comparator.comparing((Seat seat) -> !currentSeat.canReplace(seat))

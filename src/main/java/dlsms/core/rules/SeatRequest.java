@@ -94,7 +94,8 @@ record SeatRequest(
         if (!path.countsOtherReservations() || context.actor().isStaff()) {
             return List.of();
         }
-        // From level 2 on, a limit on simultaneous seats also applies if it is set at another seat that the user holds.
+        // From level 2 on, the reservations are needed if any place limits simultaneous seats. The user may already
+        // hold a seat in that place, and its limit then applies to this request too.
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || LocalDayRules.hasUsageLimit(rules)

@@ -91,7 +91,8 @@ final class SeatRestorationRules {
         Reservation replacement = Stays.asContinuation(
                         context, original, ReservationRules.newReservation(context, original.seat(), request))
                 .checkedInAt(context.now(), Optional.of(arrival.proof()));
-        // The seat is the same, so keep the user's problem report, which lets them leave without a penalty.
+        // The user gets the same seat back, so copy their problem report. With the report, they can still leave without
+        // a penalty.
         Optional<SeatProblem> problem = original.details().problem();
         if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
             replacement = replacement.with(replacement.details().with(problem.get()));

@@ -25,7 +25,7 @@ final class SeatSearch {
      * The ranking cost for each person of a room's capacity. It exceeds any distance, so a smaller room always ranks
      * before a nearer one.
      */
-    private static final double COST_PER_PERSON = 1e9;
+    private static final double RANKING_COST_PER_PERSON = 1e9;
 
     private final RuleContext context;
     private final SeatCriteria criteria;
@@ -45,7 +45,7 @@ final class SeatSearch {
             boolean skipsAccessible,
             Predicate<Seat> isUsable) {
         this.context = context;
-        // Users can still request a reported seat explicitly.
+        // Skip seats with an open problem report, unless the user asked for that specific seat.
         this.isUsable = preference.seat().isPresent()
                 ? isUsable
                 : isUsable.and(seat -> !seat.hasOpenReport(context.remainingSlot(criteria.slot())));
@@ -146,7 +146,7 @@ final class SeatSearch {
                 && seat.isRoom()
                 && !seat.id().equals(centre.id());
         return centre.distanceTo(seat, floorPlan)
-                + (ranksBySize ? COST_PER_PERSON * seat.details().people() : 0);
+                + (ranksBySize ? RANKING_COST_PER_PERSON * seat.details().people() : 0);
     }
 
     private record RankedSeat(double cost, Seat seat) implements Comparable<RankedSeat> {

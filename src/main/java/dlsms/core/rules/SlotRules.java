@@ -73,8 +73,8 @@ public final class SlotRules {
     }
 
     /**
-     * Returns the fixed slots near a moment, in order. From level 3 on, the parts of a slot that lie within opening
-     * hours are slots too.
+     * Returns the fixed slots near a moment, in order. From level 3 on, the open parts of a partly closed slot are
+     * included. For example, if the library closes at 16:00, the slot 14:00-18:00 also yields 14:00-16:00.
      */
     private static List<Slot> fixedSlots(LibraryState state, String text, Calendar calendar, Instant moment) {
         List<Slot> fullSlots = periodsAround(text, calendar, moment);

@@ -103,7 +103,7 @@ final class SpanOffers {
     /** Makes and applies the offers that follow from these changes. */
     private List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
         changes.forEach(event -> event.recordChange().ifPresent(this::collectChange));
-        changes.forEach(this::removeNotified);
+        changes.forEach(this::removeSeatIfNotified);
         recheckPreviousHolders();
         List<LibraryEvent> notified = new ArrayList<>();
         for (var next = nextNotification(); next.isPresent(); next = nextNotification()) {
@@ -121,7 +121,7 @@ final class SpanOffers {
                 changed.before().map(Reservation.class::cast).ifPresent(before -> collectChange(before, after));
             case Seat seat -> {
                 if (!changed.before().equals(changed.after())) {
-                    addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
+                    addFreedSlot(seat.id(), new Slot(context.now(), Instant.MAX));
                 }
             }
             // This entry was added because a search for a seat has just failed, so there is nothing to offer.
@@ -147,8 +147,8 @@ final class SpanOffers {
     }
 
     /**
-     * Returns whether the requested period has started. If so, its remainder may be free although the search for the
-     * whole period failed.
+     * Returns whether the entry's period has started. In that case a seat may be free from now on, even though no seat
+     * was free for the whole period.
      */
     private boolean hasBegun(WaitlistEntry entry) {
         return context.has(Behaviour.PER_DAY_RULE_CHECKS)
@@ -158,7 +158,7 @@ final class SpanOffers {
     private void onPlaceChanged(PlaceRecord settings, Slot period) {
         context.state().seats().stream()
                 .filter(settings.scope()::contains)
-                .forEach(seat -> addFreed(seat.id(), period));
+                .forEach(seat -> addFreedSlot(seat.id(), period));
     }
 
     /**
@@ -187,13 +187,13 @@ final class SpanOffers {
     private void collectChange(Reservation before, Reservation after) {
         boolean isShortened = after.slot().end().isBefore(before.slot().end());
         if (before.status().isOpen() && (isShortened || !after.status().isOpen())) {
-            // Even if the reservation is over, the seat may now be free for the remainder of a period that somebody is
-            // waiting for.
+            // Treat the seat as freed even if the reservation has reached its end. Somebody may be waiting for a period
+            // that has already started, and the seat may now be free for the rest of that period.
             Instant now = context.now();
             boolean isOver = !before.slot().end().isAfter(now);
-            addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
+            addFreedSlot(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
             if (context.has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT)) {
-                before.earlyCheckInPeriod().ifPresent(early -> addFreed(before.seat(), early));
+                before.earlyCheckInPeriod().ifPresent(early -> addFreedSlot(before.seat(), early));
             }
             previousHolders
                     .computeIfAbsent(before.seat(), key -> new TreeSet<>())
@@ -202,13 +202,13 @@ final class SpanOffers {
     }
 
     /**
-     * Removes a seat from the freed seats if the event notifies a user about that seat without making an offer, so that
-     * no second user is notified.
+     * Handles an event that tells a waiting user about a free seat without making an offer. Removes the seat from the
+     * freed seats, so that a second user is not notified about it.
      */
-    private void removeNotified(LibraryEvent event) {
+    private void removeSeatIfNotified(LibraryEvent event) {
         if (event instanceof LibraryEvent.WaiterNotified notified
                 && notified.entry().offer().isEmpty()) {
-            freedMapFor(notified.seat()).remove(notified.seat());
+            freedSlotsFor(notified.seat()).remove(notified.seat());
         }
     }
 
@@ -217,7 +217,7 @@ final class SpanOffers {
         before.ifPresent(entry -> entry.offer()
                 .filter(endedOffer -> !offer.equals(Optional.of(endedOffer)))
                 .ifPresent(endedOffer -> {
-                    addFreed(endedOffer.seat(), endedOffer.slot());
+                    addFreedSlot(endedOffer.seat(), endedOffer.slot());
                     previousHolders
                             .computeIfAbsent(endedOffer.seat(), key -> new TreeSet<>())
                             .add(entry.user());
@@ -249,13 +249,13 @@ final class SpanOffers {
         }
     }
 
-    private void addFreed(SeatId seat, Slot slot) {
+    private void addFreedSlot(SeatId seat, Slot slot) {
         if (slot.end().isAfter(context.now())) {
-            freedMapFor(seat).merge(seat, slot, Slot::union);
+            freedSlotsFor(seat).merge(seat, slot, Slot::union);
         }
     }
 
-    private SortedMap<SeatId, Slot> freedMapFor(SeatId seat) {
+    private SortedMap<SeatId, Slot> freedSlotsFor(SeatId seat) {
         return isOfferedLast(context.state().seat(seat).orElseThrow()) ? freedAccessibleSlots : freedSlots;
     }
 
@@ -333,8 +333,8 @@ final class SpanOffers {
     }
 
     /**
-     * Notifies the oldest matching entry. For an accessible desk, those who ask for one come first. Users who have just
-     * given up the seat or its offer come last.
+     * Notifies the user of the oldest matching entry, with two exceptions. If the seat is an accessible desk, users who
+     * asked for an accessible desk come first. Users who have just given up this seat, or an offer of it, come last.
      */
     private Optional<LibraryEvent.WaiterNotified> notifyOldest(Seat seat, Slot period) {
         SortedSet<UserId> lowPriorityUsers = previousHolders.getOrDefault(seat.id(), new TreeSet<>());

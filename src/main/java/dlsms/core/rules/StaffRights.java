@@ -75,7 +75,10 @@ final class StaffRights {
                 : actor;
     }
 
-    /** Returns whether somebody with these rights is exempt from a place's effective rules for their own seats. */
+    /**
+     * Returns whether a staff member with these rights may ignore a place's booking rules when reserving for
+     * themselves.
+     */
     static boolean isExempt(Rights rights, BookingRules rules) {
         String branch = rules.scope().branch();
         return rights.has(Permission.DESK)
@@ -95,16 +98,16 @@ final class StaffRights {
     }
 
     /**
-     * Returns the rights of an account. Below level 3 its branch assignment applies regardless of its role, because the
-     * role may have changed between proposing and applying the command.
+     * Returns the rights of an account. Below level 3, the account's role is ignored and only its branch assignment is
+     * used, because the role may have changed between proposing and applying the command.
      */
     private static Rights rightsOf(LibraryState state, User user) {
         if (state.has(Behaviour.CREDENTIAL_ORIGINS)
                 && user.role() == Role.STAFF
                 && MachineAccountIds.isProgram(user.studentId())) {
-            // For a program with a full-staff account, this result matters only if the command was issued without the
-            // staff role. That happens when the person who issued the program's key has been blocked or erased. The
-            // program then loses its administrative permissions.
+            // A program with a full-staff account normally sends its commands with the staff role, and this result is
+            // then unused. Its commands lack that role once the person who issued its API key has been blocked or
+            // erased. In that case the program loses its administrative permissions.
             return user.rights().withoutAdministration();
         }
         return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());

@@ -52,7 +52,7 @@ final class Stays {
     static boolean remainsInterrupted(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()
-                && !wasRelinquishedAsUnusable(context, old)
+                && !wasGivenUpAfterSeatReport(context, old)
                 && !slot.start().isBefore(start)
                 && !slot.start().isAfter(context.notBeforeNow(start));
     }
@@ -127,14 +127,17 @@ final class Stays {
                 : ended;
     }
 
-    /** Marks a reservation as undone. Clears its interrupted flag if the user's own problem report had set it. */
+    /**
+     * Marks a reservation whose cancellation or check-out has been undone. If it counted as interrupted because the
+     * user gave up the seat after reporting a problem, the interrupted flag is cleared.
+     */
     static Reservation markUndone(RuleContext context, Reservation old) {
         return markContinued(
                 context,
-                wasRelinquishedAsUnusable(context, old) ? old.with(old.details().withInterrupted(false)) : old);
+                wasGivenUpAfterSeatReport(context, old) ? old.with(old.details().withInterrupted(false)) : old);
     }
 
-    private static boolean wasRelinquishedAsUnusable(RuleContext context, Reservation old) {
+    private static boolean wasGivenUpAfterSeatReport(RuleContext context, Reservation old) {
         return old.details().problem().isPresent()
                 && old.details().stay().relinquishedAt().isPresent()
                 && context.has(Behaviour.SEAT_REPORTS);

@@ -80,8 +80,8 @@ final class UnsatisfiableWaitlistEntries {
     }
 
     /**
-     * Returns whether a change to a seat can affect its availability. Changes of labels and floor plans can't, which
-     * saves work when they are made in bulk.
+     * Returns whether a change to a seat can affect its availability. Returns false for changes of labels and floor
+     * plans, so that bulk edits of these don't cause waitlist checks.
      */
     static boolean mayAffectAvailability(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))

@@ -105,8 +105,8 @@ final class UserRules {
     }
 
     /**
-     * Updates the counters of changes to the student ID and the email address, from level 3 on. The counters are used
-     * to hide the new ID or address from a host who invited the user by the old one.
+     * Counts changes of the user's student ID and email address, from level 3 on. The counts show whether an identifier
+     * has changed since a host invited the user by it. Such a host must not see the new value.
      */
     private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
         AccountAccess access = after.details().access();
@@ -197,7 +197,7 @@ final class UserRules {
         Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
         return context.state()
                 .user(command.user())
-                .filter(user -> !changesBounce(command, user.details().profile()))
+                .filter(user -> !changesBounceStatus(command, user.details().profile()))
                 .map(same -> Decision.of(new Outcome.Changed(same.withoutSecrets())))
                 .orElseGet(() -> updateUser(
                         context,
@@ -206,7 +206,7 @@ final class UserRules {
                         before -> before.with(before.details().withBounce(bouncedAt))));
     }
 
-    private static boolean changesBounce(LibraryCommand.MarkAddress command, Profile profile) {
+    private static boolean changesBounceStatus(LibraryCommand.MarkAddress command, Profile profile) {
         return !command.email().isEmpty()
                 && profile.get(ProfileField.EMAIL).equals(command.email())
                 && profile.bouncedAt().isPresent() != command.bounces();

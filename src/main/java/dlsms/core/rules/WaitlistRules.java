@@ -44,7 +44,7 @@ final class WaitlistRules {
                 command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()));
         return checkJoin(context, command, seat)
                 .or(() -> checkAreaExists(context.state(), entry))
-                .or(() -> entry.requestedPeriod().flatMap(span -> checkSpan(context, entry, span)))
+                .or(() -> entry.requestedPeriod().flatMap(span -> checkRequestedPeriod(context, entry, span)))
                 .map(Decision::of)
                 .orElseGet(() -> add(context, entry));
     }
@@ -118,7 +118,7 @@ final class WaitlistRules {
     }
 
     /** Refuses an entry for a time at which the user could never reserve a seat. */
-    static Optional<Outcome> checkSpan(RuleContext context, WaitlistEntry entry, Slot span) {
+    static Optional<Outcome> checkRequestedPeriod(RuleContext context, WaitlistEntry entry, Slot span) {
         List<Optional<Outcome.Rejected>> refusals = context.state()
                 .seatIndex()
                 .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
@@ -151,8 +151,9 @@ final class WaitlistRules {
     }
 
     /**
-     * Returns the entry to remove if the waitlist is full or the user has the maximum number of entries. This is the
-     * user's oldest entry for which a notice has already been sent, if any.
+     * Returns the entry to remove to make room for a new one: the user's oldest entry that has already produced a
+     * notice. Returns empty if there is no such entry, or if neither the waitlist's limit nor the user's limit is
+     * reached.
      */
     private Optional<WaitlistEntry> entryToEvict(LibraryState state, UserId user) {
         List<WaitlistEntry> entries = state.waitlistOf(user);

@@ -22,7 +22,7 @@ public final class AccountTracker {
     private final BitSet endedByStaff = new BitSet(); // Guarded by this.
     private final Set<UserId> recentlyUsedAccounts = ConcurrentHashMap.newKeySet();
     private int lastUserNumber; // Guarded by this.
-    private volatile boolean tracksUse;
+    private volatile boolean isUsageTrackingEnabled;
     private volatile boolean needsReview;
 
     synchronized void load(LibraryState state) {
@@ -47,9 +47,9 @@ public final class AccountTracker {
     }
 
     void publish(LibraryState state) {
-        tracksUse = state.accounts().expiringCount() > 0
+        isUsageTrackingEnabled = state.accounts().expiringCount() > 0
                 || UnusedAccountExpiry.of(state).isPresent();
-        needsReview = tracksUse || state.accounts().erasedCount() > 0 && state.has(Behaviour.ACCOUNT_REMOVAL);
+        needsReview = isUsageTrackingEnabled || state.accounts().erasedCount() > 0 && state.has(Behaviour.ACCOUNT_REMOVAL);
     }
 
     /** Returns whether an account with this number existed and has been removed. */
@@ -69,7 +69,7 @@ public final class AccountTracker {
 
     /** Records a use of the account for {@link #drainUsedAccounts}. Repeated uses are recorded once. */
     public void recordUse(UserId user) {
-        if (tracksUse) {
+        if (isUsageTrackingEnabled) {
             recentlyUsedAccounts.add(user);
         }
     }

@@ -65,7 +65,10 @@ public final class CalendarChanges {
                 changeTime(USER_KEY_BASE + reservation.user().value()));
     }
 
-    /** Below level 4 no times are stored, so every log entry counts as a change. */
+    /**
+     * Returns the time of the last change that affects all calendar entries. Below level 4 no change times are stored,
+     * so this is the time of the newest log entry.
+     */
     private Instant lastGlobalChangeTime() {
         return state.has(Behaviour.CALENDAR_CHANGE_TIMES)
                 ? changeTime(StateChange.ALL_CALENDAR_ENTRIES)

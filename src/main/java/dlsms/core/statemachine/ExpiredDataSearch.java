@@ -41,7 +41,7 @@ public final class ExpiredDataSearch {
     private final HistoryReader history;
     private final int batchSizeMax;
     /** For each block of reservation numbers, a lower bound on the remaining reservations' end times. */
-    private final SortedMap<Integer, Instant> earliestEnds = new TreeMap<>();
+    private final SortedMap<Integer, Instant> earliestEndByBlock = new TreeMap<>();
 
     private int lastSearchedNumber;
 
@@ -147,16 +147,16 @@ public final class ExpiredDataSearch {
                                 expired.add(live);
                             }
                         }));
-        for (int block : dueBlocks(input)) {
-            earliestEnds.remove(block);
-            Optional.ofNullable(liveEnds.get(block)).ifPresent(end -> earliestEnds.put(block, end));
+        for (int block : blocksToSearch(input)) {
+            earliestEndByBlock.remove(block);
+            Optional.ofNullable(liveEnds.get(block)).ifPresent(end -> earliestEndByBlock.put(block, end));
             var firstId = new ReservationId(block * IDS_PER_BLOCK);
             for (Reservation past : history.storedHistory()
                     .pastBetween(firstId, new ReservationId(firstId.value() + IDS_PER_BLOCK - 1))) {
                 if (ExpiredPersonalData.hasEndedBefore(input.cutoff(), past)) {
                     expired.add(past);
                 } else {
-                    earliestEnds.merge(block, past.slot().end(), ExpiredDataSearch::earlier);
+                    earliestEndByBlock.merge(block, past.slot().end(), ExpiredDataSearch::earlier);
                 }
             }
             if (expired.size() >= SORT_BATCH_MAX) {
@@ -166,14 +166,14 @@ public final class ExpiredDataSearch {
         dropInEndOrder(expired, drop);
     }
 
-    private List<Integer> dueBlocks(SearchInput input) {
+    private List<Integer> blocksToSearch(SearchInput input) {
         if (lastSearchedNumber < input.lastReservationNumber()) {
             IntStream.rangeClosed(
                             (lastSearchedNumber + 1) / IDS_PER_BLOCK, input.lastReservationNumber() / IDS_PER_BLOCK)
-                    .forEach(block -> earliestEnds.put(block, Instant.MIN));
+                    .forEach(block -> earliestEndByBlock.put(block, Instant.MIN));
             lastSearchedNumber = input.lastReservationNumber();
         }
-        return earliestEnds.entrySet().stream()
+        return earliestEndByBlock.entrySet().stream()
                 .filter(block -> block.getValue().isBefore(input.cutoff()))
                 .map(Map.Entry::getKey)
                 .toList();

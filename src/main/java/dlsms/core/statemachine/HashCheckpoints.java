@@ -14,8 +14,8 @@ final class HashCheckpoints {
     static final int INTERVAL_ENTRIES = 4_096;
 
     /**
-     * The number of hashes kept. They cover 65,536 log entries, or 6 s at 11,000 entries per second. That is longer
-     * than a node's report of its hashes stays valid.
+     * The number of hashes kept. They cover 65,536 log entries, or 6 s at 11,000 entries per second. Other nodes'
+     * reports expire sooner than that, so a valid report can still be compared with these hashes.
      */
     private static final int CHECKPOINTS_MAX = 16;
 

@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 final class LoanNotices {
 
     /**
-     * The steps whose notices include the reason that staff gave. For other steps, the reason may be about another
-     * user. For example, an applicant who gets a vacated place must not learn why the previous holder left.
+     * The steps whose notices include the reason that staff gave. Other notices omit the reason, because it may be
+     * about another user. For example, an applicant who gets a vacated place must not learn why the previous holder
+     * left.
      */
     private static final Set<Step> STEPS_WITH_REASON = EnumSet.of(
             Step.PLACE_LOST,
@@ -124,12 +125,12 @@ final class LoanNotices {
             case PLACE_OFFERED -> Optional.of(changes.has(Cause.PLACE_LOST) ? Step.PLACE_REPLACED : Step.PLACE_OFFERED);
             case PLACE_KEPT -> changes.has(Cause.PLACE_ACCEPTED) ? Optional.of(Step.PLACE_ACCEPTED) : Optional.empty();
             case APPLICATION_LEFT ->
-                leavingStep(changes.first(), changes.last().leaving().orElseThrow());
+                stepForEndedApplication(changes.first(), changes.last().leaving().orElseThrow());
             default -> Optional.empty();
         };
     }
 
-    private static Optional<Step> leavingStep(Application before, Application.Leaving leaving) {
+    private static Optional<Step> stepForEndedApplication(Application before, Application.Leaving leaving) {
         return switch (leaving.why()) {
             case DECLINED -> Optional.of(leaving.afterRound() == 0 ? Step.APPLICATION_WITHDRAWN : Step.LINE_LEFT);
             case LAPSED -> Optional.of(Step.OFFER_LAPSED);
@@ -152,11 +153,10 @@ final class LoanNotices {
         Cause cause = changes.causes().getLast();
         return switch (cause) {
             case LOAN_MADE, LOAN_EXTENDED -> Optional.of(Step.valueOf(cause.name()));
-            case LOAN_ENDED -> Optional.of(isGivenBack(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
+            case LOAN_ENDED -> Optional.of(wasEndedVoluntarily(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
             case LOAN_ENDS_SOON -> loan.isOver(entry.stamp()) ? Optional.empty() : Optional.of(Step.LOAN_ENDS_SOON);
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
-            // If the key is a lock code, these causes mean that staff changed the code. The holder takes no part in
-            // that and gets no notice.
+            // For a lock with a code, these causes only mean that staff changed the code, so the holder gets no notice.
             case KEY_RETURNED, KEY_LOST ->
                 loan.key().isCode() ? Optional.empty() : Optional.of(Step.valueOf(cause.name()));
             case KEY_REMINDED -> Optional.of(Step.KEY_OVERDUE);
@@ -168,7 +168,7 @@ final class LoanNotices {
      * Returns whether the holder ended the loan voluntarily. A loan that staff end without a reason counts as
      * voluntary, because a forced end requires a reason.
      */
-    private boolean isGivenBack(RecordChanges<Loan> ended) {
+    private boolean wasEndedVoluntarily(RecordChanges<Loan> ended) {
         return entry.actor().user().equals(ended.last().user())
                 || entry.actor().reason().isBlank()
                 || ended.has(Cause.KEY_RETURNED);

@@ -17,7 +17,7 @@ public record OutageDetector(Duration gapMax) {
     /** Allows for two missed ticks, such as during an election. */
     public static final OutageDetector DEFAULT = new OutageDetector(Duration.ofSeconds(90));
 
-    private static final int TICKS_PER_GAP = 3;
+    private static final int HEARTBEATS_PER_MAX_GAP = 3;
 
     /** @param previousStamp the time stamp of the entry before the one stamped {@code now} */
     boolean isOutage(LibraryState state, Instant previousStamp, Instant now) {
@@ -31,6 +31,6 @@ public record OutageDetector(Duration gapMax) {
     Optional<Instant> nextHeartbeat(LibraryState state, Instant previousStamp) {
         return state.availabilityNeededSince()
                 .map(since -> since.isAfter(previousStamp) ? since : previousStamp)
-                .map(since -> since.plus(gapMax.dividedBy(TICKS_PER_GAP)));
+                .map(since -> since.plus(gapMax.dividedBy(HEARTBEATS_PER_MAX_GAP)));
     }
 }

@@ -128,7 +128,7 @@ final class PendingWrite {
     }
 
     /** Finds a past reservation as if this batch had already been written to disk. */
-    Optional<Reservation> past(ReservationId id, LibraryRecords records) {
+    Optional<Reservation> findPastReservation(ReservationId id, LibraryRecords records) {
         return deletedIds.contains(id)
                 ? Optional.empty()
                 : Optional.ofNullable(pastReservations.get(id)).or(() -> records.past(id));

@@ -27,8 +27,8 @@ import java.util.function.Predicate;
 /** Derives users' notices from this node's outbox. Reads the disk, so it must not run on the main loop's thread. */
 public final class PersonalNotices {
 
-    private static final int ENTRIES_MAX = 5_000;
-    private static final long BYTES_MAX = 4L << 20;
+    private static final int BATCH_ENTRIES_MAX = 5_000;
+    private static final long BATCH_BYTES_MAX = 4L << 20;
 
     private final Outbox outbox;
 
@@ -60,7 +60,7 @@ public final class PersonalNotices {
 
     /** @param messageFilter empty to return only the notices shown on the website */
     private Batch after(long index, Optional<Predicate<UserId>> messageFilter) {
-        Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
+        Outbox.Batch batch = outbox.after(index, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
             notices.addAll(of(entry, messageFilter));
@@ -175,8 +175,8 @@ public final class PersonalNotices {
     }
 
     /**
-     * For a repeating draw entry that was skipped, returns the start of the next period that it requests. The start is
-     * read from the next event of the log entry, which updates the draw entry.
+     * Returns the start of the next period that a repeating draw entry requests after a skipped day. Relies on the
+     * event that reschedules the draw entry directly following the event that skips the day.
      */
     private static Optional<Instant> nextPeriodStart(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
         return entry.events().stream()
@@ -396,8 +396,8 @@ public final class PersonalNotices {
     }
 
     /**
-     * Returns the notice that an offer was withdrawn and the user is waiting again. An expired offer needs no such
-     * notice, because the user knew its deadline.
+     * Returns the notice that an offer was withdrawn and the user is waiting again. For offers that expire, see
+     * {@link #offerExpiredNotice}.
      */
     private static Optional<PersonalNotice> offerWithdrawnNotice(
             OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {

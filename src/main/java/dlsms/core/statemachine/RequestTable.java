@@ -92,7 +92,8 @@ final class RequestTable {
         return Math.clamp(Math.floorDiv(micros, 1_000_000L), 0, UNSIGNED_INT_MAX);
     }
 
-    // Restores a full log index from its low 32 bits, as every entry is within 2^32 entries of the newest.
+    // Restores a full log index from its low 32 bits. This is unambiguous, because every index in the table is within
+    // 2^32 of the newest index.
     private long logIndexAt(int slot) {
         return newestIndex - Integer.toUnsignedLong((int) newestIndex - logIndexes[slot]);
     }

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Derives one log entry's notices for guests and for the staff who approve rooms. Other notices take the number of
- * their event, but here one event can produce notices for many people. The numbers of these notices therefore start
- * after the number of the last event.
+ * Derives one log entry's notices for guests and for the staff who approve rooms.
+ *
+ * <p>A notice is normally numbered by its event's position in the log entry. That doesn't work here, because one event
+ * can notify many people. These notices are instead numbered consecutively, starting after the position of the last
+ * event.
  */
 final class RoomNotices {
 
@@ -37,9 +39,9 @@ final class RoomNotices {
                 roomChanges.add(changed);
             }
         }
-        // Notices are numbered in the order in which they are added, and their ids must not depend on the release or on
-        // user settings. So the notices that older releases also create come first, and those that depend on user
-        // settings come last.
+        // The order matters, because notices are numbered as they are added, and a notice must have the same id in
+        // every release and under all user settings. Add the notices that older releases also create first, and the
+        // notices that depend on user settings last.
         var collector = new RoomNotices(entry);
         roomChanges.forEach(collector::addInvitations);
         roomChanges.forEach(collector::addChanges);

@@ -55,8 +55,8 @@ public final class UserAccessCache {
                 loadedRights.put(user.number(), user.rights());
             }
             user.details().signedOutTime().ifPresent(moment -> signOutTimes.put(user.number(), moment));
-            ended.compute(user.number(), (_, _) -> endedOrNull(user));
-            loadedRevocations.compute(user.number(), (_, _) -> revokedOrNull(user));
+            ended.compute(user.number(), (_, _) -> endedSessionsOrNull(user));
+            loadedRevocations.compute(user.number(), (_, _) -> revokedSessionsOrNull(user));
         }
         rightsByUser = loadedRights;
         signOutTimesByUser = signOutTimes;
@@ -79,12 +79,12 @@ public final class UserAccessCache {
         return users.stream().filter(filter).map(User::number).collect(Collectors.toSet());
     }
 
-    private static EndedSessions endedOrNull(User user) {
+    private static EndedSessions endedSessionsOrNull(User user) {
         EndedSessions ended = user.details().access().endedSessions();
         return ended.signIns().isEmpty() ? null : ended;
     }
 
-    private static RevokedSessions revokedOrNull(User user) {
+    private static RevokedSessions revokedSessionsOrNull(User user) {
         RevokedSessions sessions = user.security().revokedSessions();
         return sessions.equals(RevokedSessions.NONE) ? null : sessions;
     }
@@ -103,16 +103,16 @@ public final class UserAccessCache {
             } else {
                 signOutTimesByUser.remove(user.number());
             }
-            endedSessions.compute(user.number(), (_, _) -> exists ? endedOrNull(user) : null);
-            revokedSessions.compute(user.number(), (_, _) -> exists ? revokedOrNull(user) : null);
-            staffWithPassword = withMembership(staffWithPassword, user, exists && user.isStaffWithPassword());
+            endedSessions.compute(user.number(), (_, _) -> exists ? endedSessionsOrNull(user) : null);
+            revokedSessions.compute(user.number(), (_, _) -> exists ? revokedSessionsOrNull(user) : null);
+            staffWithPassword = withUserAddedOrRemoved(staffWithPassword, user, exists && user.isStaffWithPassword());
             if (exists && isBlockedOrErased(user)) {
                 blockedOrErasedUsers.add(user.number());
             } else {
                 blockedOrErasedUsers.remove(user.number());
             }
-            ownActionSubscribers = withMembership(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
-            staffUserNumbers = withMembership(staffUserNumbers, user, exists && isStaffPerson(user));
+            ownActionSubscribers = withUserAddedOrRemoved(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
+            staffUserNumbers = withUserAddedOrRemoved(staffUserNumbers, user, exists && isStaffPerson(user));
             Rights rights = exists ? user.rights() : Rights.NONE;
             if (!rights.equals(rightsOf(user.id()))) {
                 var copy = new HashMap<>(rightsByUser);
@@ -123,7 +123,7 @@ public final class UserAccessCache {
         }
     }
 
-    private static Set<Integer> withMembership(Set<Integer> before, User user, boolean isMember) {
+    private static Set<Integer> withUserAddedOrRemoved(Set<Integer> before, User user, boolean isMember) {
         if (before.contains(user.number()) == isMember) {
             return before;
         }

@@ -66,8 +66,8 @@ public final class FolderOwner {
         }
         PosixFileAttributes target = attributeView(reference).readAttributes();
         PosixFileAttributes current = attributeView(file).readAttributes();
-        // Change only files that root owns. Some mounted disks have a root-owned folder, and the node's files there
-        // must not be given to root.
+        // Change only files that root owns. On some mounted disks the data folder itself belongs to root, and without
+        // this check the node's own files would be transferred to root.
         if (ROOT.equals(current.owner().getName()) && !target.owner().equals(current.owner())) {
             attributeView(file).setGroup(target.group());
             attributeView(file).setOwner(target.owner());

@@ -59,8 +59,8 @@ public final class LiveFolder {
     }
 
     /**
-     * Like {@link #inspect}, but also works if the live database can't be determined: the staged database gets a higher
-     * number than any existing database.
+     * Creates an instance for replacing the folder's data. Unlike {@link #inspect}, this ignores the pointer file, so
+     * it works even if that file is damaged. The staged database is numbered higher than all existing databases.
      */
     public static LiveFolder forReplacing(Path dataDir) {
         var folders = new LiveFolder(dataDir);
@@ -138,7 +138,8 @@ public final class LiveFolder {
     /** Switches to the staged database, atomically. */
     void commitSwitch(Path tempPointerFile) {
         FolderFiles.move(tempPointerFile, dataDir.resolve(POINTER_FILE));
-        // Increment before the sync. Otherwise, if the sync failed, the new live database would still count as staged.
+        // Increment the generation before syncing. Otherwise a failed sync would leave this object treating the new
+        // live database as the staged one.
         generation += 1;
         FolderFiles.syncFolder(dataDir);
     }

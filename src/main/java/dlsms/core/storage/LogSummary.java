@@ -30,7 +30,10 @@ record LogSummary(LogBase base, long lastIndex, List<LogPosition> termStarts, Li
         return memberships.isEmpty() ? Optional.empty() : Optional.of(memberships.getLast());
     }
 
-    /** Returns the term at {@code index}; the base's term at the base and before it. */
+    /**
+     * Returns the term of the entry at {@code index}. For an index at or before the log's base, returns the base's
+     * term.
+     */
     long termAt(long index) {
         if (index <= base.index()) {
             return base.position().term();

@@ -27,8 +27,8 @@ public final class MetaKey {
     public static final byte[] APPLIED = ascii("applied");
 
     /**
-     * The key of the outbox's range and size. Without this record, an outbox whose events have all been deleted would
-     * look like one that never had events.
+     * The key of the outbox's range and size. If the outbox is empty, this record shows whether its events were deleted
+     * or there never were any.
      */
     public static final byte[] OUTBOX = ascii("outbox");
 

@@ -114,7 +114,7 @@ public final class Outbox {
         return EventCodec.decode(Frame.unwrap(ColumnFamily.EVENTS, key, record, EventsRecord.parser()));
     }
 
-    /** Returns the index after which the outbox is complete. */
+    /** Returns the log index after which no events have been deleted from the outbox. */
     public long completeAfter() {
         return readExtent().completeAfter();
     }

@@ -19,7 +19,7 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
     }
 
     // Computes the extent by scanning the outbox. Needed for data folders from releases that didn't store the extent.
-    // The outbox counts as complete only from its oldest event on, because earlier events may have been deleted.
+    // Assumes that any events before the oldest stored event have been deleted.
     private static OutboxExtent scan(RocksFolder folder) {
         var total = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).seekToFirst()) {

@@ -19,15 +19,15 @@ import java.util.Optional;
  */
 final class PastRecords {
 
-    static final byte BY_USER = 'u';
-    static final byte BY_ID = 'n';
+    static final byte USER_KEY_PREFIX = 'u';
+    static final byte ID_INDEX_PREFIX = 'n';
 
     /**
      * The key prefix of an index of the reservations that contain an answer to the room question. Erasing an account
      * uses this index instead of reading the user's whole history. An index entry stays until its reservation is
      * deleted.
      */
-    static final byte HAS_ROOM_ANSWER = 'a';
+    static final byte ROOM_ANSWER_INDEX_PREFIX = 'a';
 
     private final RocksDatabase database;
 
@@ -44,7 +44,7 @@ final class PastRecords {
         batch.put(ColumnFamily.PAST, userKey, reservation);
         batch.put(ColumnFamily.PAST, idKey(id), Integer.BYTES, payload -> payload.putInt(user.value()));
         if (!reservation.getRoomAnswer().isEmpty()) {
-            batch.put(ColumnFamily.PAST, key(HAS_ROOM_ANSWER, user, id), 0, payload -> {});
+            batch.put(ColumnFamily.PAST, key(ROOM_ANSWER_INDEX_PREFIX, user, id), 0, payload -> {});
         }
     }
 
@@ -53,7 +53,7 @@ final class PastRecords {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
         batch.delete(ColumnFamily.PAST, userKey(reservation.user(), reservation.id()));
         batch.delete(ColumnFamily.PAST, idKey(reservation.id()));
-        batch.delete(ColumnFamily.PAST, key(HAS_ROOM_ANSWER, reservation.user(), reservation.id()));
+        batch.delete(ColumnFamily.PAST, key(ROOM_ANSWER_INDEX_PREFIX, reservation.user(), reservation.id()));
     }
 
     Optional<Reservation> find(ReservationId id) {
@@ -77,8 +77,8 @@ final class PastRecords {
 
     List<Reservation> findWithRoomAnswer(UserId user) {
         var result = new ArrayList<Reservation>();
-        byte[] prefix = prefix(HAS_ROOM_ANSWER, user);
-        byte[] end = key(HAS_ROOM_ANSWER, user, new ReservationId(Integer.MAX_VALUE));
+        byte[] prefix = prefix(ROOM_ANSWER_INDEX_PREFIX, user);
+        byte[] end = key(ROOM_ANSWER_INDEX_PREFIX, user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(prefix); cursor.isValid(); cursor.next()) {
                 var id = new ReservationId(ByteBuffer.wrap(cursor.key()).getInt(prefix.length));
@@ -90,7 +90,7 @@ final class PastRecords {
 
     List<Reservation> findByUser(UserId user, int max) {
         var result = new ArrayList<Reservation>();
-        byte[] prefix = prefix(BY_USER, user);
+        byte[] prefix = prefix(USER_KEY_PREFIX, user);
         byte[] highestKey = userKey(user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(highestKey)) {
             while (result.size() < max && cursor.isAtKeyWithPrefix(prefix)) {
@@ -108,7 +108,7 @@ final class PastRecords {
      */
     List<Reservation> findUpTo(ReservationId last, int max) {
         var result = new ArrayList<Reservation>();
-        byte[] prefix = {BY_ID};
+        byte[] prefix = {ID_INDEX_PREFIX};
         try (Cursor cursor = database.cursor(ColumnFamily.PAST).seekAtOrBefore(idKey(last))) {
             while (result.size() < max && cursor.isAtKeyWithPrefix(prefix)) {
                 find(cursor.key(), cursor.value()).ifPresent(result::add);
@@ -152,7 +152,7 @@ final class PastRecords {
     }
 
     static byte[] userKey(UserId user, ReservationId id) {
-        return key(BY_USER, user, id);
+        return key(USER_KEY_PREFIX, user, id);
     }
 
     private static byte[] prefix(byte kind, UserId user) {
@@ -172,7 +172,7 @@ final class PastRecords {
 
     static byte[] idKey(ReservationId id) {
         return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(BY_ID)
+                .put(ID_INDEX_PREFIX)
                 .putInt(id.value())
                 .array();
     }

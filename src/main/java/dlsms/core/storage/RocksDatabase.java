@@ -64,7 +64,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         staging = new RocksStaging(dataDir, folders);
         try {
             open();
-            staging.dropUnlessAheadOf(
+            staging.deleteIfOutdated(
                     withFolder(AppliedRecords::read).position().index());
         } catch (RuntimeException e) {
             close();
@@ -76,8 +76,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         folders.resolveAndSync();
         boolean isReopening = diskId != 0;
         var options = new RocksOptions();
-        // When reopening, don't recreate a missing database, because this process still relies on the data it read
-        // earlier.
+        // When reopening, fail if the database is missing instead of creating an empty one. The state in memory depends
+        // on the data that was there.
         options.dbOptions().setCreateIfMissing(!isReopening);
         statistics.ifPresent(options.dbOptions()::setStatistics);
         RocksFolder openedFolder = RocksFolder.open(folders.live(), options);

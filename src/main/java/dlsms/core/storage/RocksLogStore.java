@@ -213,8 +213,8 @@ public final class RocksLogStore implements LogStore {
         return entries;
     }
 
-    // Returns whether the entry was compacted. Reads the base from disk, because a compaction reaches the disk shortly
-    // before the in-memory summary is updated.
+    // Returns whether the entry was compacted. Reads the log's base from disk instead of the in-memory summary, which
+    // briefly lags behind the disk during a compaction.
     private boolean isCompacted(long index) {
         return database.get(ColumnFamily.META, MetaKey.BASE)
                 .map(MetaRecords::decodeBase)

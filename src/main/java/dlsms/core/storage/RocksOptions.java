@@ -31,8 +31,8 @@ public final class RocksOptions implements AutoCloseable {
     static final long WAL_BYTES_MAX = 48L << 20;
     static final int OPEN_FILES_MAX = 256;
 
-    // If compaction can't keep up, writes are slowed down at this number of new tables, and stopped at
-    // LEVEL0_STOP_TABLES.
+    // The number of uncompacted table files at which RocksDB slows down writes. It stops writes at
+    // {@code LEVEL0_STOP_TABLES}.
     private static final int LEVEL0_SLOWDOWN_TABLES = 24;
     private static final int LEVEL0_STOP_TABLES = 36;
     private static final long BLOCK_BYTES = 16L << 10;
@@ -42,15 +42,15 @@ public final class RocksOptions implements AutoCloseable {
      * A random per-node factor for the write buffer and write-ahead log sizes. All nodes write the same data, so with
      * equal sizes they would all flush and compact at the same time, and no majority could commit quickly.
      */
-    private final double sizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
+    private final double bufferSizeFactor = ThreadLocalRandom.current().nextDouble(0.7, 1);
 
     private final List<RocksObject> nativeObjects = new ArrayList<>();
     private final Cache blockCache = closeLater(new LRUCache(BLOCK_CACHE_BYTES));
     private final DBOptions dbOptions = closeLater(new DBOptions());
 
     /**
-     * The template that is copied for each column family. Fresh options would each allocate a default cache that is
-     * immediately replaced.
+     * The options that are copied for each column family. Copying is cheaper than creating new options, which allocate
+     * a default cache that would never be used.
      */
     private final ColumnFamilyOptions familyTemplate = closeLater(new ColumnFamilyOptions())
             .setMaxWriteBufferNumber(3)
@@ -73,16 +73,17 @@ public final class RocksOptions implements AutoCloseable {
                 // from damage. Second, state writes could skip the write-ahead log, because the Raft log can restore
                 // them. But the state and the Raft log would then be recovered to different points after a crash.
                 .setAvoidFlushDuringRecovery(true)
-                .setMaxTotalWalSize((long) (sizeFactor * WAL_BYTES_MAX))
+                .setMaxTotalWalSize((long) (bufferSizeFactor * WAL_BYTES_MAX))
                 .setMaxOpenFiles(OPEN_FILES_MAX)
                 // By default, startup creates 16 threads for each column family, which takes longer than opening its
                 // few files.
                 .setMaxFileOpeningThreads(1)
                 .setMaxBackgroundJobs(2)
                 .setBytesPerSync(1L << 20)
-                // Disable RocksDB's automatic recovery from write errors. The node recovers by reopening the database
-                // instead, and the two methods could resume from different points. RocksDB ignores this option after a
-                // full disk, which is harmless because the node accepts no writes until it has reopened the database.
+                // Disable RocksDB's automatic recovery from write errors. The node recovers by reopening the database,
+                // and RocksDB's own recovery might resume from a different point. After a full disk RocksDB still
+                // recovers automatically. That is harmless, because the node accepts no writes until it has reopened
+                // the database.
                 .setMaxBgErrorResumeCount(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(INFO_LOG_BYTES_MAX)
@@ -104,7 +105,7 @@ public final class RocksOptions implements AutoCloseable {
         for (ColumnFamily family : ColumnFamily.values()) {
             families.add(new ColumnFamilyDescriptor(
                     family.nameOnDisk(),
-                    familyOptions((long) (sizeFactor * family.writeBufferBytes()), family.compressed())
+                    familyOptions((long) (bufferSizeFactor * family.writeBufferBytes()), family.compressed())
                             .setLevel0FileNumCompactionTrigger(family.compactionTrigger())));
         }
         families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions(1L << 20, false)));

@@ -64,8 +64,8 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         });
     }
 
-    // Writes a batch together with the progress record, without a sync. A power cut can only lose both, in which case
-    // the chunks are requested again.
+    // Writes a batch together with the progress record. No sync is needed: if a power cut loses the data, it also loses
+    // the progress, so the chunks are requested again.
     private void writeWithProgress(RocksFolder stagedFolder, RocksBatch batch, StagingRecord newProgress) {
         batch.put(ColumnFamily.META, MetaKey.STAGING, newProgress.encode());
         stagedFolder.write(batch);
@@ -162,8 +162,11 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         progress = Optional.empty();
     }
 
-    /** Deletes a snapshot left by an earlier process, unless it is newer than the state. */
-    synchronized void dropUnlessAheadOf(long appliedIndex) {
+    /**
+     * Deletes a staged snapshot left by an earlier process. The snapshot is kept if it is newer than
+     * {@code appliedIndex}.
+     */
+    synchronized void deleteIfOutdated(long appliedIndex) {
         if (loadProgress()
                 .filter(each -> each.meta().base().index() > appliedIndex)
                 .isEmpty()) {

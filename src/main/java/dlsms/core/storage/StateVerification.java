@@ -212,9 +212,9 @@ final class StateVerification {
         scan(ColumnFamily.PAST, (key, record) -> {
             require(key.length > 0, "a key without a kind");
             switch (key[0]) {
-                case PastRecords.BY_USER -> verifyPastByUser(key, record);
-                case PastRecords.BY_ID -> verifyPastById(key, record);
-                case PastRecords.HAS_ROOM_ANSWER -> Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
+                case PastRecords.USER_KEY_PREFIX -> verifyPastByUser(key, record);
+                case PastRecords.ID_INDEX_PREFIX -> verifyPastById(key, record);
+                case PastRecords.ROOM_ANSWER_INDEX_PREFIX -> Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
                 case TotalsRecords.KEY_PREFIX -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
             }
@@ -234,7 +234,7 @@ final class StateVerification {
                         .filter(actual -> PastRecords.userOf(idKey, actual).equals(reservation.user()))
                         .isPresent(),
                 "reservation " + reservation.id() + " is not found by its number");
-        byte[] markerKey = PastRecords.key(PastRecords.HAS_ROOM_ANSWER, reservation.user(), reservation.id());
+        byte[] markerKey = PastRecords.key(PastRecords.ROOM_ANSWER_INDEX_PREFIX, reservation.user(), reservation.id());
         require(
                 !reservation.hasRoomAnswer()
                         || folder.get(ColumnFamily.PAST, markerKey).isPresent(),

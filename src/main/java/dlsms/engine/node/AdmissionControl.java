@@ -35,13 +35,13 @@ final class AdmissionControl {
     private static final int STEP_DIVISOR = 8;
 
     /** The denominator for {@code shedFraction}: the value that represents 100% of requests. */
-    private static final int SHED_SCALE = 1_024;
+    private static final int SHED_FRACTION_DENOMINATOR = 1_024;
 
     /**
-     * The largest share that is refused. Some requests always pass, so that this node notices when the leader has
-     * capacity again.
+     * The largest share of requests that this node refuses instead of forwarding them to an overloaded leader. Some
+     * requests are always forwarded, so that this node notices when the leader has capacity again.
      */
-    private static final int SHED_FRACTION_MAX = SHED_SCALE - SHED_SCALE / STEP_DIVISOR;
+    private static final int SHED_FRACTION_MAX = SHED_FRACTION_DENOMINATOR - SHED_FRACTION_DENOMINATOR / STEP_DIVISOR;
 
     /**
      * The number of consecutive slow intervals after which the limit falls. A single slow interval may be a pause of
@@ -50,7 +50,7 @@ final class AdmissionControl {
     private static final int SLOW_INTERVALS_THRESHOLD = 2;
 
     private final String limitName;
-    private final String node;
+    private final String nodeName;
     private final int upperBound;
     private final NodeSettings.AdmissionLimits settings;
     private final Counters counters;
@@ -82,7 +82,7 @@ final class AdmissionControl {
      */
     AdmissionControl(String limitName, int upperBound, NodeSettings settings, Counters counters, Clock clock) {
         this.limitName = limitName;
-        this.node = settings.raft().self().value();
+        this.nodeName = settings.raft().self().value();
         this.upperBound = upperBound;
         this.settings = settings.admission();
         this.counters = counters;
@@ -114,8 +114,8 @@ final class AdmissionControl {
     }
 
     /**
-     * Returns whether to shed this request. Refusals are spread evenly without randomness: each request adds the
-     * refused share to a running sum, and is refused if the sum reaches {@link #SHED_SCALE}.
+     * Returns whether to refuse this request to relieve the leader. Refusals are spread evenly without randomness: each
+     * request adds {@code shedFraction} to a running sum, and is refused if the sum reaches {@link #SHED_FRACTION_DENOMINATOR}.
      */
     private boolean shouldShed() {
         int share = shedFraction;
@@ -123,8 +123,8 @@ final class AdmissionControl {
             return false;
         }
         int sum = shedAccumulator + share;
-        shedAccumulator = sum >= SHED_SCALE ? sum - SHED_SCALE : sum;
-        return sum >= SHED_SCALE;
+        shedAccumulator = sum >= SHED_FRACTION_DENOMINATOR ? sum - SHED_FRACTION_DENOMINATOR : sum;
+        return sum >= SHED_FRACTION_DENOMINATOR;
     }
 
     /** Records a completed request that was queued at {@code queuedAtNanos}. Thread-safe. */
@@ -172,8 +172,8 @@ final class AdmissionControl {
             shedFraction = 0;
             startInterval();
         }
-        // Otherwise requests are waiting but none was answered. There is no data yet, so the interval continues with
-        // the same limit.
+        // If requests are waiting but none has been answered, there is no latency to evaluate. The interval then
+        // continues with the same limit.
     }
 
     private void adjustLimit(long answerCount, long leaderRefusals, long elapsedNanos) {
@@ -212,7 +212,7 @@ final class AdmissionControl {
      */
     private static int computeShedFraction(long answerCount, long requestCount) {
         return Math.clamp(
-                (requestCount - answerCount - Math.max(1, answerCount / 4)) * SHED_SCALE / requestCount,
+                (requestCount - answerCount - Math.max(1, answerCount / 4)) * SHED_FRACTION_DENOMINATOR / requestCount,
                 0,
                 SHED_FRACTION_MAX);
     }
@@ -222,7 +222,7 @@ final class AdmissionControl {
             lastLogNanos = clock.nanos();
             LOG.warn(
                     "event=overloaded node={} limit={} refused={} answered={} waiting={} quickest_ms={} usual_ms={}",
-                    node,
+                    nodeName,
                     limitName,
                     localRefusals,
                     answerCount,

@@ -165,7 +165,7 @@ final class ClusterClock implements Clock {
         return text.toString();
     }
 
-    /** Returns whether the members have changed. */
+    /** Updates the set of voters whose clocks are polled. Returns whether the membership has changed. */
     private synchronized boolean updateMembers(Membership now) {
         if (now.equals(members)) {
             return false;

@@ -45,7 +45,7 @@ final class Compaction {
     private final SortedMap<NodeId, LogPin> pinsByFollower = new TreeMap<>();
     private long targetIndex;
     private long cutoffMicros;
-    private long searchedCutoffMicros;
+    private long lastSearchCutoffMicros;
     private long lastExpiredIndex;
 
     /** The entries after {@code index} are kept for a follower that is receiving a snapshot. */
@@ -60,8 +60,7 @@ final class Compaction {
 
     /**
      * Keeps the log entries after {@code appliedIndex} for a follower that is about to receive a snapshot. If entries
-     * are already kept for this follower, the earlier index stays in effect, because the transfer may resume with the
-     * earlier snapshot.
+     * are already kept for an earlier transfer to this follower, they stay too, because that transfer may be resumed.
      */
     void onSnapshotRequested(NodeId follower, long appliedIndex) {
         long index = Optional.ofNullable(pinsByFollower.get(follower))
@@ -128,20 +127,20 @@ final class Compaction {
         long retainedEntriesMax = 2 * Math.min(limits.logEntriesMax(), limits.logBytesMax() / averageEntryBytes);
         long target = Math.min(
                 preferredIndex,
-                Math.max(lastUnneededIndex(status), status.last().index() - retainedEntriesMax));
+                Math.max(highestDeletableIndex(status), status.last().index() - retainedEntriesMax));
         // Compact only in large steps, because each deleted range leaves a tombstone on disk.
         return target - baseIndex < retainedEntries / MARGIN_DIVISOR ? baseIndex : target;
     }
 
     private long targetByAge(RaftStatus status, long durableIndex) {
-        if (searchedCutoffMicros != cutoffMicros) {
+        if (lastSearchCutoffMicros != cutoffMicros) {
             lastExpiredIndex =
                     findLastExpired(status.base().index(), status.last().index());
-            searchedCutoffMicros = cutoffMicros;
+            lastSearchCutoffMicros = cutoffMicros;
         }
         return lastExpiredIndex <= status.base().index()
                 ? 0
-                : Math.min(lastExpiredIndex, Math.min(durableIndex, lastUnneededIndex(status)));
+                : Math.min(lastExpiredIndex, Math.min(durableIndex, highestDeletableIndex(status)));
     }
 
     /**
@@ -162,8 +161,11 @@ final class Compaction {
         return low;
     }
 
-    /** Returns the index up to which reachable followers no longer need the log. */
-    private long lastUnneededIndex(RaftStatus status) {
+    /**
+     * Returns the highest index up to which the log can be deleted without affecting a reachable follower or a snapshot
+     * transfer.
+     */
+    private long highestDeletableIndex(RaftStatus status) {
         long index = Long.MAX_VALUE;
         for (RaftStatus.PeerStatus peer : status.peers()) {
             if (peer.active() && peer.matchIndex() >= status.base().index()) {

@@ -14,16 +14,16 @@ final class Counters {
 
     /** All reasons why a request can be refused. */
     static final List<String> REFUSAL_REASONS = List.of(
-            PendingProposals.WAIT_LIMIT,
-            PendingReads.WAIT_LIMIT,
+            PendingProposals.WAIT_LIMIT_NAME,
+            PendingReads.WAIT_LIMIT_NAME,
             "proposalsMax",
             "proposalsBytesMax",
             "readsMax",
             "inboxInputsMax",
             "commandBytesMax",
             "uncommittedBytesMax",
-            PendingProposals.DISK_RESERVE_LIMIT,
-            PendingProposals.CLOCK_SKEW_LIMIT,
+            PendingProposals.DISK_RESERVE_LIMIT_NAME,
+            PendingProposals.CLOCK_SKEW_LIMIT_NAME,
             REFUSED_BY_LEADER);
 
     private final AtomicLong turnCount = new AtomicLong();

@@ -41,7 +41,10 @@ final class DelayedEntries {
         return dueEntries;
     }
 
-    /** Drops the entries, because the state was replaced. Raft hands them out again if they are still needed. */
+    /**
+     * Drops the delayed entries. Called when the state has been replaced. Raft returns the entries again if they still
+     * need to be applied.
+     */
     void clear() {
         entries = new ArrayList<>();
     }

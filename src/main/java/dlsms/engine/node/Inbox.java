@@ -45,8 +45,8 @@ final class Inbox {
     private boolean isWakeUpQueued; // a wake-up is already queued on the I/O thread
     private volatile boolean isClosed;
 
-    // The inputs that the main loop itself produced, which must not be dropped. A turn produces only a limited number.
-    // Confined to the main loop's thread.
+    // The inputs that the main loop itself produced. They must not be dropped, so this list has no size limit; each
+    // turn adds only a bounded number. Confined to the main loop's thread.
     private final List<Input> ownInputs = new ArrayList<>();
     private long nextTickNanos;
     private boolean hasTicked;

@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether a majority of the voters is reachable. The majority counts as lost if too few voters were connected,
- * and no leader was known, for {@link #GRACE_TIMEOUTS} consecutive election timeouts. An election or a short network
+ * and no leader was known, for {@link #GRACE_ELECTION_TIMEOUTS} consecutive election timeouts. An election or a short network
  * failure therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link #latestMajority}.
  */
 final class MajorityMonitor {
@@ -18,7 +18,7 @@ final class MajorityMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(MajorityMonitor.class);
 
     /** The number of minimum election timeouts after which the majority counts as lost. */
-    static final int GRACE_TIMEOUTS = 3;
+    static final int GRACE_ELECTION_TIMEOUTS = 3;
 
     private final Peers peers;
     private final int graceTicks;
@@ -27,7 +27,7 @@ final class MajorityMonitor {
 
     MajorityMonitor(NodeSettings settings, Peers peers, RaftStatus status) {
         this.peers = peers;
-        this.graceTicks = GRACE_TIMEOUTS * settings.raft().electionTicks();
+        this.graceTicks = GRACE_ELECTION_TIMEOUTS * settings.raft().electionTicks();
         this.latestMajority = countConnectedVoters(status, false);
     }
 

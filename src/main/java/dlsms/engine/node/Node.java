@@ -88,7 +88,7 @@ public final class Node implements AutoCloseable {
      * <p>A command larger than {@link NodeSettings.Limits#commandBytesMax} is answered with Busy and the limit's name.
      */
     public CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline) {
-        return loop.proposals().propose(command, deadline, Proposal.Scope.ANY_LEADER);
+        return loop.proposals().propose(command, deadline, Proposal.Routing.ANY_LEADER);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class Node implements AutoCloseable {
             return CompletableFuture.completedFuture(new ProposalOutcome.Refused(
                     settings.raft().self() + " leads and doesn't know the command: upgrade it"));
         }
-        return loop.proposals().propose(command, deadline, Proposal.Scope.ONLY_HERE);
+        return loop.proposals().propose(command, deadline, Proposal.Routing.ONLY_HERE);
     }
 
     /**

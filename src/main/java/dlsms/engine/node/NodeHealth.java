@@ -26,7 +26,7 @@ public record NodeHealth(
          * A voter that lost its disk. It doesn't count towards majorities until the membership records its new disk.
          */
         RETURNS,
-        /** Not a member, according to the node's own log. */
+        /** The newest membership in the node's own log doesn't include the node. */
         OUTSIDE
     }
 

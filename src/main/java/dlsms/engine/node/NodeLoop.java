@@ -271,8 +271,8 @@ final class NodeLoop {
     }
 
     /**
-     * Answers callers whose deadline has passed while the loop hangs. The loop removes their requests later.
-     * Thread-safe.
+     * Called by the watchdog while the main loop hangs. Answers the callers whose deadline has passed. The loop removes
+     * their requests when it resumes. Thread-safe.
      */
     void answerOverdue() {
         proposals.answerOverdue();

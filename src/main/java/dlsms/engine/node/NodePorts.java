@@ -3,7 +3,8 @@ package dlsms.engine.node;
 /**
  * The interfaces between the main loop and the outside world.
  *
- * @param io the thread that completes callers' futures, except for abandoned requests
+ * @param io the thread that completes callers' futures. If the node gives up on a request, the main loop or the
+ *     watchdog completes the future instead
  */
 public record NodePorts(LogStore log, Disk disk, StateMachine machine, Peers peers, Clock clock, IoThread io) {
 

@@ -22,13 +22,13 @@ import java.util.function.Supplier;
 final class PendingProposals {
 
     /** The limit name reported when the disk is low on space. */
-    static final String DISK_RESERVE_LIMIT = "disk-reserve";
+    static final String DISK_RESERVE_LIMIT_NAME = "disk-reserve";
 
     /** The limit name reported when more proposals are waiting than can be answered in time. */
-    static final String WAIT_LIMIT = "proposalWaitMillisMax";
+    static final String WAIT_LIMIT_NAME = "proposalWaitMillisMax";
 
     /** The limit name reported when no majority of the clocks agree. */
-    static final String CLOCK_SKEW_LIMIT = "clocksApartMax";
+    static final String CLOCK_SKEW_LIMIT_NAME = "clocksApartMax";
 
     /** The retry delay for limits that only an operator can clear, by freeing disk space or setting a clock. */
     private static final long OPERATOR_NEEDED_RETRY_MILLIS = 1_000;
@@ -58,7 +58,7 @@ final class PendingProposals {
             Counters counters,
             Supplier<TurnStatus> turnStatus) {
         this.limits = settings.limits();
-        this.admission = new AdmissionControl(WAIT_LIMIT, limits.proposalsMax(), settings, counters, ports.clock());
+        this.admission = new AdmissionControl(WAIT_LIMIT_NAME, limits.proposalsMax(), settings, counters, ports.clock());
         this.ports = ports;
         this.inbox = mailboxes.in();
         this.answers = mailboxes.out();
@@ -66,14 +66,14 @@ final class PendingProposals {
         this.turnStatus = turnStatus;
     }
 
-    CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline, Proposal.Scope scope) {
+    CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline, Proposal.Routing scope) {
         Optional<ProposalOutcome> refusal = checkLimits(command, deadline);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
         // Only forwarded proposals are checked here. This node's own callers passed admission control earlier.
-        if (scope == Proposal.Scope.ONLY_HERE && admission.shouldRefuse(proposalsByTicket.size())) {
-            return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_LIMIT, admission.retryMillis()));
+        if (scope == Proposal.Routing.ONLY_HERE && admission.shouldRefuse(proposalsByTicket.size())) {
+            return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_LIMIT_NAME, admission.retryMillis()));
         }
         return start(new Proposal(ticketCounter.incrementAndGet(), command, deadline, scope));
     }
@@ -165,8 +165,8 @@ final class PendingProposals {
         if (proposalsByTicket.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
             return;
         }
-        // Scanning all proposals is simpler than keeping a list of the parked ones, from which answered proposals would
-        // have to be removed.
+        // Scan all proposals to find the parked ones. A separate list of parked proposals would have to be updated
+        // whenever one is answered.
         proposalsByTicket.values().stream()
                 .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
                 .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
@@ -201,7 +201,7 @@ final class PendingProposals {
         }
     }
 
-    /** Abandons the proposals because no majority is reachable, except those that are still queued for a turn. */
+    /** Abandons the pending proposals when no majority is reachable. Proposals that are still in the inbox are kept. */
     void onMajorityLost(String reason) {
         for (Proposal proposal : proposalsByTicket.values()) {
             if (proposal.stage != Proposal.Stage.QUEUED) {
@@ -211,8 +211,9 @@ final class PendingProposals {
     }
 
     /**
-     * Answers proposals whose deadline has passed while the main loop hangs. The outcome is reported as unknown,
-     * because the loop may be processing them. The proposals stay registered until the loop resumes. Thread-safe.
+     * Called while the main loop hangs. Answers the proposals whose deadline has passed. The outcome is reported as
+     * unknown, because the loop may be processing them. The proposals stay registered until the loop resumes.
+     * Thread-safe.
      */
     void answerOverdue() {
         for (Proposal proposal : proposalsByTicket.values()) {
@@ -264,7 +265,7 @@ final class PendingProposals {
                                 ? proposal.abandonedOutcome("the node is closing")
                                 : refuseAsBusy("inboxInputsMax"));
             }
-        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+        } else if (proposal.routing == Proposal.Routing.ONLY_HERE) {
             answerNow(proposal, new ProposalOutcome.Refused(notLeaderMessage(leader)));
         } else if (leader.isPresent()) {
             proposal.stage = Proposal.Stage.FORWARDED;
@@ -273,7 +274,7 @@ final class PendingProposals {
             register(proposal);
             forward(proposal, leader.get());
         } else if (now.disk() == DiskHealth.FULL) {
-            answerNow(proposal, refuseAsBusy(DISK_RESERVE_LIMIT));
+            answerNow(proposal, refuseAsBusy(DISK_RESERVE_LIMIT_NAME));
         } else {
             proposal.stage = Proposal.Stage.PARKED;
             register(proposal);
@@ -282,14 +283,14 @@ final class PendingProposals {
 
     /**
      * Handles a proposal while this node is the leader but doesn't know the cluster's agreed time. If the nodes' clocks
-     * differ too much, the answer is Busy. If too few nodes have reported their clocks so far, the proposal waits,
-     * except that an {@code ONLY_HERE} proposal is refused.
+     * differ too much, the answer is Busy. If too few nodes have reported their clocks so far, the proposal waits. An
+     * {@code ONLY_HERE} proposal is refused instead of waiting.
      */
     private void routeWithoutAgreedTime(Proposal proposal, ClusterClock.AgreementState agreement) {
         register(proposal);
         if (agreement == ClusterClock.AgreementState.APART) {
-            answerNow(proposal, refuseAsBusy(CLOCK_SKEW_LIMIT));
-        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+            answerNow(proposal, refuseAsBusy(CLOCK_SKEW_LIMIT_NAME));
+        } else if (proposal.routing == Proposal.Routing.ONLY_HERE) {
             answerNow(proposal, new ProposalOutcome.Refused("this node has not heard the clocks of a majority yet"));
         }
     }
@@ -359,7 +360,7 @@ final class PendingProposals {
 
     private void onDiskBusy(Proposal proposal) {
         if (turnStatus.get().disk() == DiskHealth.FULL) {
-            answerAfterTurn(proposal, refuseAsBusy(DISK_RESERVE_LIMIT));
+            answerAfterTurn(proposal, refuseAsBusy(DISK_RESERVE_LIMIT_NAME));
         } else {
             rerouteOrRefuse(proposal, "this node's disk is sick");
         }
@@ -381,7 +382,7 @@ final class PendingProposals {
     }
 
     private void rerouteOrRefuse(Proposal proposal, String reason) {
-        switch (proposal.scope) {
+        switch (proposal.routing) {
             case ONLY_HERE -> answerAfterTurn(proposal, new ProposalOutcome.Refused(reason));
             case ANY_LEADER -> proposal.stage = Proposal.Stage.PARKED;
         }
@@ -420,6 +421,6 @@ final class PendingProposals {
     }
 
     private static boolean needsOperator(String limit) {
-        return limit.equals(DISK_RESERVE_LIMIT) || limit.equals(CLOCK_SKEW_LIMIT);
+        return limit.equals(DISK_RESERVE_LIMIT_NAME) || limit.equals(CLOCK_SKEW_LIMIT_NAME);
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 final class PendingReads {
 
     /** The limit name reported when more reads are waiting than can be answered in time. */
-    static final String WAIT_LIMIT = "readWaitMillisMax";
+    static final String WAIT_LIMIT_NAME = "readWaitMillisMax";
 
     private final NodeSettings.Limits limits;
     private final NodePorts ports;
@@ -44,7 +44,7 @@ final class PendingReads {
 
     PendingReads(NodeSettings settings, NodePorts ports, NodeLoop.Mailboxes mailboxes, Counters counters) {
         this.limits = settings.limits();
-        this.admission = new AdmissionControl(WAIT_LIMIT, limits.readsMax(), settings, counters, ports.clock());
+        this.admission = new AdmissionControl(WAIT_LIMIT_NAME, limits.readsMax(), settings, counters, ports.clock());
         this.ports = ports;
         this.inbox = mailboxes.in();
         this.answers = mailboxes.out();
@@ -197,8 +197,8 @@ final class PendingReads {
     }
 
     /**
-     * Answers reads whose deadline has passed while the main loop hangs. The loop removes them when it resumes.
-     * Thread-safe.
+     * Called while the main loop hangs. Answers the reads whose deadline has passed. The loop removes them when it
+     * resumes. Thread-safe.
      */
     void answerOverdue() {
         for (PendingRead<?> read : readsById.values()) {

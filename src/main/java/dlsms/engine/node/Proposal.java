@@ -26,7 +26,7 @@ final class Proposal implements CallerRequest {
     }
 
     /** Whether the proposal may be forwarded to another node. */
-    enum Scope {
+    enum Routing {
         ANY_LEADER,
         ONLY_HERE
     }
@@ -34,7 +34,7 @@ final class Proposal implements CallerRequest {
     final long ticket;
     final byte[] command;
     final Deadline deadline;
-    final Scope scope;
+    final Routing routing;
     /** The membership change, if this proposal is one. In that case {@code command} is empty. */
     final Optional<MemberChange> change;
 
@@ -49,22 +49,22 @@ final class Proposal implements CallerRequest {
     // The position at which the proposal was appended. Confined to the main loop's thread.
     LogPosition position = LogPosition.NONE;
 
-    Proposal(long ticket, byte[] command, Deadline deadline, Scope scope) {
-        this(ticket, command, deadline, scope, Optional.empty());
+    Proposal(long ticket, byte[] command, Deadline deadline, Routing routing) {
+        this(ticket, command, deadline, routing, Optional.empty());
     }
 
-    private Proposal(long ticket, byte[] command, Deadline deadline, Scope scope, Optional<MemberChange> change) {
+    private Proposal(long ticket, byte[] command, Deadline deadline, Routing routing, Optional<MemberChange> change) {
         this.ticket = ticket;
         this.command = command;
         this.deadline = deadline;
         this.abandonDeadline = deadline;
-        this.scope = scope;
+        this.routing = routing;
         this.change = change;
     }
 
     /** Creates a membership change, which is proposed only if this node is the leader. */
     static Proposal of(long ticket, MemberChange change, Deadline deadline) {
-        return new Proposal(ticket, new byte[0], deadline, Scope.ONLY_HERE, Optional.of(change));
+        return new Proposal(ticket, new byte[0], deadline, Routing.ONLY_HERE, Optional.of(change));
     }
 
     /**

@@ -41,7 +41,7 @@ final class ProposalBatcher {
         return !queue.isEmpty() && !isHolding(nowNanos);
     }
 
-    /** Returns how long the loop may sleep, which is at most {@code nanos}. */
+    /** Returns how long the main loop may sleep before the next batch is due, capped at {@code nanos}. */
     long sleepNanos(long nowNanos, long nanos) {
         return isHolding(nowNanos) ? Math.min(nanos, holdUntilNanos - nowNanos) : nanos;
     }

@@ -63,8 +63,8 @@ final class SnapshotCoordinator {
     }
 
     /**
-     * Returns a log index that the most recently delivered snapshot is known to include. The snapshot may include later
-     * entries too. Returns 0 if no snapshot was delivered. Thread-safe.
+     * Returns a lower bound on the last log index in the most recently delivered snapshot, or 0 if no snapshot was
+     * delivered. Thread-safe.
      */
     long sentIndex() {
         return sentIndex;

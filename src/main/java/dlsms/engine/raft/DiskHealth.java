@@ -10,8 +10,9 @@ public enum DiskHealth {
      * because reads need a leader. A follower with a full disk still accepts a NOOP, and campaigns if no leader was
      * elected within an election timeout.
      *
-     * <p>If a new leader's log ends with commands that a majority has no room for, the NOOP after them can't be
-     * committed. All reads are then blocked until space is freed.
+     * <p>Reads can still be blocked in one case. A follower can store a new leader's NOOP only after storing the
+     * commands that precede it. If a majority lacks the space for those commands, the NOOP can't be committed, and all
+     * reads are blocked until space is freed.
      */
     FULL,
     /**

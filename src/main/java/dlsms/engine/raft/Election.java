@@ -102,7 +102,7 @@ final class Election {
             return;
         }
         if (!isUpToDate(request.last())) {
-            state.markVoteNeeded();
+            state.recordOutdatedCandidate();
         }
         switch (request.reason()) {
             case PRE_VOTE -> answerPreVote(candidate, request);

@@ -57,8 +57,8 @@ final class Leader implements RaftRole {
     }
 
     /**
-     * Stops replicating to each removed member once it has been told of its removal, or at the latest {@code ticks}
-     * ticks after the removal was committed.
+     * Stops replicating to removed members that have been told of their removal. A member that can't be told is dropped
+     * {@code ticks} ticks after its removal was committed.
      */
     void dropRemovedPeers(MembershipAt committedMembership, int ticks, long nowTick) {
         peers.removeIf(peer -> peer.isRemoved() && peer.mayBeDropped(committedMembership.index(), ticks, nowTick));

@@ -123,7 +123,8 @@ final class MemberChangeHandler {
         };
     }
 
-    // Checks that the peer has caught up: it has the entry that records its current disk, and nearly all later entries.
+    // Checks that the peer has caught up. Its log must contain the membership entry with its current disk id, and
+    // nearly all later entries.
     private Optional<String> checkCaughtUp(Progress peer) {
         if (!peer.isActiveWithin(state.settings().electionTicks(), state.nowTick()) || peer.diskId() < 0) {
             return Optional.of(peer.id() + " does not answer");

@@ -77,7 +77,8 @@ public final class Membership {
     }
 
     /**
-     * Returns whether {@code id} is a voter whose votes and acknowledgements count when they come from {@code diskId}.
+     * Returns whether {@code id} is a voter and its recorded disk is {@code diskId} or unknown. Only then do its votes
+     * and acknowledgements count.
      */
     public boolean isVoterOnDisk(NodeId id, long diskId) {
         return isVoter(id) && isMemberOnDisk(id, diskId);

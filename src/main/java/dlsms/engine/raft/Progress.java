@@ -29,8 +29,8 @@ final class Progress {
     private boolean isRemoved; // removed from the membership, but still sent messages until it learns of its removal
     private long removalCommitTick = Long.MAX_VALUE;
     private long diskId = UNKNOWN_DISK_ID; // id of the disk from which the peer last answered
-    // The round that was started to confirm a change of the peer's disk id; 0 if no confirmation is pending. The new id
-    // is accepted only from an answer to this round or a later one.
+    // The round that the leader started after the peer answered with an unexpected disk id; 0 if no such check is
+    // pending. The new id is accepted only from an answer to this round or a later one.
     private long diskCheckRound;
     private State state = State.PROBING;
     private long matchIndex; // last index known to be durable on the peer's disk
@@ -113,7 +113,9 @@ final class Progress {
                 && (diskId == UNKNOWN_DISK_ID || member.disk() == 0 || member.disk() == diskId);
     }
 
-    /** Returns the index that counts towards commits; 0 if this member doesn't count. */
+    /**
+     * Returns the peer's match index for computing the commit index, or 0 if the peer doesn't count towards majorities.
+     */
     long quorumMatchIndex() {
         return countsForQuorum() ? matchIndex : 0;
     }
@@ -222,8 +224,8 @@ final class Progress {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // In these states a rejection tells the leader nothing new. The leader already knows how far the log of a
-            // REFUSING peer matches, and that a SNAPSHOT peer needs a snapshot.
+            // Ignore rejections in these states. For a REFUSING peer the leader already knows the last matching index.
+            // For a SNAPSHOT peer it already knows that a snapshot is needed.
             case REFUSING, SNAPSHOT -> false;
         };
     }
@@ -285,8 +287,8 @@ final class Progress {
 
     /** Returns whether a snapshot transfer should start now. After each transfer there is a delay before the next. */
     boolean mayBeginSnapshot(int electionTicks, long nowTick) {
-        // Wait until the peer has answered this leader, which a known disk id shows. Otherwise the peer might send its
-        // acknowledgement of the snapshot to an earlier leader.
+        // Wait until the peer has answered this leader; its disk id is unknown before then. Otherwise the peer might
+        // send its acknowledgement of the snapshot to an earlier leader.
         boolean awaitsSnapshot = state == State.SNAPSHOT && !isRemoved && diskId != UNKNOWN_DISK_ID;
         return awaitsSnapshot && nowTick >= nextSnapshotTick && isActiveWithin(electionTicks, nowTick);
     }

@@ -106,8 +106,7 @@ final class RaftLog {
     }
 
     /**
-     * Returns whether the log has an entry at this position, or begins directly after it (the consistency check of
-     * §5.3).
+     * Returns whether the position is that of an entry in the log or of the log's base (the consistency check of §5.3).
      */
     boolean contains(LogPosition position) {
         return !isCompacted(position.index())

@@ -27,8 +27,8 @@ final class RaftState {
     private long shortTimeoutsUntilTick; // this node uses short election timeouts until this tick
     private DiskHealth health = DiskHealth.GOOD;
     private boolean hasWaitedFullTimeout; // a timeout has passed in which a healthier node could have been elected
-    // Whether, since the last contact with a leader, a candidate with an outdated log has asked for this node's vote.
-    private boolean isVoteNeeded;
+    // Whether a candidate whose log is behind this node's log has asked for a vote. Cleared on contact with a leader.
+    private boolean hasSeenOutdatedCandidate;
 
     RaftState(RaftSettings settings, RecoveredState recoveredState, StepOutput output, RandomGenerator random) {
         this.settings = settings;
@@ -94,25 +94,25 @@ final class RaftState {
         return health == DiskHealth.GOOD && mayLead();
     }
 
-    // Returns whether this node may become leader. A voter may, but only with its recorded disk: with a different disk
-    // it would wrongly count towards majorities. A non-voter may lead in two cases: its removal isn't committed yet, or
-    // a candidate with an outdated log has asked for its vote. In both cases it may have entries that all other nodes
-    // lack, so that no other node can be elected (T§4.2.2). A non-voter doesn't count towards the majority for its own
-    // election or for commits.
+    // Returns whether this node may become leader. <p>A voter may lead only if its disk id matches the membership. With
+    // a different disk it would wrongly count towards majorities. <p>A non-voter may lead in two cases: its removal
+    // isn't committed yet, or a candidate with an outdated log has asked for its vote. In both cases the non-voter may
+    // have entries that all other nodes lack, so that no other node can be elected (T§4.2.2). A non-voter doesn't count
+    // towards the majority for its own election or for commits.
     private boolean mayLead() {
         if (membership().isVoter(self())) {
             return isVoter();
         }
         Membership committed = log.committedMembership();
         return committed.isVoterOnDisk(self(), settings.disk())
-                || isVoteNeeded
+                || hasSeenOutdatedCandidate
                         && (membership().isMemberOnDisk(self(), settings.disk())
                                 || committed.isMemberOnDisk(self(), settings.disk()));
     }
 
     /** Records that a candidate needs this node's vote but can't get it, because the candidate's log is behind. */
-    void markVoteNeeded() {
-        isVoteNeeded = true;
+    void recordOutdatedCandidate() {
+        hasSeenOutdatedCandidate = true;
     }
 
     DiskHealth health() {
@@ -196,7 +196,7 @@ final class RaftState {
     /** Handles a message from the leader of this term. */
     void onLeaderContact(NodeId leader) {
         hasWaitedFullTimeout = false;
-        isVoteNeeded = false;
+        hasSeenOutdatedCandidate = false;
         if (usesShortTimeouts()) {
             shortTimeoutsUntilTick = 0; // the leader that was presumed dead is alive
             randomizeTimeout(false);
@@ -300,7 +300,7 @@ final class RaftState {
         if (!mayLead()) {
             throw new IllegalStateException(self() + " was elected, but is no voter on its disk: " + membership());
         }
-        isVoteNeeded = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
+        hasSeenOutdatedCandidate = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
         var leader = new Leader(self(), log.lastIndex() + 1);
         leader.applyMembership(membership(), log.lastIndex() + 1, nowTick);
         shortTimeoutsUntilTick = 0;

@@ -30,8 +30,8 @@ final class ReadIndex {
     private long currentRound; // number of the current round or batch; 0 if there is none
     private long roleEpoch; // the epoch in which the round or batch began; a later epoch invalidates it
 
-    // These fields are used only on the leader. The two maps hold the batch number of each follower that requested a
-    // read index. The set holds the members that have confirmed the current round.
+    // These fields are used only on the leader. The two maps hold the followers that have requested a read index, each
+    // with the batch number of its request. confirmedBy holds the members that have confirmed the current round.
     private SortedMap<NodeId, Long> waitingFollowers = new TreeMap<>();
     private SortedMap<NodeId, Long> inFlightFollowers = new TreeMap<>();
     private final SortedSet<NodeId> confirmedBy = new TreeSet<>();

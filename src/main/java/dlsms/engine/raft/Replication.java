@@ -8,7 +8,7 @@ import java.util.List;
 /** A leader's main work: accepts proposals, replicates entries and counts acknowledgements (§5.3, §5.4.2). */
 final class Replication {
 
-    private static final byte[] EMPTY = {};
+    private static final byte[] EMPTY_COMMAND = {};
     /** A snapshot is sent again if no result of the transfer is known after this many election timeouts. */
     private static final long SNAPSHOT_RETRY_TIMEOUTS = 20;
 
@@ -36,7 +36,7 @@ final class Replication {
 
     /** Begins the leader's term with a NOOP entry, which commits the entries of earlier terms (§8, §5.4.2). */
     void beginTerm() {
-        append(LogEntry.Kind.NOOP, 0, EMPTY);
+        append(LogEntry.Kind.NOOP, 0, EMPTY_COMMAND);
         isHeartbeatDue = false;
     }
 
@@ -131,8 +131,8 @@ final class Replication {
     }
 
     // Handles a rejected Append. Normally the logs differ, and the peer's next index is moved back, a whole term at a
-    // time (§5.3). But if the peer's hint shows that the logs match up to the rejected index, the peer has only refused
-    // to store the new entries.
+    // time (§5.3). If the peer's hint shows that the logs do match, the rejection instead means that the peer can't
+    // store new entries, for example because its disk is full.
     private void backtrack(Progress peer, AppendRejected answer) {
         boolean wasRefused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
         if (wasRefused && peer.state() != Progress.State.SNAPSHOT) {

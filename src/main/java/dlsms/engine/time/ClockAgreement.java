@@ -49,8 +49,8 @@ public record ClockAgreement(long offsetMicros, int clocks) {
         if (agreeingReadings.isEmpty() || agreeingCount <= clocks.voters() / 2) {
             return Optional.empty();
         }
-        // If the agreeing readings alone form a majority, use the median of all readings. It is the same on every node,
-        // and always lies within the range of the agreeing readings.
+        // If there is a majority even without the nodes that don't report their clocks, use the median of all readings.
+        // That median is the same on every node, and always lies within the range of the agreeing readings.
         boolean hasReportingMajority = agreeingReadings.size() > clocks.voters() / 2;
         return Optional.of(
                 new ClockAgreement(median(hasReportingMajority ? allReadings : agreeingReadings), agreeingCount));

@@ -48,7 +48,10 @@ final class ClusterMismatchDetector {
         }
     }
 
-    /** Records that this node's cluster {@code clusterId} was recovered on other nodes, without this node. */
+    /**
+     * Records that an operator has recovered the cluster {@code clusterId} on other nodes, and that this node is not
+     * part of the recovered cluster.
+     */
     void markSuperseded(String clusterId) {
         supersededClusterId.complete(clusterId);
     }

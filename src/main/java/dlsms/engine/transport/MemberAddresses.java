@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The members and their addresses, taken from the log. The node's options supply the members until the log has them, as
- * well as any address missing from the log. Thread-safe.
+ * The members and their addresses, taken from the log. Until the log contains a membership, the members come from the
+ * node's options. The options also supply any address that the log lacks. Thread-safe.
  */
 final class MemberAddresses {
 

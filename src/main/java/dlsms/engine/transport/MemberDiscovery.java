@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Discovers the cluster's members when a node starts with an empty data folder. The node queries all nodes listed in
- * its options, and answers their queries too. If one of those nodes knows the members, it returns them. Otherwise the
- * listed nodes found a new cluster, as soon as each has reported the id of its data folder.
+ * its options, and answers their queries too. A node that already knows the members includes them in its answer. If no
+ * node knows them, the listed nodes form a new cluster, as soon as each node has reported the id of its data folder.
  *
  * <p>This object must be closed before the node opens its own {@link PeerServer}, which uses the same port.
  */

@@ -36,8 +36,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * The sender's name in the survey's Hello requests. Nodes that are founding a cluster record the disk id of each
-     * sender. The survey sends only a dummy disk id, which must not be recorded under the stopped node's name.
+     * The sender's name in the survey's Hello requests. The survey can't use the stopped node's name, because it sends
+     * a dummy disk id. A node that is founding a cluster would record the dummy as the stopped node's real disk id.
      */
     private static final String SENDER_NAME = "survey";
 

@@ -41,8 +41,8 @@ final class PeerIdentity implements ServerInterceptor {
     static final Metadata.Key<String> OTHER_CLUSTER_ID = key("x-dlsms-other-cluster-id");
 
     /**
-     * The trailer that tells a calling node that it was left out when its cluster was recovered. Nodes of the recovered
-     * cluster add this trailer when they refuse the call.
+     * A trailer for calls from a node that was left out of a cluster recovery. The recovered cluster refuses such
+     * calls, and adds this trailer to tell the caller that its old cluster has been replaced.
      */
     static final Metadata.Key<String> SUPERSEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 

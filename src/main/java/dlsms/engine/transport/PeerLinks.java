@@ -201,7 +201,10 @@ public final class PeerLinks implements Peers, AutoCloseable {
         return reports.recentReports();
     }
 
-    /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
+    /**
+     * Returns a future that completes if this node learns that it was left out of a cluster recovery. The result is the
+     * id of this node's old cluster.
+     */
     public CompletableFuture<String> superseded() {
         return mismatchDetector.whenSuperseded();
     }

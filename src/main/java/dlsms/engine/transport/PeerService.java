@@ -81,8 +81,8 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
     }
 
     /**
-     * Combines this class's node-only methods with SubmitOperation from {@code operations}. SubmitOperation keeps its
-     * own interceptors, and its caller needn't be a node.
+     * Returns a service that consists of this class's methods, which only nodes may call, and the SubmitOperation
+     * method of {@code operations}. SubmitOperation keeps its own interceptors, and its caller needn't be a node.
      *
      * @param operations a RaftService definition; only its SubmitOperation method is used
      */

@@ -33,7 +33,7 @@ public final class SignInAttemptCounter {
     private record Count(int attemptCount, long lastAttemptNanos) {}
 
     /**
-     * A sign-in attempt, which must be counted before it is made.
+     * A sign-in attempt, which must be counted before the credentials are checked.
      *
      * @param attemptsMax the number of attempts allowed before the caller must wait; 0 resets the account's count
      */

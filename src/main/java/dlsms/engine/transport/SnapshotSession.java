@@ -25,7 +25,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSession.class);
     private static final int MESSAGES_IN_FLIGHT_MAX = 4;
 
-    private final InboundSnapshots inbound;
+    private final InboundSnapshots inboundSnapshots;
     private final NodeId sender;
     private final ServerCallStreamObserver<SnapshotResponse> call;
     private final Instant startedAt = Instant.now();
@@ -34,8 +34,8 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
     private volatile long lastMessageNanos = System.nanoTime();
     private volatile boolean hasEnded;
 
-    SnapshotSession(InboundSnapshots inbound, NodeId sender, ServerCallStreamObserver<SnapshotResponse> call) {
-        this.inbound = inbound;
+    SnapshotSession(InboundSnapshots inboundSnapshots, NodeId sender, ServerCallStreamObserver<SnapshotResponse> call) {
+        this.inboundSnapshots = inboundSnapshots;
         this.sender = sender;
         this.call = call;
         call.setOnCancelHandler(this::markEnded);
@@ -58,13 +58,13 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
 
     /** Ends the stream with an error, asynchronously. */
     void fail(Status status) {
-        inbound.runOnWriter(() -> end(status));
+        inboundSnapshots.runOnWriter(() -> end(status));
     }
 
     @Override
     public void onNext(SnapshotRequest request) {
         lastMessageNanos = System.nanoTime();
-        inbound.runOnWriter(() -> handle(request));
+        inboundSnapshots.runOnWriter(() -> handle(request));
     }
 
     @Override
@@ -79,7 +79,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
 
     private void markEnded() {
         hasEnded = true;
-        inbound.onSessionEnded(this);
+        inboundSnapshots.onSessionEnded(this);
     }
 
     private void handle(SnapshotRequest request) {
@@ -99,7 +99,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
         } catch (DiskException e) {
             end(Status.UNAVAILABLE.withDescription("the disk takes it not: " + e.getMessage()));
         } catch (RuntimeException e) {
-            LOG.error("event=snapshot-failed node={} peer={}", inbound.self(), sender, e);
+            LOG.error("event=snapshot-failed node={} peer={}", inboundSnapshots.self(), sender, e);
             end(Status.INTERNAL.withDescription(e.toString()));
         }
     }
@@ -107,8 +107,8 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
     private void begin(SnapshotMeta snapshot) {
         meta = Optional.of(snapshot);
         // Skip the transfer if Raft would ignore the snapshot anyway.
-        if (inbound.isNeeded(snapshot)) {
-            sendResponse(inbound.snapshots().staging().begin(snapshot), false);
+        if (inboundSnapshots.isNeeded(snapshot)) {
+            sendResponse(inboundSnapshots.snapshots().staging().begin(snapshot), false);
         } else {
             sendResponse(0, true);
             end(Status.OK);
@@ -122,19 +122,19 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
             end(Status.DATA_LOSS.withDescription("chunk " + chunk.getNumber() + " is damaged"));
             return;
         }
-        inbound.snapshots().staging().write(chunk.getNumber(), chunkData.get());
+        inboundSnapshots.snapshots().staging().write(chunk.getNumber(), chunkData.get());
         receivedBytes.addAndGet(chunkData.get().length);
-        inbound.countBytes(chunkData.get().length);
+        inboundSnapshots.countBytes(chunkData.get().length);
         sendResponse(chunk.getNumber() + 1, false);
     }
 
     private void complete(long chunkCount) {
         SnapshotMeta snapshot = requireMeta();
-        inbound.snapshots().staging().complete(chunkCount);
-        inbound.onSnapshotComplete(snapshot);
+        inboundSnapshots.snapshots().staging().complete(chunkCount);
+        inboundSnapshots.onSnapshotComplete(snapshot);
         LOG.info(
                 "event=snapshot-received node={} peer={} index={} bytes={} seconds={}",
-                inbound.self(),
+                inboundSnapshots.self(),
                 sender,
                 snapshot.base().index(),
                 receivedBytes.get(),

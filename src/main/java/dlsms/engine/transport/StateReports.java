@@ -87,7 +87,8 @@ final class StateReports {
             storeReport(from, WireMessages.convertReport(report));
         }
 
-        // Drops the peer's report, because the peer may now run an older release that lacks this method.
+        // Drops the peer's last report when a poll fails. The peer may have been downgraded to a release that sends no
+        // reports.
         @Override
         public void onError(Throwable cause) {
             reportsByPeer.remove(from);

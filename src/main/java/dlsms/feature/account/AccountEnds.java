@@ -104,7 +104,10 @@ public final class AccountEnds {
                 .then(valid -> writeInBatches(call, users, AccountCommand.NoteUse::new));
     }
 
-    /** Writes the accounts in batches, one after the other. Batches are idempotent, so they need no request id. */
+    /**
+     * Proposes one command for each batch of accounts, one batch at a time. The commands are idempotent, so they need
+     * no request id.
+     */
     private CompletableFuture<Result<Overview>> writeInBatches(
             Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
         int size = Math.min(users.size(), AccountCommand.ACCOUNTS_MAX);

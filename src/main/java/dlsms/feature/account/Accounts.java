@@ -129,7 +129,10 @@ public final class Accounts {
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    /** Returns whether no person has a staff account, and none is being created. */
+    /**
+     * Returns whether the first staff account still has to be set up. That is the case if no person has a staff
+     * account, unless the initial accounts are still being created.
+     */
     boolean needsFirstStaff() {
         return !gateway.readiness().isCreatingAccounts()
                 && !gateway.machine().userAccess().hasStaff();
@@ -279,7 +282,7 @@ public final class Accounts {
         return lists;
     }
 
-    /** Records a new key of a program or a device, from level 4 on. */
+    /** Records that a key was issued to a program or a device. Does nothing if the cluster's level is below 4. */
     CompletableFuture<Result<User>> recordKey(Call call, User program, String kind, UserId issuer, int days) {
         return gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                 ? gateway.change(
@@ -414,9 +417,9 @@ public final class Accounts {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
                 .thenCompose(result -> result.then(user -> {
-                    // The code is derived from both the request id and the issuer. Without the issuer, an administrator
-                    // could reproduce a code issued by full staff, by guessing the request id and sending the same
-                    // request.
+                    // The code is derived from both the request id and the issuer's account number. If it depended on
+                    // the request id alone, an administrator who guessed that id could repeat a request made by full
+                    // staff and get the same code.
                     String issuer = gateway.has(Behaviour.CREDENTIAL_ORIGINS)
                             ? "by " + call.actor().user() + "\n"
                             : "";
@@ -435,8 +438,8 @@ public final class Accounts {
     }
 
     /**
-     * Returns the code's expiry time, or the current time if this is a retry and the code has since been used or
-     * replaced.
+     * Returns the expiry time of the sign-in code with this hash. On a retry, the code may already have been used or
+     * replaced; the current time is then returned.
      */
     private Instant codeExpiryTime(LibraryState state, UserId id, String hash) {
         return state.user(id)
@@ -495,10 +498,10 @@ public final class Accounts {
     }
 
     /**
-     * Returns whether an earlier attempt of this request set the current password. This check lets a retry succeed
-     * after a lost response, although the first attempt has invalidated the old password or code in the request.
+     * Returns whether an earlier attempt of this request set the current password. If so, the old password or code in
+     * the request is no longer valid, but the retry should still succeed.
      *
-     * @param user empty for an unknown user, for whom the check takes as long as for a known user
+     * @param user the account, or empty if it doesn't exist; the check takes equally long in both cases
      */
     CompletableFuture<Result<Boolean>> wasPasswordSetBy(Call call, Optional<User> user, String password) {
         if (call.requestId().isEmpty()) {
@@ -511,8 +514,8 @@ public final class Accounts {
                         user.filter(each -> each.passwordHash().equals(hash)).isPresent()));
     }
 
-    // Refuses a retried registration whose password differs from the first attempt's. A retry returns the account that
-    // the first attempt created, and a caller without its password must not get access to it.
+    // Refuses a retried registration whose password differs from the first attempt's. Otherwise anybody who reused the
+    // request id would get access to the account without knowing its password.
     private static Result<User> requireSamePassword(User user, String hash) {
         return user.passwordHash().equals(hash)
                 ? Result.ok(user)

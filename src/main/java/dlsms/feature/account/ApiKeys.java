@@ -85,8 +85,8 @@ public final class ApiKeys {
     }
 
     /**
-     * Finds or creates the account of a device that gets a key for the given number of days. An existing account keeps
-     * its rights.
+     * Finds or creates a device's account, and records that the device was issued a key that is valid for {@code days}
+     * days. An existing account keeps its rights.
      */
     public CompletableFuture<Result<User>> findOrCreateDeviceAccount(
             Call call, UserId issuer, String name, String kind, int days) {

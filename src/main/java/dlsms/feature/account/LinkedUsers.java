@@ -35,7 +35,7 @@ final class LinkedUsers {
     /** Checks the password or code that a person entered to prove that they own an account. */
     interface OwnershipProof {
 
-        /** The proof of a person who entered no password or code. */
+        /** Used when the person entered no password or code. Always returns an empty hash. */
         OwnershipProof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
 
         /**

@@ -28,7 +28,7 @@ final class PasswordMails {
 
     private static final int POLL_INTERVAL_SECONDS = 2;
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
-    private static final String FIRST_PASSWORD_MAIL = "password-set";
+    private static final String FIRST_PASSWORD_MAIL_TEMPLATE = "password-set";
 
     private final Gateway gateway;
     private final AccountOwnerMailer mailer;
@@ -53,7 +53,7 @@ final class PasswordMails {
     /** Sends the emails that are waiting for the user's language. Later emails are sent without waiting. */
     synchronized void sendPending() {
         isStopping = true;
-        pendingRecipients.forEach(owner -> mailer.send(owner, FIRST_PASSWORD_MAIL));
+        pendingRecipients.forEach(owner -> mailer.send(owner, FIRST_PASSWORD_MAIL_TEMPLATE));
         pendingRecipients.clear();
     }
 
@@ -75,7 +75,7 @@ final class PasswordMails {
             CompletableFuture.delayedExecutor(POLL_INTERVAL_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> readLanguage(owner, deadline));
         } else {
-            mailer.send(owner, FIRST_PASSWORD_MAIL);
+            mailer.send(owner, FIRST_PASSWORD_MAIL_TEMPLATE);
         }
     }
 
@@ -95,7 +95,7 @@ final class PasswordMails {
             Profile profile = owner.details().profile().withPageLanguage(tag);
             notifyOfFirstPassword(owner.with(owner.details().with(profile)), deadline);
         } else {
-            mailer.send(owner, FIRST_PASSWORD_MAIL);
+            mailer.send(owner, FIRST_PASSWORD_MAIL_TEMPLATE);
         }
     }
 }

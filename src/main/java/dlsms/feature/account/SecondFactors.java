@@ -45,7 +45,7 @@ public final class SecondFactors {
     /**
      * The second-factor fields of a sign-in request.
      *
-     * @param setupId the seed of an app to add, or empty
+     * @param setupId if the user is adding an authenticator app, the seed of the app's secret; otherwise empty
      */
     public record Input(String code, String setupId) {
 

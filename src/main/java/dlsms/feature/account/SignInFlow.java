@@ -366,7 +366,10 @@ public final class SignInFlow {
                         checked -> accounts.setPassword(call.withActor(user), user, password, valid.proof())));
     }
 
-    /** Refuses an invalid code, unless this request has already redeemed it. Attempts are throttled like sign-ins. */
+    /**
+     * Handles a sign-in code that isn't valid. Succeeds only if the request is a retry whose earlier attempt redeemed
+     * the code. Attempts are throttled like sign-ins.
+     */
     private CompletableFuture<Result<User>> checkRetriedRedemption(
             Call call, CallOrigin origin, Optional<User> user, EnteredCredentials input) {
         return switch (attemptLimiter.beginSignIn(input.studentId(), origin.address())) {
@@ -383,8 +386,8 @@ public final class SignInFlow {
     }
 
     /**
-     * Sets a password. The old password is required unless staff set another user's. Attempts are throttled like
-     * sign-ins.
+     * Sets a password. The caller must supply the old password, except when a staff member sets another user's
+     * password. Attempts are throttled like sign-ins.
      */
     public CompletableFuture<Result<User>> setPassword(
             Call call, CallOrigin origin, String token, UserId user, String oldPassword, String password) {

@@ -68,7 +68,10 @@ public final class AuditLog {
                 .thenCompose(result -> result.then(entries -> resolveNames(localCall, entries)));
     }
 
-    /** Returns a predicate that matches erased accounts, most of which are no longer in the user table. */
+    /**
+     * Returns a predicate that tests whether an account number belongs to an erased account. It also recognizes
+     * accounts that have since been removed from the user table, as most erased accounts have.
+     */
     private Predicate<Integer> erasedUsers(LibraryState state) {
         Set<Integer> erasedIds =
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());

@@ -153,8 +153,8 @@ public final class SeatStays {
     }
 
     /**
-     * Derives how a stay ended from the reservation's status. The ending of a cancelled reservation is unknown, because
-     * a cancellation leaves the reserved period unchanged.
+     * Derives how a stay ended from the reservation's status. Returns UNKNOWN for a cancelled reservation, which keeps
+     * its original end time and therefore doesn't show when the user left.
      */
     private static Ending inferEnding(Reservation.Status status) {
         return switch (status) {

@@ -56,7 +56,8 @@ public final class BackupStreamApi<M> {
                 .whenComplete((result, error) -> stream.onOpened(result, Optional.ofNullable(error)));
     }
 
-    // Starts streaming, or closes the backup if the caller has already cancelled and the thread has ended.
+    // Starts streaming on this stream's thread. If that thread has already ended because the caller cancelled, closes
+    // the backup instead.
     private void onOpened(Result<Backups.Source> result, Optional<Throwable> error) {
         if (!trySubmit(() -> begin(result, error))
                 && result instanceof Result.Ok<Backups.Source>(var backup, var ignored)) {

@@ -51,7 +51,7 @@ public final class Backups implements AutoCloseable {
         return gateway.runAsync(this::tryOpen);
     }
 
-    /** Opens a backup for a caller, and records that in the audit log as soon as the cluster has a majority. */
+    /** Opens a backup for a caller. The access is recorded in the audit log as soon as the cluster has a majority. */
     CompletableFuture<Result<Source>> open(Actor caller) {
         return open().thenApply(result -> result.map(source -> {
             backgroundWrites.propose(caller, new LibraryCommand.Operation("download of a backup", ""), () -> {});

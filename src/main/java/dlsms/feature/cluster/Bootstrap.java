@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * Initializes a cluster: creates the cluster's id and secret, sample data if the cluster is empty, and the first staff
  * account. Commands are deduplicated by request id, so they can safely be repeated after a leader change.
  *
- * <p>Normally the leader proposes the data. A follower does so only if the follower's options request data that the
- * leader has not added. Runs on its own thread.
+ * <p>Normally the leader proposes the commands. If a follower is configured with initial data that the leader has not
+ * added, the follower proposes that data itself. Runs on its own thread.
  */
 public final class Bootstrap implements AutoCloseable {
 

@@ -30,8 +30,8 @@ public final class LevelRaiser implements AutoCloseable {
     private static final Duration NEW_CLUSTER_CHECK_INTERVAL = Duration.ofMillis(20);
 
     /**
-     * How long a new cluster waits to reach the newest level. It may never do so if a founding node runs an older
-     * release.
+     * The maximum time that a new cluster waits for its level to be raised to the newest level. A limit is needed
+     * because a founding node with an older release prevents the raise.
      */
     private static final Duration NEW_CLUSTER_WAIT_MAX = Duration.ofSeconds(5);
 

@@ -103,8 +103,8 @@ public final class Members {
         return view(0);
     }
 
-    // Returns the membership. A membership change at or before `appliedIndex` is reported as committed, even if the
-    // NodeView, which may be slightly out of date, doesn't say so yet.
+    // Returns the membership. The NodeView may be slightly out of date, and still show a membership change as
+    // uncommitted. The change is therefore also reported as committed if its log index is at most `appliedIndex`.
     private View view(long appliedIndex) {
         NodeView node = gateway.node().view();
         boolean committed = node.members().committed() || node.members().index() <= appliedIndex;

@@ -107,7 +107,10 @@ final class SampleData {
         return AREAS.stream().flatMap(Area::commands).toList();
     }
 
-    /** Returns whether the existing seats match the sample seats, up to the length of the shorter list. */
+    /**
+     * Returns whether the existing seats equal the sample seats, compared in order. If one list is longer, its extra
+     * seats are ignored.
+     */
     static boolean hasOnlySampleSeats(LibraryState state) {
         List<Seat> existing = List.copyOf(state.seats());
         List<LibraryCommand.AddSeat> sample = addSeatCommands();

@@ -63,14 +63,14 @@ final class ClusterChecks {
     }
 
     private static List<Finding> checkMessages(Gateway gateway) {
-        record Queue(List<QueuedMessage> messages, List<Webhook> webhooks) {}
-        Result<Queue> read = gateway.read(
+        record MessagesAndWebhooks(List<QueuedMessage> messages, List<Webhook> webhooks) {}
+        Result<MessagesAndWebhooks> read = gateway.read(
                         Call.bySystem("", HealthCheck.TIMEOUT).withLocalRead(0),
-                        state -> new Queue(
+                        state -> new MessagesAndWebhooks(
                                 List.copyOf(state.messages().all()),
                                 state.messages().webhooks()))
                 .join();
-        return read instanceof Result.Ok<Queue>(Queue queue, var _)
+        return read instanceof Result.Ok<MessagesAndWebhooks>(MessagesAndWebhooks queue, var _)
                 ? messages(queue.messages(), queue.webhooks())
                 : List.of(CheckTopic.MESSAGES.warning("The node is too busy to read the queue. Try again."));
     }

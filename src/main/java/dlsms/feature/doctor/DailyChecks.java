@@ -20,8 +20,8 @@ public final class DailyChecks {
 
     public static final Duration INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration HEALTHY_INTERVAL = Duration.ofDays(1);
-    private static final Duration UNHEALTHY_INTERVAL = Duration.ofHours(1);
+    private static final Duration INTERVAL_WHEN_HEALTHY = Duration.ofDays(1);
+    private static final Duration INTERVAL_WHEN_UNHEALTHY = Duration.ofHours(1);
     private static final Duration EMAIL_RETRY_DELAY = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(DailyChecks.class);
@@ -36,7 +36,7 @@ public final class DailyChecks {
      * A new finding is emailed only after a second diagnosis confirms it. While such a confirmation is pending, this
      * set holds the keys of all findings of the last diagnosis. Otherwise it is empty.
      */
-    private Set<String> unconfirmedKeys = Set.of();
+    private Set<String> unconfirmedFindingKeys = Set.of();
 
     private Instant lastEmailFailure = Instant.EPOCH;
 
@@ -81,10 +81,11 @@ public final class DailyChecks {
         SortedMap<String, Health> peers = cluster.fetchPeerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
-            // Reset, so that this node runs the checks at once when its turn comes again. That happens after another
-            // node or an email has failed, so there is probably something to report.
+            // Another node is responsible now. Forget the last run, so that this node runs the checks at once if it
+            // becomes responsible again. That happens when the other node fails or can't send emails, so there is
+            // probably something to report.
             hasRun = false;
-            unconfirmedKeys = Set.of();
+            unconfirmedFindingKeys = Set.of();
         } else if (isDue(now)) {
             run(now);
         }
@@ -114,9 +115,9 @@ public final class DailyChecks {
     }
 
     private boolean isDue(Instant now) {
-        Duration interval = history.current().hasProblem() ? UNHEALTHY_INTERVAL : HEALTHY_INTERVAL;
+        Duration interval = history.current().hasProblem() ? INTERVAL_WHEN_UNHEALTHY : INTERVAL_WHEN_HEALTHY;
         return !hasRun
-                || !unconfirmedKeys.isEmpty()
+                || !unconfirmedFindingKeys.isEmpty()
                 || history.current().timeSinceScheduledRun(now).compareTo(interval) >= 0;
     }
 
@@ -129,12 +130,12 @@ public final class DailyChecks {
         hasRun = true;
         // A new finding is reported only if the next run confirms it, because the cause may be temporary, such as a
         // node that is restarting.
-        boolean isFirstCheck = unconfirmedKeys.isEmpty();
-        NewFindings confirmedFindings = newFindings.confirmedBy(unconfirmedKeys);
-        unconfirmedKeys = confirmedFindings.unreportedLines().equals(newFindings.unreportedLines())
+        boolean isFirstCheck = unconfirmedFindingKeys.isEmpty();
+        NewFindings confirmedFindings = newFindings.confirmedBy(unconfirmedFindingKeys);
+        unconfirmedFindingKeys = confirmedFindings.unreportedLines().equals(newFindings.unreportedLines())
                 ? Set.of()
                 : newFindings.currentKeys();
-        if (isFirstCheck && !unconfirmedKeys.isEmpty()) {
+        if (isFirstCheck && !unconfirmedFindingKeys.isEmpty()) {
             return;
         }
         history.recordDiagnosis(diagnosis, now);

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 public record Diagnosis(List<Line> lines) {
 
     /**
-     * The findings to show if no node reports on backups, or none on certificates. Each of these topics needs to be
-     * configured on only one node.
+     * Default findings about backups and certificates. Each is shown only if no node reports on its topic, because it
+     * is enough to configure backups or certificate monitoring on one node.
      */
     private static final List<Finding> DEFAULT_FINDINGS = List.of(
             CheckTopic.BACKUPS.warning(

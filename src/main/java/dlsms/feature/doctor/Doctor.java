@@ -64,7 +64,10 @@ public final class Doctor {
         });
     }
 
-    /** Starts the checks of all nodes. The supplier waits for them. */
+    /**
+     * Starts the checks of all nodes. The returned supplier blocks until the checks have finished, and returns the
+     * diagnosis.
+     */
     Supplier<Diagnosis> startChecks() {
         NodeView view = gateway.node().view();
         var pendingResults = new TreeMap<String, CompletableFuture<List<Finding>>>();

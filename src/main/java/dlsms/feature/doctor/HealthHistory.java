@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Holds this node's {@link Health}. Nodes copy it from each other instead of using the log, because the operator must
- * be notified even when the cluster has no majority. Thread-safe.
+ * Holds this node's {@link Health} record. Nodes exchange these records directly instead of replicating them through
+ * the log, because the operator must be notified even when the cluster has no majority. Thread-safe.
  */
 public final class HealthHistory {
 

@@ -12,12 +12,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Finds the programs and devices whose last key has expired, or expires soon or at an unknown time. */
+/**
+ * Finds the programs and devices that may need a new key: their last key has expired, will expire soon, or has an
+ * unknown expiry time.
+ */
 final class KeyFindings {
 
     private static final Duration WARNING_LEAD_TIME = Duration.ofDays(30);
     private static final Duration PROBLEM_LEAD_TIME = Duration.ofDays(7);
-    private static final int NAMES_MAX = 20;
+    private static final int LISTED_ACCOUNTS_MAX = 20;
 
     private KeyFindings() {}
 
@@ -49,16 +52,19 @@ final class KeyFindings {
     }
 
     /**
-     * Returns whether the program has only keys that were issued before keys were recorded. Every program is created
-     * with a key, and a sign-out revokes all keys and deletes their records. So a program that has no key records and
-     * was never signed out must have an unrecorded key.
+     * Returns whether all of the program's keys date from before the cluster kept records of keys. This is inferred:
+     * every program is created with a key, which is revoked by signing the program out. So a program that was never
+     * signed out has a key, even if it has no key records. After a sign-out, both the keys and their records are gone.
      */
     private static boolean hasOnlyUnrecordedKeys(User program) {
         return program.security().keys().isEmpty()
                 && program.details().signedOutTime().isEmpty();
     }
 
-    /** Ignores keys whose whole lifetime is shorter than the warning period, because they are meant to expire. */
+    /**
+     * Returns whether the key has expired or will expire within the warning period. Returns false for a key whose whole
+     * lifetime fits in that period, because such a key is meant to be temporary.
+     */
     private static boolean isExpiring(IssuedKey key, Instant now) {
         return key.expiresAt().isBefore(now.plus(WARNING_LEAD_TIME))
                 && key.expiresAt().isAfter(key.created().plus(WARNING_LEAD_TIME));
@@ -72,7 +78,7 @@ final class KeyFindings {
     }
 
     private static String formatAdvice(List<String> accounts) {
-        return AbbreviatedList.of(accounts.stream().sorted().toList(), NAMES_MAX)
+        return AbbreviatedList.of(accounts.stream().sorted().toList(), LISTED_ACCOUNTS_MAX)
                 + ". Give each a new key under the same name, or revoke it with 'dlsms user sign-out ID'.";
     }
 

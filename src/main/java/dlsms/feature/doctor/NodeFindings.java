@@ -21,8 +21,8 @@ public final class NodeFindings {
     private static final long CLOCK_OFFSET_MICROS_MAX = 1_000_000;
     private static final long STATE_AHEAD_MILLIS_MAX = 60_000;
     private static final Duration CERTIFICATE_VALIDITY_MIN = Duration.ofDays(14);
-    private static final Duration LONG_LIVED_VALIDITY_MIN = Duration.ofDays(30);
-    private static final Duration LONG_LIVED_WARNING_PERIOD = Duration.ofDays(60);
+    private static final Duration LONG_LIVED_CERT_VALIDITY_MIN = Duration.ofDays(30);
+    private static final Duration LONG_LIVED_CERT_WARN_PERIOD = Duration.ofDays(60);
     private static final Duration BACKUP_AGE_MAX = Duration.ofDays(2);
     private static final Duration PROJECTION_LAG_MAX = Duration.ofMinutes(1);
 
@@ -68,7 +68,7 @@ public final class NodeFindings {
 
     /** Like {@link #certificate}, but warns earlier, because long-lived certificates are renewed by hand. */
     public static Finding checkLongLivedCertificate(Path file, Instant expiry, Instant now, String renewalAdvice) {
-        return certificate(file, expiry, now, renewalAdvice, LONG_LIVED_WARNING_PERIOD, LONG_LIVED_VALIDITY_MIN);
+        return certificate(file, expiry, now, renewalAdvice, LONG_LIVED_CERT_WARN_PERIOD, LONG_LIVED_CERT_VALIDITY_MIN);
     }
 
     private static Finding certificate(

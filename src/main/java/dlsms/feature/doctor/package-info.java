@@ -1,6 +1,6 @@
 /**
  * The health checks of all nodes.
  *
- * <p>Start with {@link Doctor}. {@link DailyChecks} runs them once a day and emails new findings.
+ * <p>Start with {@link Doctor}. {@link DailyChecks} runs the checks once a day and emails new findings.
  */
 package dlsms.feature.doctor;

@@ -54,7 +54,7 @@ public final class Allocations {
     public record Query(
             int allocation, Optional<Application.Status> status, String searchText, int afterRank, int max) {}
 
-    /** The values that staff members have entered so far for the draw's current public number. */
+    /** The draw's current public number, as entered so far by each staff member. */
     public record NumberEntryList(boolean drawn, List<EnteredNumber> entries) {}
 
     /** @param number the entered number; empty unless the caller made the entry */

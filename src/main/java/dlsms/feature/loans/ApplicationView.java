@@ -14,8 +14,9 @@ import java.util.Optional;
 /**
  * An application as its owner and staff see it.
  *
- * @param status the status that follows from the allocation, even if the applicant has not been notified yet
- * @param owner empty if the account or the name was removed
+ * @param status the current status, derived from the state of the allocation. The applicant may not have been notified
+ *     of it yet
+ * @param owner the applicant; empty if the account was removed or the application was anonymized
  */
 public record ApplicationView(
         Application application,

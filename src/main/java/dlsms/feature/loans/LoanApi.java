@@ -109,7 +109,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     }
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
-        // Refuse an empty user, which would otherwise resolve to the calling staff member.
+        // Require the `user` field. An empty value would resolve to the caller, so the staff member would get the loan.
         Result<RuleTerms.Days> parsedDays = request.getUser().isEmpty()
                 ? Convert.badValue("user", "user must not be empty")
                 : LoanProtos.parseDays(request.getFirstDay(), request.getLastDay());

@@ -148,8 +148,8 @@ public final class Loans {
     }
 
     public CompletableFuture<Result<LoanView>> lend(Call call, LoanCommand.Lend command) {
-        // Refuse a reason if the loan cancels reservations. The reason is attached to every event of the command, so
-        // the owners of those reservations would see why somebody else got the loan.
+        // The request must not give a reason if the loan cancels reservations. The reason is attached to every event of
+        // the command, so the owners of those reservations would see why somebody else got the loan.
         boolean leaksReason =
                 command.cancelReservations() && !call.actor().reason().isEmpty();
         return Inputs.check(

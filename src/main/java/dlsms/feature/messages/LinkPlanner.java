@@ -53,9 +53,10 @@ final class LinkPlanner {
     }
 
     /**
-     * Returns the link's plan, or empty if no reservation of its stay is in the state.
+     * Returns what the link would do now. Returns empty if the link is about a reservation, and the state contains
+     * neither that reservation nor one that continues it.
      *
-     * @param pastReservation the link's reservation, if it is known from the history
+     * @param pastReservation the link's reservation, if it was found in the history
      */
     Optional<LinkPlan> plan(Optional<Reservation> pastReservation) {
         return switch (link.action()) {

@@ -218,7 +218,7 @@ public final class NoticeFeed implements AutoCloseable {
         return subscription;
     }
 
-    /** Returns a list of recent notices from the same source as this feed. */
+    /** Returns a new {@link NoticeList} that reads the same notices as this feed. */
     public NoticeList list() {
         return new NoticeList(gateway, notices);
     }

@@ -127,7 +127,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .forEach(message::addAreas);
         view.upcomingRules()
                 .forEach((day, rules) -> message.putLaterRules(day.toString(), BookingRulesApi.message(rules)));
-        view.otherAreas().forEach(rules -> message.addOtherAreaRules(BookingRulesApi.message(rules)));
+        view.otherAreaRules().forEach(rules -> message.addOtherAreaRules(BookingRulesApi.message(rules)));
         return message.build();
     }
 

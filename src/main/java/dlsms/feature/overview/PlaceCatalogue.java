@@ -41,10 +41,10 @@ final class PlaceCatalogue {
     }
 
     /**
-     * Returns the area to show, or the whole library if it has no seats.
+     * Returns the area to show. If the library has no seats at all, returns {@link Scope#ALL}.
      *
-     * @param preferences the preferred places, best first. They determine first the branch and then the area within it;
-     *     places without seats are skipped
+     * @param preferences the preferred places, best first. The first preferred branch is chosen, and then the first
+     *     preferred area in that branch. Places without seats are skipped
      */
     Scope chooseArea(List<Scope> preferences) {
         return Stream.concat(

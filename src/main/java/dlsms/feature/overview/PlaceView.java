@@ -16,7 +16,7 @@ import java.util.TreeMap;
  *
  * @param ruleDay the day whose rules apply now
  * @param upcomingRules the rule changes from today on, keyed by the day on which they take effect
- * @param otherAreas the rules of the branch's other areas, where different from {@code rules}
+ * @param otherAreaRules the rules of the branch's other areas, where different from {@code rules}
  */
 record PlaceView(
         PlaceCatalogue catalogue,
@@ -26,7 +26,7 @@ record PlaceView(
         LocalDate ruleDay,
         RuleBook.EffectiveRules rules,
         SortedMap<LocalDate, RuleBook.EffectiveRules> upcomingRules,
-        List<BookingRules> otherAreas) {
+        List<BookingRules> otherAreaRules) {
 
     /** The number of days, today included, for which opening hours and rules are given. */
     static final int DAYS_SHOWN = 14;
@@ -46,14 +46,14 @@ record PlaceView(
             }
             previousRules = dayRules;
         }
-        List<BookingRules> otherAreas = catalogue
+        List<BookingRules> otherAreaRules = catalogue
                 .areasOf(scope.branch())
                 .map(other -> state.rules()
                         .resolve(other.of(scope.group()), state.rules().effectiveDay(other, now)))
                 .filter(other -> !other.sources().equals(rules.sources()))
                 .map(RuleBook.EffectiveRules::rules)
                 .toList();
-        return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreas);
+        return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreaRules);
     }
 
     /** Returns whether it is still the same day as when this view was created. */

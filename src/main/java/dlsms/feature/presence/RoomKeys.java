@@ -28,7 +28,10 @@ final class RoomKeys {
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
-    /** Finds the room for a new key. This needs level 3, because nodes of earlier releases would refuse the key. */
+    /**
+     * Finds the room for which a device key is being created. Fails if the cluster's level is below 3, because nodes of
+     * earlier releases would refuse such a key.
+     */
     CompletableFuture<Result<Seat>> findRoom(Call call, Scope place, int seat) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, place.branch()),

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class DataCategoryProtos {
 
-    private static final String ACCOUNT_LIFETIME = "as long as the account";
+    private static final String ACCOUNT_LIFETIME_PHRASE = "as long as the account";
 
     private final Installation.Servers servers;
     private final PersonalDataInventory inventory;
@@ -75,7 +75,7 @@ final class DataCategoryProtos {
                     "a hash of the password or of a one-time code",
                     "to sign in",
                     "the person",
-                    ACCOUNT_LIFETIME);
+                    ACCOUNT_LIFETIME_PHRASE);
         }
         if (inventory.anyUserMatches(user -> !user.security().equals(AccountSecurity.NONE))) {
             add(
@@ -83,7 +83,7 @@ final class DataCategoryProtos {
                     "signed-out sessions, the seed of an authenticator app, and who created a program's key",
                     "to protect accounts",
                     "the person, staff",
-                    ACCOUNT_LIFETIME);
+                    ACCOUNT_LIFETIME_PHRASE);
         }
         if (TermsOfUse.of(inventory.library()).version() > 0) {
             add(
@@ -91,7 +91,7 @@ final class DataCategoryProtos {
                     "the accepted version of the terms of use, and the time of acceptance",
                     "to know who has agreed to the terms",
                     "the person",
-                    ACCOUNT_LIFETIME);
+                    ACCOUNT_LIFETIME_PHRASE);
         }
         if (!servers.signIn().isEmpty()
                 || inventory.anyUserMatches(user -> !user.details().identities().isEmpty())) {
@@ -100,7 +100,7 @@ final class DataCategoryProtos {
                     "the person's permanent name at the university's sign-in service",
                     "to keep others from getting the account",
                     "the sign-in",
-                    ACCOUNT_LIFETIME + ", or until staff remove the link");
+                    ACCOUNT_LIFETIME_PHRASE + ", or until staff remove the link");
         }
     }
 
@@ -204,7 +204,7 @@ final class DataCategoryProtos {
     private String nameRetentionClause(String condition) {
         int days = inventory.retention().namesDays();
         return days == 0
-                ? ", at most " + ACCOUNT_LIFETIME
+                ? ", at most " + ACCOUNT_LIFETIME_PHRASE
                 : ", or after " + pluralize(days, "day") + (condition.isEmpty() ? "" : " if " + condition);
     }
 
@@ -265,7 +265,7 @@ final class DataCategoryProtos {
                     "address and keys of each browser that shows notifications",
                     "to tell the person when no page is open",
                     "the person's browser, with their permission",
-                    "until the person turns them off or signs out, at most " + ACCOUNT_LIFETIME);
+                    "until the person turns them off or signs out, at most " + ACCOUNT_LIFETIME_PHRASE);
         }
         if (!servers.mail().isEmpty()
                 || !servers.push().isEmpty()

@@ -183,8 +183,8 @@ final class DataLocationProtos {
     }
 
     /**
-     * Describes door locks and room calendars. Their keys are not stored, so it is unknown whether any exist. They are
-     * therefore listed whenever a program account exists.
+     * Describes door locks and room calendars. Their keys are not stored, so it is unknown whether any such device
+     * exists. Each device has a program account, so this entry is listed if there is any program account.
      */
     private static DataPlace describeRoomDevices() {
         return dataLocation(

@@ -117,8 +117,8 @@ public final class NameSweeper implements AutoCloseable {
                 notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, input.cutoff()));
         search.run(
                 input, waits, command -> joinOrAbort(gateway.propose(systemCall(), command, CommandAnswer::outcome)));
-        // The commands compute their own cutoff from the timestamp of their log entry. If their cutoff was earlier than
-        // the cutoff of this search, some expired names remain, and the search must be repeated.
+        // Each command computes its own cutoff from the timestamp of its log entry. If that cutoff was earlier than
+        // input.cutoff(), some expired names were not removed, so search again.
         if (gateway.machine().history().nameRetention().droppedBefore().isBefore(input.cutoff())) {
             search = new ExpiredDataSearch(gateway.machine());
         } else {

@@ -34,7 +34,10 @@ import java.util.function.Consumer;
 /** Collects the data that the nodes store about one person. Thread-safe. */
 public final class PersonalDataCollector {
 
-    /** The maximum number of reservations, and of invitations, returned for one person. */
+    /**
+     * The maximum number of reservations returned for one person. The same limit applies separately to the person's
+     * invitations.
+     */
     public static final int RESERVATIONS_MAX = 5_000;
 
     /**
@@ -80,7 +83,7 @@ public final class PersonalDataCollector {
     /**
      * A person's loans and applications, newest first.
      *
-     * @param isComplete false if an application is still hidden from the caller
+     * @param isComplete false if an application was omitted because only the applicant may see it before the draw
      */
     public record LoanRecords(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
 

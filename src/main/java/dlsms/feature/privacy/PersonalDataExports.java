@@ -24,7 +24,7 @@ public final class PersonalDataExports {
      */
     private static final int CONCURRENT_EXPORTS_MAX = 1;
 
-    private static final long RETRY_MILLIS = 2_000;
+    private static final long RETRY_DELAY_MILLIS = 2_000;
 
     private final PersonalDataCollector collector;
     private final AuditLog auditLog;
@@ -43,7 +43,7 @@ public final class PersonalDataExports {
         return Inputs.check(Inputs.checkMayQueryUser(call, user)).then(valid -> {
             if (!permits.tryAcquire()) {
                 return CompletableFuture.completedFuture(
-                        Result.failed(new Failure.Busy("personalFilesMax", RETRY_MILLIS)));
+                        Result.failed(new Failure.Busy("personalFilesMax", RETRY_DELAY_MILLIS)));
             }
             return CompletableFuture.completedFuture(user)
                     .thenCompose(any -> collect(call, user))

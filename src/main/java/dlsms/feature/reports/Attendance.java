@@ -20,8 +20,8 @@ public final class Attendance {
 
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
     private final Map<UserId, Counts> countsByUser = new HashMap<>();
-    private final Map<Integer, Long> freedSeconds = new HashMap<>();
-    private final Map<Integer, Long> lateCheckIns = new HashMap<>();
+    private final Map<Integer, Long> freedSecondsByDeadline = new HashMap<>();
+    private final Map<Integer, Long> lateCheckInsByDeadline = new HashMap<>();
 
     /** The numbers of used reservations and of no-shows. */
     public record Counts(int used, int noShows) {
@@ -60,11 +60,11 @@ public final class Attendance {
     }
 
     void addLateCheckIns(int deadlineMinutes, long checkIns) {
-        lateCheckIns.merge(deadlineMinutes, checkIns, Long::sum);
+        lateCheckInsByDeadline.merge(deadlineMinutes, checkIns, Long::sum);
     }
 
     void addFreedSeconds(int deadlineMinutes, long seconds) {
-        freedSeconds.merge(deadlineMinutes, seconds, Long::sum);
+        freedSecondsByDeadline.merge(deadlineMinutes, seconds, Long::sum);
     }
 
     public int people() {
@@ -106,8 +106,8 @@ public final class Attendance {
         return ReservationFigures.CHECK_IN_DEADLINE_MINUTES.stream()
                 .map(limit -> new DeadlineEffect(
                         Duration.ofMinutes(limit),
-                        Duration.ofSeconds(freedSeconds.getOrDefault(limit, 0L)),
-                        lateCheckIns.getOrDefault(limit, 0L).intValue()))
+                        Duration.ofSeconds(freedSecondsByDeadline.getOrDefault(limit, 0L)),
+                        lateCheckInsByDeadline.getOrDefault(limit, 0L).intValue()))
                 .toList();
     }
 }

@@ -57,7 +57,10 @@ public final class ConcurrentSeatCounter {
         return Optional.of(peak).filter(found -> found.seatCount() > 0);
     }
 
-    /** Returns a histogram of how long each number of seats was taken, from one seat up to the peak. */
+    /**
+     * Returns a histogram in which element {@code i} is the total time during which exactly {@code i + 1} seats were
+     * taken. The last element is for the peak.
+     */
     public List<Duration> histogram() {
         long[] counts = new long[0];
         int seatCount = 0;

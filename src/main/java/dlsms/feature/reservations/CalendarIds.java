@@ -14,8 +14,8 @@ import java.util.UUID;
  * Assigns the UIDs of calendar events. A stay has the same UID in all feeds and emails, for the host and the guests.
  *
  * @param installation an id of the installation that does not change when a backup is restored
- * @param lastNumbered stays up to this id keep the old, number-based form of UID, because an earlier release may
- *     already have published their UIDs
+ * @param lastNumbered the highest reservation number that uses the legacy form of UID, which is based on the number
+ *     alone. These UIDs must not change, because an earlier release may already have published them
  */
 public record CalendarIds(String installation, int lastNumbered) {
 

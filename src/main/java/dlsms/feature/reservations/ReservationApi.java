@@ -66,7 +66,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     private static final int PAGE_SIZE_DEFAULT = 100;
     private static final int PAGE_SIZE_MAX = 1_000;
     private static final int BRANCH_PAGE_SIZE_MAX = 5_000;
-    private static final String END_TIME = "end_time";
+    private static final String END_TIME_FIELD = "end_time";
 
     private final Gateway gateway;
     private final Reservations reservations;
@@ -284,8 +284,8 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
     }
 
     private static Result<Instant> parseNewEnd(UpdateReservationRequest request) {
-        return UpdateMasks.requireOnly(END_TIME, request.getUpdateMask(), request.getReservation())
-                .flatMap(reservation -> Convert.instant(END_TIME, reservation.getEndTime()));
+        return UpdateMasks.requireOnly(END_TIME_FIELD, request.getUpdateMask(), request.getReservation())
+                .flatMap(reservation -> Convert.instant(END_TIME_FIELD, reservation.getEndTime()));
     }
 
     @Override
@@ -312,7 +312,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         var seat = new SeatId(request.getSeatId());
         writeAndReply(
                 to,
-                incoming -> Convert.instant(END_TIME, request.getEndTime())
+                incoming -> Convert.instant(END_TIME_FIELD, request.getEndTime())
                         .then(end -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),

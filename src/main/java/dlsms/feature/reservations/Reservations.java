@@ -81,8 +81,8 @@ public final class Reservations {
         return Inputs.check(Inputs.checkMayQueryUser(call, user))
                 .flatMap(valid -> Inputs.slot(start, end))
                 .then(slot -> {
-                    // Below cluster level 2, the {@code late} flag does not exist and late reservations are always
-                    // allowed.
+                    // The `late` flag allows a reservation whose check-in deadline has passed. It is not set below
+                    // cluster level 2, where the flag does not exist and such reservations are always allowed.
                     boolean late =
                             slot.start().isBefore(gateway.now()) && gateway.has(Behaviour.LATE_RESERVATIONS_REFUSED);
                     return reserve(call, new LibraryCommand.Reserve(user, seat, slot, late));
@@ -297,7 +297,7 @@ public final class Reservations {
 
     private CompletableFuture<Result<List<Detail>>> listForUser(
             Call call, UserId user, Filter filter, Comparator<Reservation> order) {
-        return gateway.read(call, state -> UserSnapshot.of(state, user))
+        return gateway.read(call, state -> UserListInput.of(state, user))
                 .thenCompose(result -> result.then(found -> addPastReservations(user, found.inMemory())
                         .thenApply(all -> filterAndSort(all, filter, order))
                         .thenApply(reservations ->
@@ -307,17 +307,17 @@ public final class Reservations {
     /**
      * The state needed to list one user's reservations. Seat lookups always succeed, because seats are never removed.
      */
-    private record UserSnapshot(
+    private record UserListInput(
             LiveReservations inMemory, User user, Timetable seats, Map<ReservationId, List<User>> guests) {
 
-        static UserSnapshot of(LibraryState state, UserId user) {
+        static UserListInput of(LibraryState state, UserId user) {
             LiveReservations inMemory = LiveReservations.of(state, user);
-            // Keep the guests' accounts separately for each reservation. If all reservations shared one list of
-            // accounts, a host could invite somebody by student ID, and that person's email address could then show up
-            // in one of the host's past reservations.
+            // Keep a separate list of guest accounts for each reservation, to avoid leaking email addresses. With one
+            // shared list, inviting somebody by student ID would make that person's account available to all of the
+            // host's reservations. A past reservation could then show the person's email address.
             Map<ReservationId, List<User>> guests = new TreeMap<>();
             inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
-            return new UserSnapshot(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
+            return new UserListInput(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
         }
 
         List<Detail> details(Actor reader, List<Reservation> reservations) {

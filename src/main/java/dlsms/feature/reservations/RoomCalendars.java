@@ -32,9 +32,9 @@ import java.util.concurrent.CompletableFuture;
 /** Serves the times at which a room is taken as a calendar feed, whose address contains a device key. Thread-safe. */
 public final class RoomCalendars {
 
-    private static final String SUFFIX = ".ics";
+    private static final String FILE_EXTENSION = ".ics";
     private static final int RESERVATIONS_MAX = 2_000;
-    private static final Duration PAST_WINDOW = Duration.ofDays(1);
+    private static final Duration PAST_EVENT_AGE_MAX = Duration.ofDays(1);
 
     private final Gateway gateway;
     private final DeviceKeys keys;
@@ -46,7 +46,7 @@ public final class RoomCalendars {
 
     /** Returns the path of the calendar that a key gives access to. */
     public static String path(String key) {
-        return "/v1/roomCalendars/" + key + SUFFIX;
+        return "/v1/roomCalendars/" + key + FILE_EXTENSION;
     }
 
     /** @param host the host's name, if the calendar may show it */
@@ -54,7 +54,7 @@ public final class RoomCalendars {
 
     /** @param language the language of the texts, such as {@code de}; the default language if it is not available */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
-        String key = address.endsWith(SUFFIX) ? address.substring(0, address.length() - SUFFIX.length()) : "";
+        String key = address.endsWith(FILE_EXTENSION) ? address.substring(0, address.length() - FILE_EXTENSION.length()) : "";
         Language texts = gateway.translations().choose(language);
         return gateway.read(call, state -> findFeed(state, key, texts))
                 .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
@@ -72,7 +72,7 @@ public final class RoomCalendars {
     private Feed buildFeed(LibraryState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
         boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
         CalendarChanges changes = gateway.machine().calendarChanges();
-        List<Entry> entries = room.reservationsEndingAfter(now.minus(PAST_WINDOW), RESERVATIONS_MAX).stream()
+        List<Entry> entries = room.reservationsEndingAfter(now.minus(PAST_EVENT_AGE_MAX), RESERVATIONS_MAX).stream()
                 .map(each -> hasNames
                         ? new Entry(each, host(state, each), changes.changedAtWithHost(each))
                         : new Entry(each, Optional.empty(), changes.changedAt(each)))
@@ -128,7 +128,7 @@ public final class RoomCalendars {
                 Instant today = now.truncatedTo(ChronoUnit.DAYS);
                 events.add(blockedEvent("room-closed", new Slot(today, today.plus(Policy.DEFAULT.aheadMax()))));
             }
-            events.removeIf(event -> event.end().isBefore(now.minus(PAST_WINDOW)));
+            events.removeIf(event -> event.end().isBefore(now.minus(PAST_EVENT_AGE_MAX)));
             events.sort(Comparator.comparing(CalendarFile.Event::start));
             return CalendarFile.write(name, now, events);
         }

@@ -136,9 +136,10 @@ public final class Rooms {
     }
 
     /**
-     * Returns the entries of the new guest list. Below level 3, a user who was named by both student ID and email
-     * address gets only one entry, and a user who was already invited stays listed under the ID or address of the
-     * earlier invitation.
+     * Returns the entries of the new guest list: one for each student ID or email address that the host entered.
+     *
+     * <p>Below level 3, each user gets only one entry, even if named by both ID and address. At those levels, a user
+     * who was already invited also stays listed under the ID or address of the earlier invitation.
      */
     private List<Guest> toGuestList(List<ResolvedGuest> found, Party previousParty) {
         List<Guest> guests = found.stream().map(ResolvedGuest::guest).toList();
@@ -280,9 +281,9 @@ public final class Rooms {
     }
 
     /**
-     * Returns the requested guest list, with the entries of guests who have already declined carried over. These guests
-     * don't count towards the number of people, and keeping their entries prevents a second invitation. An entry that
-     * the host has omitted is carried over only if the list has room for it.
+     * Returns the requested guest list, keeping the old entries of guests who have declined so that they are not
+     * invited again. These guests don't count towards the number of people. A declined guest stays on the list even if
+     * the host left them out, unless the list is full.
      */
     private static PartyRequest keepDeclinedGuests(int people, List<Guest> requestedGuests, Party previousParty) {
         var all = new LinkedHashMap<Guest, Guest>();

@@ -38,7 +38,10 @@ public final class SeatActions {
     public static final Duration DEFAULT_STAY_LENGTH = Duration.ofHours(1);
     public static final Duration DEFAULT_EXTENSION = Duration.ofMinutes(30);
 
-    /** The step by which a stay is shortened until it fits. Also the shortest stay that is tried. */
+    /**
+     * If the rules refuse a stay, shorter stays are tried in steps of this length. This is also the shortest stay that
+     * is tried.
+     */
     private static final Duration SHORTENING_STEP = Duration.ofMinutes(15);
 
     private final Gateway gateway;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Converts seat preferences and {@code ReserveAnySeat} results to and from API messages. */
 final class SeatPreferenceProtos {
 
-    private static final String FIELD = "preferences";
+    private static final String PREFERENCES_FIELD = "preferences";
     private static final List<String> FEATURES = Stream.concat(
                     Stream.of(Seat.POWER, Seat.MONITOR),
                     Stream.of(SeatFeature.values()).map(SeatFeature::fieldName))
@@ -38,7 +38,7 @@ final class SeatPreferenceProtos {
 
     private static Result<List<SeatPreference>> parsePreferences(List<dlsms.wire.v1.SeatPreference> input) {
         return input.isEmpty() || input.size() > SeatCriteria.PREFERENCES_MAX
-                ? Convert.badValue(FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
+                ? Convert.badValue(PREFERENCES_FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
                 : Result.mapAll(input, SeatPreferenceProtos::parsePreference);
     }
 
@@ -47,11 +47,11 @@ final class SeatPreferenceProtos {
             return Result.ok(SeatPreference.of(new SeatId(input.getSeatId())));
         }
         if (!FEATURES.containsAll(input.getFeaturesList())) {
-            return Convert.badValue(FIELD, "features must be among " + String.join(", ", FEATURES));
+            return Convert.badValue(PREFERENCES_FIELD, "features must be among " + String.join(", ", FEATURES));
         }
         var place = new Scope(input.getBranch(), input.getArea());
         return Inputs.check(
-                        Inputs.require(!place.branch().isBlank(), FIELD, "each preference needs a seat_id or a branch"),
+                        Inputs.require(!place.branch().isBlank(), PREFERENCES_FIELD, "each preference needs a seat_id or a branch"),
                         Inputs.place(place))
                 .map(valid -> new SeatPreference(
                         Optional.empty(),

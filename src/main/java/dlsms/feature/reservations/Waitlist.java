@@ -102,7 +102,10 @@ public final class Waitlist {
                     entry, state.accounts().getOrPlaceholder(entry.user()), state.positionInQueue(entry, POSITION_MAX));
         }
 
-        /** Returns the current state of a new entry, which may have been notified or removed since. */
+        /**
+         * Returns an up-to-date view of a newly created entry. In the meantime, its user may have been notified of a
+         * free seat, or the entry may have been removed.
+         */
         static EntryView ofJoined(LibraryState state, WaitlistEntry entry) {
             return of(state, state.waitlistEntry(entry.id()).orElse(entry.withNotifiedAt(entry.created())));
         }
@@ -199,7 +202,8 @@ public final class Waitlist {
                     "desired_time",
                     "desired_time must be given where desired_end_time is"));
         }
-        // Until the upgrade to level 2 is complete, ignore the area and wait for the whole branch.
+        // The area limits the entry to a part of the branch. Levels below 2 don't support this, so there the user waits
+        // for any seat in the branch.
         String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? request.area() : "";
         return parseOptionalTime("desired_time", request.desiredTime())
                 .flatMap(from -> parseOptionalTime("desired_end_time", request.endTime())

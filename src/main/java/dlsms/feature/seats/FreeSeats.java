@@ -41,7 +41,7 @@ public final class FreeSeats {
 
     private record CachedCounts(Slot valid, CompletableFuture<Result<List<PlaceCounts>>> branches) {}
 
-    private record Snapshot(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
+    private record StateCopy(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
 
     /** Returns the counts of all branches, ordered by id. Reads the local state, so it works without a majority. */
     public synchronized CompletableFuture<Result<List<PlaceCounts>>> currentCounts() {
@@ -49,51 +49,51 @@ public final class FreeSeats {
         if (cachedCounts.filter(count -> count.valid().contains(now)).isEmpty()) {
             CompletableFuture<Result<List<PlaceCounts>>> counts = gateway.read(
                             Call.bySystem("", CACHE_TTL).withLocalRead(0),
-                            state -> new Snapshot(
+                            state -> new StateCopy(
                                     state.timetable(),
                                     state.calendars(),
                                     state.places().details()))
-                    .thenCompose(result -> gateway.runAsync(() -> result.map(snapshot -> count(snapshot, now))));
+                    .thenCompose(result -> gateway.runAsync(() -> result.map(stateCopy -> count(stateCopy, now))));
             cachedCounts = Optional.of(new CachedCounts(new Slot(now, now.plus(CACHE_TTL)), counts));
         }
         return cachedCounts.orElseThrow().branches();
     }
 
-    private static List<PlaceCounts> count(Snapshot snapshot, Instant now) {
+    private static List<PlaceCounts> count(StateCopy stateCopy, Instant now) {
         var currentSlot = new Slot(now, now.plus(1, ChronoUnit.MICROS));
         var byArea = new TreeMap<Scope, List<SeatSchedule>>();
-        snapshot.seats().seats().stream()
+        stateCopy.seats().seats().stream()
                 .filter(each -> !each.seat().details().retired())
                 .forEach(each -> byArea.computeIfAbsent(Scope.of(each.seat()), any -> new ArrayList<>())
                         .add(each));
         var byBranch = new TreeMap<String, List<PlaceCounts>>();
         byArea.forEach((area, seats) -> {
             seats.removeIf(each -> each.seat().isClosed(currentSlot));
-            boolean open = snapshot.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
+            boolean open = stateCopy.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
             int free = open
                     ? (int) seats.stream()
                             .filter(each -> !each.isTaken(currentSlot))
                             .count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())
-                    .add(new PlaceCounts(area.area(), details(snapshot, area), seats.size(), free, open, List.of()));
+                    .add(new PlaceCounts(area.area(), details(stateCopy, area), seats.size(), free, open, List.of()));
         });
         return byBranch.entrySet().stream()
-                .map(branch -> sumBranch(snapshot, branch.getKey(), branch.getValue()))
+                .map(branch -> sumBranch(stateCopy, branch.getKey(), branch.getValue()))
                 .toList();
     }
 
-    private static PlaceCounts sumBranch(Snapshot snapshot, String id, List<PlaceCounts> areas) {
+    private static PlaceCounts sumBranch(StateCopy stateCopy, String id, List<PlaceCounts> areas) {
         return new PlaceCounts(
                 id,
-                details(snapshot, new Scope(id, "")),
+                details(stateCopy, new Scope(id, "")),
                 areas.stream().mapToInt(PlaceCounts::seats).sum(),
                 areas.stream().mapToInt(PlaceCounts::free).sum(),
                 areas.stream().anyMatch(PlaceCounts::open),
                 List.copyOf(areas));
     }
 
-    private static PlaceDetails details(Snapshot snapshot, Scope place) {
-        return snapshot.details().get(place).orElseGet(() -> PlaceDetails.empty(0, place));
+    private static PlaceDetails details(StateCopy stateCopy, Scope place) {
+        return stateCopy.details().get(place).orElseGet(() -> PlaceDetails.empty(0, place));
     }
 }

@@ -43,14 +43,14 @@ public final class SeatFeed implements AutoCloseable {
     static final Duration UPDATE_INTERVAL_MIN = Duration.ofMillis(100);
 
     /**
-     * The maximum number of watchers that count towards the update interval. Each watcher lengthens the interval by a
-     * millisecond, because every update must be written to each watcher.
+     * Each watcher lengthens the update interval by a millisecond, because every update must be written to each
+     * watcher. Watchers beyond this number don't lengthen it further.
      */
     private static final int COUNTED_WATCHERS_MAX = 400;
 
     /**
-     * Makes the update interval longer after a large update: each time the number of changed seats grows by this
-     * amount, the interval grows by another millisecond per watcher. The delay is acceptable, because nobody can follow
+     * For every full multiple of this many seats in an update, the next update is delayed by an extra millisecond per
+     * watcher. For example, 40 seats and 100 watchers add 200 ms. The delay is acceptable, because nobody can follow
      * individual seats when so many change.
      */
     private static final int SEATS_PER_DELAY_STEP = 20;
@@ -69,8 +69,8 @@ public final class SeatFeed implements AutoCloseable {
     private static final int IMMEDIATE_UPDATE_WATCHERS_MAX = 20;
 
     /**
-     * The update interval when there are no watchers. Changes are still tracked, so that another node's watchers can
-     * resume here.
+     * The update interval when there are no watchers. Changes are still tracked, so that a watcher that reconnects from
+     * another node can get the changes that it missed.
      */
     private static final Duration IDLE_UPDATE_INTERVAL = Duration.ofSeconds(2);
 
@@ -96,7 +96,7 @@ public final class SeatFeed implements AutoCloseable {
     private final ArrayDeque<RetainedChange> history = new ArrayDeque<>();
     private final ArrayDeque<PendingWatch> pendingWatches = new ArrayDeque<>();
     private int historySeatCount;
-    private Optional<Snapshot> lastSnapshot = Optional.empty();
+    private Optional<Snapshot> lastStateCopy = Optional.empty();
     private long historyStartIndex;
     private long updateCount;
     private long nextWatchNumber;
@@ -249,7 +249,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private boolean hasReached(long index) {
-        return lastSnapshot.isPresent() && lastSnapshot.get().index() >= index;
+        return lastStateCopy.isPresent() && lastStateCopy.get().index() >= index;
     }
 
     private void update(Snapshot current) {
@@ -320,7 +320,7 @@ public final class SeatFeed implements AutoCloseable {
                         state -> new Snapshot(state.timetable(), state.calendars(), gateway.appliedIndex()))
                 .thenAccept(result -> {
                     switch (result) {
-                        case Result.Ok<Snapshot>(Snapshot snapshot, var ignored) -> run(() -> update(snapshot));
+                        case Result.Ok<Snapshot>(Snapshot stateCopy, var ignored) -> run(() -> update(stateCopy));
                         case Result.Failed<Snapshot> busy -> onStateChanged(); // retry: the next read sees all changes
                     }
                 });
@@ -328,21 +328,22 @@ public final class SeatFeed implements AutoCloseable {
 
     /** Records the changes since the previous read of the state, and sends them to the watchers. */
     private void publishChanges(Snapshot current) {
-        if (lastSnapshot.isEmpty()) {
-            lastSnapshot = Optional.of(current);
+        if (lastStateCopy.isEmpty()) {
+            lastStateCopy = Optional.of(current);
             historyStartIndex = current.index();
             return;
         }
         Map<String, List<SeatSchedule>> byBranch = new HashMap<>();
         deferredBranches.forEach(branch -> byBranch.put(branch, new ArrayList<>()));
         deferredBranches.clear();
-        if (current.index() > lastSnapshot.get().index()) {
-            Snapshot previous = lastSnapshot.get();
+        if (current.index() > lastStateCopy.get().index()) {
+            Snapshot previous = lastStateCopy.get();
             List<SeatSchedule> changedSeats = current.seats().changedSince(previous.seats());
-            lastSnapshot = Optional.of(current);
+            lastStateCopy = Optional.of(current);
             catchUpCache.clear();
-            // Also record the seats that look the same as in the previous read. A watcher that reconnects from another
-            // node may have seen them in a different state between the two reads.
+            // Record every changed seat, even one that looks the same to watchers as in the previous read. The seat may
+            // have changed and changed back, and a watcher that reconnects from another node may have seen the
+            // intermediate state.
             addToHistory(current.index(), changedSeats);
             filterVisibleChanges(changedSeats, previous)
                     .forEach(seat -> byBranch.computeIfAbsent(seat.seat().branch(), name -> new ArrayList<>())
@@ -354,7 +355,7 @@ public final class SeatFeed implements AutoCloseable {
                 .sum();
         lastSeatCount = byBranch.values().stream().mapToInt(List::size).sum();
         byBranch.forEach((branch, seats) ->
-                send(branch, new Change(lastSnapshot.orElseThrow().index(), false, views(seats))));
+                send(branch, new Change(lastStateCopy.orElseThrow().index(), false, views(seats))));
     }
 
     private void send(String branch, Change change) {
@@ -377,7 +378,7 @@ public final class SeatFeed implements AutoCloseable {
     // Returns the watched seats whose change is visible to watchers. This filters out most changes under peak load,
     // when most new reservations are too far in the future to be shown.
     private List<SeatSchedule> filterVisibleChanges(List<SeatSchedule> changedSeats, Snapshot previous) {
-        var views = new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars());
+        var views = new SeatViews(gateway.now(), lastStateCopy.orElseThrow().calendars());
         return changedSeats.stream()
                 .filter(seat -> watchesByBranch.containsKey(seat.seat().branch()))
                 .filter(seat -> !previous.seats()
@@ -407,12 +408,12 @@ public final class SeatFeed implements AutoCloseable {
         // seats in that case too.
         boolean complete = after <= 0
                 || after < historyStartIndex
-                || after > lastSnapshot.orElseThrow().index();
+                || after > lastStateCopy.orElseThrow().index();
         return catchUpCache.computeIfAbsent(new CatchUpKey(branch, complete ? 0 : after), this::changesSince);
     }
 
     private Change changesSince(CatchUpKey key) {
-        Snapshot current = lastSnapshot.orElseThrow();
+        Snapshot current = lastStateCopy.orElseThrow();
         boolean complete = key.after() == 0;
         List<SeatSchedule> seats = complete
                 ? current.seats().seats()
@@ -434,7 +435,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private List<Seats.SeatView> views(List<SeatSchedule> seats) {
-        return new SeatViews(gateway.now(), lastSnapshot.orElseThrow().calendars()).viewsWithTimes(seats);
+        return new SeatViews(gateway.now(), lastStateCopy.orElseThrow().calendars()).viewsWithTimes(seats);
     }
 
     private void run(Runnable work) {

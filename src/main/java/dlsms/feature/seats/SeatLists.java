@@ -85,13 +85,13 @@ final class SeatLists {
     }
 
     private CompletableFuture<Result<SeatList>> queryNow(Call call, SeatQuery query) {
-        return gateway.read(call, state -> takeSnapshot(state, query))
-                .thenCompose(result -> result.then(snapshot -> getOrCompute(snapshot, query)
+        return gateway.read(call, state -> copyState(state, query))
+                .thenCompose(result -> result.then(stateCopy -> getOrCompute(stateCopy, query)
                         .thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
     }
 
     /** Captures the state for a query. Runs on the main loop. */
-    private Snapshot takeSnapshot(LibraryState state, SeatQuery originalQuery) {
+    private Snapshot copyState(LibraryState state, SeatQuery originalQuery) {
         SeatQuery query = originalQuery.withStoredNames(state.places());
         return new Snapshot(
                 query,
@@ -101,26 +101,26 @@ final class SeatLists {
                 state.cluster().map(Cluster::id));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(Snapshot snapshot, SeatQuery originalQuery) {
-        SeatQuery query = snapshot.query();
+    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(Snapshot stateCopy, SeatQuery originalQuery) {
+        SeatQuery query = stateCopy.query();
         if (!query.isCacheable()) {
-            return compute(snapshot, originalQuery);
+            return compute(stateCopy, originalQuery);
         }
-        return snapshot.cluster()
-                .map(id -> new CacheKey(id, query.scope(), snapshot.version(), query.text()))
+        return stateCopy.cluster()
+                .map(id -> new CacheKey(id, query.scope(), stateCopy.version(), query.text()))
                 .map(key -> gateway.onIoThread(
-                        cache.get(key, snapshot.views().now(), () -> compute(snapshot, originalQuery))))
-                .orElseGet(() -> compute(snapshot, originalQuery));
+                        cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery))))
+                .orElseGet(() -> compute(stateCopy, originalQuery));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot snapshot, SeatQuery originalQuery) {
-        SeatQuery query = snapshot.query();
-        if (snapshot.seats().size() <= INLINE_SEATS_MAX) {
+    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot stateCopy, SeatQuery originalQuery) {
+        SeatQuery query = stateCopy.query();
+        if (stateCopy.seats().size() <= INLINE_SEATS_MAX) {
             return CompletableFuture.completedFuture(
-                    query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
+                    query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
         }
         cooldowns.computeIfAbsent(originalQuery, this::startCooldown);
-        return gateway.runAsync(() -> query.answer(snapshot.seats(), snapshot.views(), snapshot.version()));
+        return gateway.runAsync(() -> query.answer(stateCopy.seats(), stateCopy.views(), stateCopy.version()));
     }
 
     private Cooldown startCooldown(SeatQuery originalQuery) {

@@ -75,8 +75,9 @@ public record SeatTimes(
                         : Optional.empty());
     }
 
-    // Returns when the seat is next taken after freeFrom, if `next` was truncated before that time. This happens only
-    // for a window far in the future.
+    // Returns when the seat is next taken after freeFrom. Used when `next`, the list of upcoming taken periods, has no
+    // such period. That list has a limited length, so it may not reach a window far in the future. Returns empty
+    // without searching if the list is complete.
     private static Optional<Instant> nextTakenBeyondList(SeatSchedule seat, Instant freeFrom, List<TakenPeriod> next) {
         return next.size() <= TAKEN_PERIODS_MAX
                 ? Optional.empty()
@@ -95,8 +96,8 @@ public record SeatTimes(
     }
 
     /**
-     * Returns the current or next closure, as of when these times were computed. If all closures are over, returns the
-     * last one.
+     * Returns the closure that was in effect or next to begin when this object was created. If all closures had ended
+     * by then, returns the last closure.
      */
     Optional<SeatDetails.Closure> currentOrNextClosure(List<SeatDetails.Closure> closures) {
         for (SeatDetails.Closure each : closures) {

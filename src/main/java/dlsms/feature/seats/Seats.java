@@ -364,8 +364,8 @@ public final class Seats {
     }
 
     private Result<Inputs.Success> check(SeatChange change) {
-        // Removing a specific closure needs level 3. Lower levels ignore the start time and remove whichever closure
-        // the seat has.
+        // Refuse to remove a specific closure below level 3. Those levels would ignore the start time that identifies
+        // the closure, and remove whichever closure the seat has.
         return Inputs.check(
                 validate(change),
                 change.closing()

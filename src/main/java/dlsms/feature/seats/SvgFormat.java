@@ -23,7 +23,7 @@ import org.xml.sax.helpers.DefaultHandler;
 final class SvgFormat extends DefaultHandler {
 
     private static final String NAMESPACE = "http://www.w3.org/2000/svg";
-    private static final String NOT_A_PICTURE = "the file is not a PNG, JPEG, WebP or SVG picture";
+    private static final String NOT_A_PICTURE_MESSAGE = "the file is not a PNG, JPEG, WebP or SVG picture";
 
     /**
      * The nominal length of the longer side. A vector drawing has no pixel size, and its units may be anything from
@@ -42,8 +42,8 @@ final class SvgFormat extends DefaultHandler {
     private static final Pattern SPACE = Pattern.compile("\\s");
 
     /**
-     * Higher XML parser limits. The JDK's defaults reject drawings that define an entity for each style or embed their
-     * own escaped source.
+     * Raised limits for the XML parser. Some SVG files exceed the JDK's default limits, because they define an XML
+     * entity for each style or contain an escaped copy of their source document.
      */
     private static final Map<String, String> PARSER_LIMITS = Map.of(
             "jdk.xml.entityExpansionLimit", "200000",
@@ -66,10 +66,10 @@ final class SvgFormat extends DefaultHandler {
         try {
             newParser().parse(new ByteArrayInputStream(file), svg);
         } catch (SAXException | IOException e) {
-            throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NOT_A_PICTURE, 0);
+            throw new ParseException(svg.isSvg ? "the SVG file is damaged or incomplete" : NOT_A_PICTURE_MESSAGE, 0);
         }
         if (!svg.isSvg) {
-            throw new ParseException(NOT_A_PICTURE, 0);
+            throw new ParseException(NOT_A_PICTURE_MESSAGE, 0);
         }
         if (svg.hasScript) {
             throw new ParseException("the SVG file contains a script: save it without, or as a PNG file", 0);

@@ -51,7 +51,10 @@ public record ChangePreview(
     /** A reservation with its seat. */
     public record ReservationAtSeat(Reservation reservation, Seat seat) {}
 
-    /** Runs the rules on the current state without changing it. Fails if they would refuse the command. */
+    /**
+     * Previews a command by evaluating it on the current state, which is not changed. Fails if the command would be
+     * refused.
+     */
     public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, LibraryCommand command) {
         var rules = new LibraryRules(gateway.machine().policy());
         return Inputs.check(gateway.checkLevel(command.requiredLevel()))

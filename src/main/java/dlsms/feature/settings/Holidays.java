@@ -50,16 +50,17 @@ public final class Holidays {
      *
      * @param kind the guessed kind of event, as named in the API
      * @param isLikelyHoliday whether libraries are usually closed on such a day
-     * @param isClosedByDefault whether the day is closed by default; false if staff have set opening hours for it
+     * @param isClosedByDefault whether an import that lists no dates closes this day. True for a likely holiday, unless
+     *     staff have set opening hours for that date
      */
     public record Day(LocalDate date, String reason, String kind, boolean isLikelyHoliday, boolean isClosedByDefault) {
 
-        private static final String KIND_OPENED = "OPENED";
+        private static final String KIND_EXPLICITLY_OPEN = "OPENED";
 
         private static Day of(HolidayFile.Day day, Set<LocalDate> opened) {
             boolean isOpened = opened.contains(day.date());
             boolean looksClosed = day.guess().closes();
-            String kind = isOpened ? KIND_OPENED : day.guess().name();
+            String kind = isOpened ? KIND_EXPLICITLY_OPEN : day.guess().name();
             return new Day(day.date(), day.reason(), kind, looksClosed, looksClosed && !isOpened);
         }
     }
@@ -126,7 +127,7 @@ public final class Holidays {
     }
 
     /**
-     * Closes a place on days of a calendar.
+     * Closes a place on days that are listed in a calendar file.
      *
      * @param dates the days to close; if empty, all probable holidays for which staff have set no opening hours
      * @param cancelReservations whether to cancel reservations on these days; otherwise any such reservation causes a

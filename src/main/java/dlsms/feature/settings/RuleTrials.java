@@ -152,9 +152,9 @@ public final class RuleTrials {
             var after = (BookingRules) ((Outcome.Changed) decision.outcome()).record();
             RuleTerms terms = proposal.terms();
             BookingRules before = baseline.rules().get(after.scope(), terms).orElse(BookingRules.NONE);
-            // Proposed rules for a future period have been extended to cover the trial's days (see
-            // extendToTrialPeriod). For a fair comparison, do the same with the saved rules that the proposal would
-            // replace.
+            // A proposal for a future period is tested as if it applied on the trial's days (see extendToTrialPeriod).
+            // For a fair comparison, the rules that are currently saved for that period must apply on the trial's days
+            // too.
             var baselineCommand = new LibraryCommand.SetBookingRules(
                     proposal.scope(),
                     new TreeMap<>(before.values()),
@@ -201,10 +201,10 @@ public final class RuleTrials {
     }
 
     /**
-     * Extends a proposal for a future period to all days of the trial, because the future period has too few
-     * reservations to replay. Other proposals are returned unchanged.
+     * Changes the dates of a proposal for a future period so that it applies on all days of the trial. The future
+     * period itself has too few reservations to replay. Other proposals are returned unchanged.
      *
-     * @param position the proposal's index in the list. The first day is shifted by this number, so that no two
+     * @param position the proposal's index in the list. The first day is shifted by this many days, so that no two
      *     proposals get the same period
      */
     private LibraryCommand.SetBookingRules extendToTrialPeriod(

@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 public final class TimeZones {
 
-    private static final int YEARS_AHEAD = 6;
+    private static final int OFFSET_TABLE_YEARS_AHEAD = 6;
     private static final Duration REMAINING_VALIDITY_MIN = Duration.ofDays(4 * 365);
     private static final Duration RENEWAL_CHECK_INTERVAL = Duration.ofHours(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -54,7 +54,7 @@ public final class TimeZones {
     private static ZoneOffsets offsetTable(ZoneId zone, int year) {
         ZoneRules rules = zone.getRules();
         Instant from = startOfYear(year - 1);
-        Instant until = startOfYear(year + YEARS_AHEAD);
+        Instant until = startOfYear(year + OFFSET_TABLE_YEARS_AHEAD);
         List<ZoneOffsets.Change> changes = new ArrayList<>();
         changes.add(new ZoneOffsets.Change(from, rules.getOffset(from).getTotalSeconds()));
         ZoneOffsetTransition change = rules.nextTransition(from);

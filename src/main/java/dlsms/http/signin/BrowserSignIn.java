@@ -52,7 +52,10 @@ final class BrowserSignIn {
         this.calls = calls;
     }
 
-    /** Returns how long the requested session can last. The cookies for signing out must last as long. */
+    /**
+     * Returns the maximum lifetime of the session that this sign-in creates. Cookies that are needed for the later
+     * sign-out must have the same lifetime.
+     */
     Duration sessionLifetime(RoutingContext context, String page) {
         return SignInAttemptCookies.wantsToStaySignedIn(context, page) && !staySignedInMax.isZero()
                 ? staySignedInMax

@@ -71,7 +71,8 @@ final class CasSignIn {
         }
         String page = SignInAttemptCookies.pageOf(state);
         String ticket = request.getParam("ticket");
-        // The cookie check stops another site from signing a user in as somebody else.
+        // Require the cookie that was set when this browser started the sign-in. Otherwise another site could sign the
+        // user in to somebody else's account.
         if (SignInAttemptCookies.take(context, state).isEmpty()) {
             BrowserSignIn.refuse(
                     context,
@@ -102,8 +103,9 @@ final class CasSignIn {
     }
 
     /**
-     * Returns the URL that fetches the second ticket (see the class comment). Returns empty if the DL-SMS session
-     * should outlast the CAS session, as when the user stays signed in.
+     * Returns the CAS URL that the browser must visit so that a later CAS sign-out also ends this DL-SMS session (see
+     * the class comment). Returns empty if the DL-SMS session should outlast the CAS session, as when the user stays
+     * signed in.
      */
     private Optional<String> sessionUrl(Session session, String page) {
         if (access.tokens().verify(session.getToken()) instanceof TokenStatus.Valid token && !token.staysSignedIn()) {

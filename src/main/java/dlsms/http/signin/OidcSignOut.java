@@ -32,8 +32,9 @@ final class OidcSignOut {
     private static final String TOO_LONG_MARKER = "-";
 
     /**
-     * How long the result of a sign-in at the kiosk is kept while the browser signs out of the account service. If the
-     * sign-out takes longer, the user may have left, so the kiosk returns to its start screen.
+     * After a sign-in at the kiosk, the browser immediately signs out of the university's account service. This is how
+     * long the sign-in's result is kept meanwhile. If the sign-out takes longer, the user may have left, so the kiosk
+     * returns to its start screen.
      */
     private static final Duration KIOSK_SIGN_OUT_TIMEOUT = Duration.ofSeconds(30);
 

@@ -71,7 +71,8 @@ final class ProxySignIn {
     }
 
     private String beginSignOut(RoutingContext context, String page) {
-        // Below level 3, the next request may reach a node of an earlier release, which lacks the route.
+        // A sign-out normally goes through SIGN_OUT_PATH. Skip that step if the proxy has no sign-out URL. Also skip it
+        // below cluster level 3, where the browser may reach an older node that doesn't serve this path.
         if (proxy.signOutUrl().isEmpty() || !sessions.hasProxySignOutRoute()) {
             return signOutUrl(page);
         }

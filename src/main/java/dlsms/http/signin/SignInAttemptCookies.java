@@ -22,9 +22,9 @@ final class SignInAttemptCookies {
     private static final Pattern ALLOWED_PAGES = Pattern.compile("/(staff|hall\\?kiosk|s/[0-9]{1,10})?");
 
     /** The cookie of the latest sign-in attempt. Nodes of earlier releases read only this cookie. */
-    private static final String LATEST_COOKIE = "dlsms_visit";
+    private static final String LATEST_ATTEMPT_COOKIE = "dlsms_visit";
 
-    private static final String COOKIE_PREFIX = LATEST_COOKIE + "_";
+    private static final String COOKIE_PREFIX = LATEST_ATTEMPT_COOKIE + "_";
     private static final Pattern STATE_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
     /** The prefix of an attempt's {@code state} if the user wants to stay signed in. */
@@ -81,7 +81,7 @@ final class SignInAttemptCookies {
                 .limit(Math.max(0, existingCookies.size() - ATTEMPTS_MAX + 1))
                 .forEach(name -> set(context, name, "", 0));
         String cookieValue = String.join("~", attempt.state(), attempt.nonce(), attempt.codeVerifier(), page);
-        set(context, LATEST_COOKIE, cookieValue, LIFETIME_SECONDS);
+        set(context, LATEST_ATTEMPT_COOKIE, cookieValue, LIFETIME_SECONDS);
         set(context, COOKIE_PREFIX + id, cookieValue, LIFETIME_SECONDS);
         return attempt;
     }
@@ -96,8 +96,8 @@ final class SignInAttemptCookies {
         }
         String attemptCookie = COOKIE_PREFIX + state.split("/", 2)[0];
         List<String> names = STATE_PATTERN.matcher(state.split("/", 2)[0]).matches()
-                ? List.of(LATEST_COOKIE, attemptCookie)
-                : List.of(LATEST_COOKIE);
+                ? List.of(LATEST_ATTEMPT_COOKIE, attemptCookie)
+                : List.of(LATEST_ATTEMPT_COOKIE);
         Optional<SignInAttempt> attempt = Optional.empty();
         for (String name : names) {
             String[] cookieValue = value(context.request(), name).split("~");

@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The cookies that track a browser's session at the university. Those that start a sign-out are SameSite=Strict, so
- * that other sites can't sign a user out. The others are Lax, because they are read after a redirect from another site.
+ * The cookies that track a browser's session at the university. The cookies that the sign-out route reads are
+ * SameSite=Strict, so that other sites can't sign a user out. The remaining cookies are SameSite=Lax, because they are
+ * read after a redirect from another site.
  */
 enum SignInCookie {
     /** The ID token, which tells an OpenID Connect provider whose session to end. */
@@ -28,7 +29,10 @@ enum SignInCookie {
     LEFT("dlsms_left", OidcAuthenticator.SIGN_IN_PATH),
     /** A sign-out has begun, but has not reached the reverse proxy's sign-out URL yet. */
     LEAVING("dlsms_leaving", SignInProxy.SIGN_IN_PATH),
-    /** The kiosk's URL with the result of a sign-in, kept while the browser signs out at the provider. */
+    /**
+     * The kiosk URL that shows the result of a sign-in. It is stored here while the browser signs out of the identity
+     * provider, so that the browser can return to it afterwards.
+     */
     KIOSK_RESULT("dlsms_kiosk", OidcAuthenticator.SIGN_IN_PATH);
 
     private final String cookieName;

@@ -24,19 +24,20 @@ public final class AttemptLimiter {
     private static final int KEYS_MAX = 50_000;
 
     /**
-     * How long to delay a wrong-password response after many failures from an address that the account has used before.
+     * The delay of the response to a wrong password. It applies after many failures, if the account has been used from
+     * the caller's address before.
      */
     public static final Duration FAILURE_DELAY = Duration.ofSeconds(2);
 
     private static final long BUSY_RETRY_MILLIS = 500;
 
     private final RateLimiter<CallerAddress> failuresByAddress;
-    private final RateLimiter<AccountAddress> failuresByPair;
+    private final RateLimiter<AccountAddress> failuresByAccountAndAddress;
     private final RateLimiter<String> failuresByAccount;
     private final RateLimiter<CallerAddress> registrationsByAddress;
     private final RateLimiter<CallerAddress> resetsByAddress;
     private final RateLimiter<String> resetsByAccount;
-    private final RateLimiter.LruMap<AccountAddress, Boolean> knownPairs = new RateLimiter.LruMap<>(KEYS_MAX);
+    private final RateLimiter.LruMap<AccountAddress, Boolean> knownAccountAddresses = new RateLimiter.LruMap<>(KEYS_MAX);
     private final Map<Object, Integer> runningCheckCounts = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refusalCounts = new EnumMap<>(Limit.class);
 
@@ -58,8 +59,8 @@ public final class AttemptLimiter {
         /** Requests for reset codes from one address. */
         RESETS_PER_ADDRESS("passwordResetsPerAddressMax", 30, Duration.ofMinutes(1)),
         /**
-         * Concurrent password checks from one address. An account that has been used from the address before gets its
-         * own count instead of sharing the address's count.
+         * Concurrent password checks from one address. If an account has been used from the address before, the checks
+         * for that account are counted separately.
          */
         PASSWORDS_PER_ADDRESS("passwordsPerAddressMax", 12, Duration.ZERO);
 
@@ -99,7 +100,7 @@ public final class AttemptLimiter {
     /** @param nanoClock a clock like {@link System#nanoTime} */
     public AttemptLimiter(LongSupplier nanoClock) {
         failuresByAddress = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ADDRESS);
-        failuresByPair = createLimiter(nanoClock, Limit.LOGIN_FAILURES);
+        failuresByAccountAndAddress = createLimiter(nanoClock, Limit.LOGIN_FAILURES);
         failuresByAccount = createLimiter(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
         registrationsByAddress = createLimiter(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
         resetsByAddress = createLimiter(nanoClock, Limit.RESETS_PER_ADDRESS);
@@ -126,15 +127,15 @@ public final class AttemptLimiter {
     /** An allowed attempt. Must be closed when it has ended. */
     public final class AllowedAttempt implements AttemptDecision, AutoCloseable {
 
-        private final AccountAddress pair;
+        private final AccountAddress accountAddress;
         private final boolean isKnownAddress;
         private final boolean hasPriority;
         private volatile boolean isCheckStarted;
 
-        private AllowedAttempt(AccountAddress pair, boolean isKnownAddress) {
-            this.pair = pair;
+        private AllowedAttempt(AccountAddress accountAddress, boolean isKnownAddress) {
+            this.accountAddress = accountAddress;
             this.isKnownAddress = isKnownAddress;
-            this.hasPriority = isKnownAddress && failuresByPair.waitMillis(pair) == 0;
+            this.hasPriority = isKnownAddress && failuresByAccountAndAddress.waitMillis(accountAddress) == 0;
         }
 
         /**
@@ -161,7 +162,7 @@ public final class AttemptLimiter {
         }
 
         public void recordSuccess() {
-            recordUse(pair.studentId(), pair.address());
+            recordUse(accountAddress.studentId(), accountAddress.address());
         }
 
         /**
@@ -172,11 +173,11 @@ public final class AttemptLimiter {
             if (!isCheckStarted) {
                 return false;
             }
-            boolean isOverLimit = failuresByPair.waitMillis(pair) > 0;
-            failuresByPair.consume(pair);
+            boolean isOverLimit = failuresByAccountAndAddress.waitMillis(accountAddress) > 0;
+            failuresByAccountAndAddress.consume(accountAddress);
             if (!isKnownAddress) {
-                failuresByAddress.consume(pair.address());
-                failuresByAccount.consume(pair.studentId());
+                failuresByAddress.consume(accountAddress.address());
+                failuresByAccount.consume(accountAddress.studentId());
             }
             return isOverLimit;
         }
@@ -184,22 +185,22 @@ public final class AttemptLimiter {
         @Override
         public void close() {
             runningCheckCounts.computeIfPresent(
-                    concurrencyKey(pair, isKnownAddress), (key, count) -> count == 1 ? null : count - 1);
+                    concurrencyKey(accountAddress, isKnownAddress), (key, count) -> count == 1 ? null : count - 1);
         }
     }
 
-    private static Object concurrencyKey(AccountAddress pair, boolean isKnownAddress) {
-        return isKnownAddress ? pair : pair.address();
+    private static Object concurrencyKey(AccountAddress accountAddress, boolean isKnownAddress) {
+        return isKnownAddress ? accountAddress : accountAddress.address();
     }
 
     /** Decides whether to allow a sign-in attempt. Call this before the expensive password check. */
     public AttemptDecision beginSignIn(String studentId, CallerAddress from) {
-        var pair = AccountAddress.of(studentId, from);
-        boolean isKnownAddress = isKnownPair(pair);
+        var accountAddress = AccountAddress.of(studentId, from);
+        boolean isKnownAddress = isKnownAccountAddress(accountAddress);
         if (!isKnownAddress) {
-            long pairWaitMillis = failuresByPair.waitMillis(pair);
+            long pairWaitMillis = failuresByAccountAndAddress.waitMillis(accountAddress);
             long addressWaitMillis = failuresByAddress.waitMillis(from);
-            long accountWaitMillis = failuresByAccount.waitMillis(pair.studentId());
+            long accountWaitMillis = failuresByAccount.waitMillis(accountAddress.studentId());
             if (pairWaitMillis > 0) {
                 return refuse(Limit.LOGIN_FAILURES, pairWaitMillis);
             }
@@ -210,13 +211,13 @@ public final class AttemptLimiter {
                 return refuse(Limit.LOGIN_FAILURES_PER_ACCOUNT, accountWaitMillis);
             }
         }
-        return begin(pair, isKnownAddress);
+        return begin(accountAddress, isKnownAddress);
     }
 
-    private AttemptDecision begin(AccountAddress pair, boolean isKnownAddress) {
+    private AttemptDecision begin(AccountAddress accountAddress, boolean isKnownAddress) {
         int max = Limit.PASSWORDS_PER_ADDRESS.burstMax();
-        int runningCheckCount = runningCheckCounts.merge(concurrencyKey(pair, isKnownAddress), 1, Integer::sum);
-        var decision = new AllowedAttempt(pair, isKnownAddress);
+        int runningCheckCount = runningCheckCounts.merge(concurrencyKey(accountAddress, isKnownAddress), 1, Integer::sum);
+        var decision = new AllowedAttempt(accountAddress, isKnownAddress);
         if (runningCheckCount > max) {
             decision.close();
             return refuse(Limit.PASSWORDS_PER_ADDRESS, BUSY_RETRY_MILLIS);
@@ -253,11 +254,14 @@ public final class AttemptLimiter {
         return Optional.empty();
     }
 
-    /** Forgets an account's wrong passwords, after its owner has set a new one from this address. */
+    /**
+     * Resets the count of an account's failed sign-ins. Called after the owner has set a new password from this
+     * address.
+     */
     public void resetFailures(String studentId, CallerAddress from) {
-        var pair = AccountAddress.of(studentId, from);
-        failuresByPair.reset(pair);
-        failuresByAccount.reset(pair.studentId());
+        var accountAddress = AccountAddress.of(studentId, from);
+        failuresByAccountAndAddress.reset(accountAddress);
+        failuresByAccount.reset(accountAddress.studentId());
         recordUse(studentId, from);
     }
 
@@ -271,15 +275,15 @@ public final class AttemptLimiter {
      * node or up to a day ago.
      */
     public void recordUse(String studentId, CallerAddress from) {
-        var pair = AccountAddress.of(studentId, from);
-        synchronized (knownPairs) {
-            knownPairs.put(pair, true);
+        var accountAddress = AccountAddress.of(studentId, from);
+        synchronized (knownAccountAddresses) {
+            knownAccountAddresses.put(accountAddress, true);
         }
     }
 
-    private boolean isKnownPair(AccountAddress pair) {
-        synchronized (knownPairs) {
-            return knownPairs.get(pair) != null;
+    private boolean isKnownAccountAddress(AccountAddress accountAddress) {
+        synchronized (knownAccountAddresses) {
+            return knownAccountAddresses.get(accountAddress) != null;
         }
     }
 

@@ -71,12 +71,16 @@ public final class Authenticators {
                         + issuer);
     }
 
-    // Apps split the label at its first colon, even an encoded one.
+    // Replaces colons with spaces. Authenticator apps treat the first colon as the separator between issuer and
+    // account, even if it is percent-encoded.
     private static String encodeLabel(String text) {
         return URLEncoder.encode(text.replace(':', ' '), StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Returns the time step of a code, or 0 if it is wrong. The app's clock may be one step ahead or behind. */
+    /**
+     * Returns the number of the 30-second time step for which the entered code is valid, or 0 if the code is wrong. The
+     * app's clock may be one step ahead or behind.
+     */
     public long matchingStep(UserId user, String seed, String enteredCode, Instant now) {
         byte[] digits = TypedText.clean(enteredCode).replace(" ", "").getBytes(StandardCharsets.UTF_8);
         long currentStep = now.getEpochSecond() / STEP_SECONDS;

@@ -26,7 +26,10 @@ final class CasResponse {
     private static final String SUCCESS_PATH = "serviceResponse/authenticationSuccess";
     private static final String FAILURE_PATH = "serviceResponse/authenticationFailure";
 
-    /** The prefix for names taken from an {@code attribute} element. No XML element name can start with it. */
+    /**
+     * Marks a name that comes from {@code <attribute name="...">}. No XML element name can start with this prefix, so
+     * the two kinds of name cannot be confused.
+     */
     private static final String NAMED_ATTRIBUTE_PREFIX = "@";
 
     /** The names of the open XML elements, outermost first. */

@@ -59,7 +59,8 @@ public final class CasServer implements SignInCheck {
     }
 
     /**
-     * Returns the CAS URL that issues a ticket for the named session without prompting, and then redirects to the page.
+     * Returns the URL that registers a DL-SMS session with the CAS server for single sign-out. At this URL, the server
+     * issues a ticket without prompting the user. The browser then returns to {@code page}.
      */
     public URI sessionUrl(String name, String page) {
         String service = siteUrl + SESSION_PATH_PREFIX + name + "?to=" + urlEncode(page);

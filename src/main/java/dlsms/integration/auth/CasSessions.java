@@ -23,7 +23,7 @@ public final class CasSessions {
     /** A session name's lifetime, which is the same as a token's. */
     private static final Duration LIFETIME = Tokens.LIFETIME;
 
-    private static final int SECONDS_DIGITS_MAX = 12;
+    private static final int EPOCH_SECONDS_DIGITS_MAX = 12;
     private static final Pattern NAME_PATTERN = Pattern.compile("([0-9]{1,9})-([0-9]{1,12}|[0-9]{16,18})-[0-9a-f]{64}");
 
     private final Supplier<List<byte[]>> secrets;
@@ -69,6 +69,6 @@ public final class CasSessions {
 
     private static Instant parseExpiry(Matcher parts) {
         long number = Long.parseLong(parts.group(2));
-        return parts.group(2).length() > SECONDS_DIGITS_MAX ? Micros.toInstant(number) : Instant.ofEpochSecond(number);
+        return parts.group(2).length() > EPOCH_SECONDS_DIGITS_MAX ? Micros.toInstant(number) : Instant.ofEpochSecond(number);
     }
 }

@@ -91,8 +91,8 @@ public final class ClaimMapping {
     }
 
     /**
-     * Returns the names of the mapped claims, except for the claims that grant roles. These are configured as
-     * {@code CLAIM:VALUE}, and because both parts may contain colons, it is unknown where the name ends.
+     * Returns the names of the mapped claims, except for the claims that grant roles. The name of a role claim is
+     * ambiguous: it is configured as {@code CLAIM:VALUE}, and both parts may themselves contain colons.
      */
     Set<String> mappedClaimNames() {
         return Stream.of(STUDENT_ID, NAME, SUBJECT, GROUP, EMAIL)
@@ -102,7 +102,10 @@ public final class ClaimMapping {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns {@link #mappedClaimNames} plus every possible name of the role claims. */
+    /**
+     * Returns {@link #mappedClaimNames} plus every possible name of the claims that grant roles. For example, the
+     * setting {@code a:b:c} yields the names {@code a} and {@code a:b}.
+     */
     Set<String> allClaimNames() {
         Stream<String> roleClaimNames =
                 roleConditions().flatMap(text -> colonPositions(text).mapToObj(colon -> text.substring(0, colon)));
@@ -147,7 +150,7 @@ public final class ClaimMapping {
     }
 
     /**
-     * Builds a person for whom the service may provide only a student ID.
+     * Like {@link #toPerson}, but only the student ID is required.
      *
      * @param issuer the identity provider, or empty if it is unknown; the person then has no permanent identity
      */
@@ -232,8 +235,8 @@ public final class ClaimMapping {
             return Optional.of(Role.STAFF);
         }
         boolean isDistributed = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
-        // If the staff claim is present but doesn't grant the staff role, the user loses that role, even when the
-        // operator claim is missing.
+        // A missing claim leaves the user's role unchanged. However, a missing operator claim is ignored if a staff
+        // claim is configured. Otherwise a user whom the staff claim no longer lists as staff would keep that role.
         boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !settingsByKey.containsKey(STAFF);
         if (isDistributed || isMissing) {
             logUnchanged("role", isDistributed, studentId);

@@ -37,7 +37,7 @@ public final class ConfirmationTokens {
     /** The token lifetime when the user must enter an account's password to link it to their identity. */
     public static final Duration ACCOUNT_LINK_LIFETIME = Duration.ofMinutes(10);
 
-    private static final String PURPOSE = "confirmation of a person by the university";
+    private static final String KEY_DERIVATION_LABEL = "confirmation of a person by the university";
     private static final String ISSUER_CLAIM = "identity_issuer";
     private static final String SUBJECT_CLAIM = "identity_subject";
     private static final String STUDENT_ID_CLAIM = "student_id";
@@ -94,7 +94,7 @@ public final class ConfirmationTokens {
     }
 
     private static byte[] deriveKey(byte[] secret) {
-        return Hmac.of(secret, PURPOSE);
+        return Hmac.of(secret, KEY_DERIVATION_LABEL);
     }
 
     /**

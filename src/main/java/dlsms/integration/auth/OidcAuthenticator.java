@@ -45,8 +45,8 @@ public final class OidcAuthenticator {
     private static final Logger LOG = LoggerFactory.getLogger(OidcAuthenticator.class);
 
     /**
-     * How long ago the user may have entered the password, if the service was told to ask for it again. Allows for
-     * clock skew and for pages that the service shows before it redirects back.
+     * The maximum time since the user entered the password, for sign-ins in which the service must ask for it again.
+     * Allows for clock skew and for pages that the service shows before it redirects back.
      */
     private static final Duration REAUTHENTICATION_AGE_MAX = Duration.ofMinutes(10);
 

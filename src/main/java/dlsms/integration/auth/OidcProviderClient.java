@@ -71,8 +71,8 @@ final class OidcProviderClient {
     }
 
     /**
-     * Returns whether the service supports {@code prompt=login}. Google is a special case: it lacks this support, but
-     * its metadata has no list of supported prompts that would say so.
+     * Returns whether the service supports {@code prompt=login}. Google is handled as a special case, because it
+     * doesn't support this prompt and its metadata doesn't reveal that.
      */
     boolean supportsReauthentication() throws GeneralException, IOException {
         List<Prompt.Type> supportedPrompts = metadata().getPromptTypes();

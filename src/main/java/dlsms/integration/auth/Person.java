@@ -11,9 +11,10 @@ import java.util.Optional;
  *
  * @param identity the permanent identifier at the service, or empty if the service has none
  * @param group the group for booking rules, or empty if the service doesn't provide one
- * @param role the role in the library, or empty if the service doesn't provide one
+ * @param role the basic role, such as student or operator, or empty if the service doesn't provide one
  * @param email the email address, or empty if the service doesn't provide a valid one
- * @param assignment the staff role, or empty if the service doesn't provide one
+ * @param assignment the specific staff role, such as desk or manager, and the branches in which it applies; empty if
+ *     the service doesn't provide one
  */
 public record Person(
         Optional<ExternalIdentity> identity,

@@ -19,14 +19,20 @@ public final class PresenceCodes {
     /** How long a screen shows one code. */
     public static final Duration STEP = Duration.ofSeconds(30);
 
-    /** How long the ticket issued for a scanned code is valid. It leaves the user time to sign in. */
+    /**
+     * How long a ticket is valid. A scanned code is exchanged for a ticket, which lasts longer than the code, so that
+     * the user has time to sign in.
+     */
     public static final Duration TICKET_LIFETIME = Duration.ofMinutes(10);
 
-    /** A code is accepted in its own step and the next two, which is 90 seconds. */
-    private static final int VALID_STEPS = 3;
+    /**
+     * The number of time steps for which a code is accepted: the step in which it is shown and the next two, or 90
+     * seconds in total.
+     */
+    private static final int CODE_LIFETIME_STEPS = 3;
 
     /** The number of time steps during which an expired code is reported as too old rather than wrong. */
-    private static final int RECOGNIZED_STEPS = 40;
+    private static final int EXPIRED_CODE_LOOKBACK_STEPS = 40;
 
     private static final int CODE_MODULUS = 1_000_000;
 
@@ -99,10 +105,10 @@ public final class PresenceCodes {
     private CheckResult checkDigits(String enteredDigits, Scope area, Instant now) {
         // The clock of the node that created the code may be slightly ahead.
         long newestStep = timeStepAt(now.plusSeconds(1));
-        for (long step = newestStep; step > newestStep - RECOGNIZED_STEPS; step--) {
+        for (long step = newestStep; step > newestStep - EXPIRED_CODE_LOOKBACK_STEPS; step--) {
             for (Scope place : List.of(area, new Scope(area.branch(), ""))) {
                 if (digits(place, step).equals(enteredDigits)) {
-                    return step > timeStepAt(now) - VALID_STEPS
+                    return step > timeStepAt(now) - CODE_LIFETIME_STEPS
                             ? new CheckResult.Valid(place, now)
                             : new CheckResult.TooOld();
                 }
@@ -116,7 +122,7 @@ public final class PresenceCodes {
             return new CheckResult.Wrong();
         }
         List<String> parts = SignedTokenCodec.decodeUnverified(code);
-        return Long.parseLong(parts.get(2)) > timeStepAt(now) - VALID_STEPS
+        return Long.parseLong(parts.get(2)) > timeStepAt(now) - CODE_LIFETIME_STEPS
                 ? new CheckResult.Valid(new Scope(parts.get(0), parts.get(1)), now)
                 : new CheckResult.TooOld();
     }

@@ -26,7 +26,9 @@ public final class ResetCodes {
 
     private final boolean includesChangeCounters;
 
-    /** Creates codes in the format of levels 0 to 3. */
+    /**
+     * Creates an instance whose codes don't depend on the account's past changes, as required below cluster level 4.
+     */
     public ResetCodes(byte[] secret) {
         this(secret, false);
     }
@@ -54,14 +56,17 @@ public final class ResetCodes {
                 user.details().signedOutTime().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / TIME_STEP.toSeconds()));
         AccountAccess access = user.details().access();
-        // Include rightsLostAt, which changes with a demotion to student. If a student is promoted and later demoted
-        // again, a code from before the promotion then stays invalid.
+        // Include rightsLostAt, the time of the last demotion to student. Otherwise a code that was invalidated by a
+        // student's promotion would become valid again after a demotion.
         String changeCounters = "\n" + access.idChanges() + " " + access.emailChanges() + " "
                 + user.security().revokedSessions().rightsLostAt();
         return codes.create(includesChangeCounters ? inputs + changeCounters : inputs, user.studentId());
     }
 
-    /** Also accepts the code of the next step, because the clock of the node that sent it may be ahead. */
+    /**
+     * Returns whether the entered code is valid. The code of the next time step is accepted too, because the clock of
+     * the node that sent the email may be ahead.
+     */
     public boolean isValid(User user, String enteredCode, Instant now) {
         if (enteredCode.length() > INPUT_CHARS_MAX) {
             return false;

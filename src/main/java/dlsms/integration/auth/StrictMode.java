@@ -10,7 +10,7 @@ public final class StrictMode {
 
     public static final int PASSWORD_CHARS_MIN = 12;
 
-    /** How long a session of staff lasts without activity. */
+    /** The idle timeout of staff sessions. */
     public static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
 
     /** How long after a sign-in staff may download a backup, create a credential or change a role. */
@@ -22,7 +22,10 @@ public final class StrictMode {
     /** The lifetime of codes created by an import. It is longer because distributing them takes time. */
     public static final int IMPORT_CODE_LIFETIME_DAYS = 7;
 
-    /** The score that zxcvbn gives to a password that takes more than 100 million guesses. */
+    /**
+     * The minimum strength of a password, as scored by the zxcvbn library. A score of 3 means that more than 100
+     * million guesses are needed.
+     */
     private static final int PASSWORD_SCORE_MIN = 3;
 
     private StrictMode() {}

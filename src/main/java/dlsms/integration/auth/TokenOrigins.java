@@ -43,9 +43,9 @@ final class TokenOrigins {
         if (hasValidSignature) {
             return isForSameAccount(cluster, token, content);
         }
-        // The token may be signed with a secret from before a restore. Such secrets are accepted only while the
-        // cluster's own secret is in use. An operator who replaces the cluster's secret with a configured one thus
-        // revokes the older secrets too.
+        // No current secret matches, but the token may be signed with a secret from before a restore. Accept those old
+        // secrets only if the secret stored in the cluster is still in use. An operator who replaces the stored secret
+        // with a configured one thereby revokes the old secrets too.
         return keys.keys().stream().anyMatch(key -> Arrays.equals(key.secret(), cluster.tokenSecret()))
                 && isPreRestoreApiKey(cluster, token, content);
     }

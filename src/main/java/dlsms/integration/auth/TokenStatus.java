@@ -15,7 +15,7 @@ public sealed interface TokenStatus {
      * @param studentId the user's student ID, or empty for an operator token that has no account
      * @param signedInAt the time of the sign-in, which a renewal doesn't change
      * @param byUniversity whether the user signed in through the university
-     * @param renewedAt the time at which this token was issued, if its session stays signed in
+     * @param renewedAt the time at which this token was issued, if the user chose to stay signed in
      */
     record Valid(
             Actor actor,
@@ -53,10 +53,11 @@ public sealed interface TokenStatus {
      * How a token was issued. Tokens of release 0.4 and earlier contain only the sign-in time, in whole seconds.
      *
      * @param signInTime the time of the sign-in to the microsecond, which identifies the session
-     * @param lastSignOut the account's last sign-out on all devices before this sign-in. A later sign-out revokes the
+     * @param lastSignOut when the user last signed out on all devices before this sign-in. Doing so again revokes the
      *     token
-     * @param issuer the person who created the API key, or 0
-     * @param isIssuedByAdministrator whether the API key was created with less than full rights
+     * @param issuer for an API key, the user who created it; otherwise 0
+     * @param isIssuedByAdministrator whether this is an API key that was created by an administrator rather than by
+     *     full staff
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use
      */
     record Origin(

@@ -50,7 +50,7 @@ public final class Tokens {
     /** The claim with the time of the last renewal. Only sessions that stay signed in have it. */
     private static final String RENEWED_CLAIM = "renewed_at";
 
-    // The claims of TokenStatus.Origin. Its times are in microseconds.
+    // The names of the claims that hold the fields of TokenStatus.Origin. Times are stored in microseconds.
     private static final String SIGN_IN_CLAIM = "sid";
     private static final String SIGNED_OUT_CLAIM = "signed_out";
     private static final String ISSUER_CLAIM = "issued_by";

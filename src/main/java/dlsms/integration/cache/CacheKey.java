@@ -6,16 +6,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * A cached answer's key. Equal keys have equal answers, within the answers' validity period.
+ * The key of a cached answer. The same key always yields the same answer, as long as the answer's validity period
+ * lasts.
  *
  * @param cluster the cluster's id, because log indexes of different clusters are unrelated
- * @param scope the data on which the answer depends; see {@link #branchScope}
- * @param version the index of the last entry that changed the scope
+ * @param scope the part of the data on which the answer depends, such as one branch; see {@link #branchScope}
+ * @param version the index of the last log entry that changed this data
  * @param query the query in its canonical form
  */
 public record CacheKey(String cluster, String scope, long version, String query) {
 
-    /** The scope of all branches: their seats and all reservations. */
+    /** The cache scope of answers that depend on the seats and reservations of all branches. */
     public static final String ALL_SCOPE = "*";
 
     /** The scope for the seat catalogue, excluding reservations. */

@@ -54,7 +54,10 @@ final class Invalidator implements AutoCloseable {
         this.counters = counters;
     }
 
-    /** Reports changed scopes, each with the index of the newest entry that changed it. Thread-safe. */
+    /**
+     * Reports the cache scopes whose data has changed. The map gives the log index of each scope's latest change.
+     * Thread-safe.
+     */
     synchronized void invalidate(SortedMap<String, Long> scopes) {
         scopes.forEach((scope, index) -> {
             if (pendingScopes.size() < SCOPES_MAX || pendingScopes.containsKey(scope)) {
@@ -136,7 +139,8 @@ final class Invalidator implements AutoCloseable {
         if (names.isEmpty()) {
             return 0;
         }
-        // Other programs may have added their keys to our index. Delete only keys with our prefix.
+        // Other programs may have added their own keys to the sorted set that lists our keys. Delete only keys with our
+        // prefix.
         String prefix = CacheKey.prefix(invalidation.cluster(), invalidation.scope());
         String[] ownKeys = names.stream()
                 .map(name -> new String(name, StandardCharsets.UTF_8))

@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 final class LocalCache<T> {
 
-    /** A single answer may use at most 1 / {@code ANSWERS_MIN} of the cache's memory. */
-    private static final int ANSWERS_MIN = 8;
+    /** A single answer may use at most 1 / {@code CAPACITY_IN_ANSWERS_MIN} of the cache's memory. */
+    private static final int CAPACITY_IN_ANSWERS_MIN = 8;
 
     private final long bytesMax;
     private final LinkedHashMap<QueryKey, CacheEntry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
@@ -50,7 +50,7 @@ final class LocalCache<T> {
     synchronized void put(CacheKey key, CachedAnswer<T> answer, long answerBytes) {
         QueryKey queryKey = QueryKey.of(key);
         CacheEntry<T> before = entries.get(queryKey);
-        if (answerBytes > bytesMax / ANSWERS_MIN || (before != null && before.version() > key.version())) {
+        if (answerBytes > bytesMax / CAPACITY_IN_ANSWERS_MIN || (before != null && before.version() > key.version())) {
             return;
         }
         remove(queryKey);

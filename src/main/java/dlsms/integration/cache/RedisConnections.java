@@ -61,7 +61,8 @@ final class RedisConnections implements AutoCloseable {
     // Whether the current outage has been logged. This field and the next two are confined to the background thread.
     private boolean isOutageLogged;
     private boolean hasSubscribeFailed;
-    // True from the first attempt until both connections exist. No other attempt may begin meanwhile.
+    // True from the first connection attempt until both the command connection and the pub/sub connection are open.
+    // Prevents reconnect() from starting a concurrent attempt.
     private boolean isConnecting;
 
     /** @param onMessage receives the channel's messages on a thread of the Redis client; must be quick */

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
  */
 final class RedisStore implements AutoCloseable {
 
-    /** The maximum number of keys in a scope's index. Further keys are left to expire. */
+    /**
+     * The maximum size of the sorted set that lists a cache scope's keys. Keys that don't fit are not deleted when the
+     * scope changes, and simply expire.
+     */
     static final int INDEXED_KEYS_MAX = 10_000;
 
     /**
@@ -123,7 +126,8 @@ final class RedisStore implements AutoCloseable {
         String name = key.redisKey();
         String indexKey = CacheKey.indexKey(key.cluster(), key.scope());
         long ttlMillis = settings.ttl().toMillis();
-        // The index has its own lifetime: it must outlive the newest key in it, and may expire afterwards.
+        // The sorted set at indexKey lists the cached keys. Give it a longer lifetime than the new key, so that the set
+        // expires only after all keys in it.
         return CompletableFuture.allOf(
                         commands.set(name, value, SetArgs.Builder.px(ttlMillis)).toCompletableFuture(),
                         commands.zadd(indexKey, key.version(), name.getBytes(StandardCharsets.UTF_8))
@@ -139,8 +143,8 @@ final class RedisStore implements AutoCloseable {
             writeBreaker.recordSuccess();
             counter.ifPresent(LongAdder::increment);
         } else if (isWrongType(error.get())) {
-            // Another program has overwritten our index with a value of another type. Redis itself still works, so
-            // don't count a failure. Delete the value, so that the next write can recreate the index.
+            // Another program has overwritten our sorted set of keys with a value of another type. Redis itself still
+            // works, so don't count a failure. Delete the value, so that the next write can recreate the set.
             writeBreaker.recordSuccess();
             counters.invalidValues.increment();
             connections

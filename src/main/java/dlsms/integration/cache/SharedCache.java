@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * A typed view of the answers that nodes share through Redis. The key alone determines the correct answer, so a Redis
- * failure can't cause a wrong answer. Thread-safe, but must not be used on the main loop.
+ * A typed view of the answers that nodes share through Redis. Each key contains the version of the data, so an outdated
+ * answer is never returned, even if Redis failed to delete it. Thread-safe, but must not be used on the main loop.
  */
 final class SharedCache<T> implements AutoCloseable {
 

@@ -12,17 +12,17 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encodes answers for Redis with a MAC over key and value, using a secret known only to the cluster's nodes. This
- * rejects values that were corrupted, forged or copied from another key, such as an older version's. Thread-safe.
+ * Encodes answers for Redis with a MAC over key and value, using a secret known only to the cluster's nodes. The MAC
+ * detects values that were corrupted, forged or copied from another key, such as the key of an older answer.
  *
- * <p>The format: version (1 byte), from and until (each 8 for seconds and 4 for nanoseconds), query length (4), query,
- * answer, MAC (32).
+ * <p>A value consists of the format version (1 byte), the start and end of the validity period (each 8 bytes of seconds
+ * and 4 of nanoseconds), the query's length (4 bytes), the query, the answer and the MAC (32 bytes). Thread-safe.
  */
 final class SignedAnswerCodec {
 
     private static final byte FORMAT_VERSION = 1;
     private static final String ALGORITHM = "HmacSHA256";
-    private static final String PURPOSE = "dlsms cache " + FORMAT_VERSION;
+    private static final String KEY_DERIVATION_LABEL = "dlsms cache " + FORMAT_VERSION;
     private static final int MAC_BYTES = 32;
     private static final int HEADER_BYTES = 1 + 2 * (Long.BYTES + Integer.BYTES) + Integer.BYTES;
 
@@ -34,7 +34,7 @@ final class SignedAnswerCodec {
      */
     SignedAnswerCodec(byte[] clusterSecret) {
         var from = new SecretKeySpec(clusterSecret, ALGORITHM);
-        this.macKey = new SecretKeySpec(newMac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
+        this.macKey = new SecretKeySpec(newMac(from).doFinal(KEY_DERIVATION_LABEL.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
     }
 
     byte[] encode(CacheKey key, CachedAnswer<byte[]> answer) {

@@ -13,13 +13,13 @@ final class StableScopes {
     /** The maximum number of tracked scopes. At this limit the map is cleared. */
     static final int SCOPES_MAX = 10_000;
 
-    private final long settleNanos;
+    private final long stableAfterNanos;
     private final LongSupplier nanoClock;
     private final ConcurrentHashMap<String, LastChange> lastChangeByScope = new ConcurrentHashMap<>();
 
     /** @param settleTime how long a scope must stay unchanged to count as stable */
     StableScopes(Duration settleTime, LongSupplier nanos) {
-        this.settleNanos = settleTime.toNanos();
+        this.stableAfterNanos = settleTime.toNanos();
         this.nanoClock = nanos;
     }
 
@@ -38,10 +38,10 @@ final class StableScopes {
             if (previous == null) {
                 // Treat a scope that this process sees for the first time as stable, because its last change may have
                 // been days ago.
-                return new LastChange(key.version(), now - settleNanos);
+                return new LastChange(key.version(), now - stableAfterNanos);
             }
             return previous.version() < key.version() ? new LastChange(key.version(), now) : previous;
         });
-        return lastChange.version() == key.version() && now - lastChange.nanos() >= settleNanos;
+        return lastChange.version() == key.version() && now - lastChange.nanos() >= stableAfterNanos;
     }
 }

@@ -13,7 +13,7 @@ public final class AbbreviatedList {
         return of(items.stream(), items.size(), shownItemsMax);
     }
 
-    /** @param count the number of items; only those that are shown are taken from the stream */
+    /** @param count the total number of items. At most {@code shownItemsMax} items are read from the stream */
     public static String of(Stream<?> items, int count, int shownItemsMax) {
         return items.limit(shownItemsMax).map(Object::toString).collect(Collectors.joining(", "))
                 + (count > shownItemsMax ? " and " + (count - shownItemsMax) + " more" : "");

@@ -63,7 +63,7 @@ public final class Language {
         return isRightToLeft() && !line.isEmpty() ? RIGHT_TO_LEFT_MARK + line : line;
     }
 
-    /** Returns the locale for dates where the reader's region is unknown. */
+    /** Returns the locale that is used to format dates if the reader's region is unknown. */
     public Locale formatLocale() {
         return Locale.forLanguageTag(texts.get(FORMATS_KEY).defaultForm());
     }

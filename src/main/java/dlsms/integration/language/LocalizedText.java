@@ -53,7 +53,10 @@ public record LocalizedText(String key, Map<String, String> forms) {
         return forms.getOrDefault(fullKey, defaultForm());
     }
 
-    /** Returns the full keys that this text has in a language. */
+    /**
+     * Returns this text's key with each plural suffix that the given language uses, such as {@code _one} and
+     * {@code _other}. For a text without plural forms, returns only the key.
+     */
     public List<String> keysForLanguage(String tag) {
         return isPlural()
                 ? PLURAL_FORMS.stream()

@@ -79,7 +79,8 @@ public final class TranslationValidator {
                 .distinct()
                 .filter(suffix -> !providedKeys.contains(text.key() + suffix))
                 .toList();
-        // Extra forms are allowed. They come from a copy of the English file, or from a tool with older rules.
+        // Plural forms that the language doesn't need are allowed. They occur when a translator starts from a copy of
+        // the English file, or uses a tool with older plural rules.
         return problemUnless(
                 missing.isEmpty(),
                 text.key() + " lacks plural forms that " + tag + " needs: " + String.join(", ", missing));

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The available languages. A text comes from the language itself, else from its base language, else from English. At
- * each step the library's own text comes before the bundled one. Immutable and thread-safe.
+ * The available languages. A text is looked up in the requested language (such as {@code pt-BR}), then in its base
+ * language ({@code pt}), and finally in English. In each language, the library's own text takes precedence over the
+ * bundled text. Immutable and thread-safe.
  */
 public final class Translations {
 
@@ -30,7 +31,7 @@ public final class Translations {
     private static final Pattern ACCEPTED_TAG = Pattern.compile("(?i)(?!und\\b)[a-z]{2,3}(-[a-z0-9-]+)?");
 
     /** Defers reading the files until the first use. */
-    private static final class Bundled {
+    private static final class BundledTextsHolder {
         static final Map<String, Map<String, LocalizedText>> FILES = LanguageFiles.readBundled();
         static final Translations ALL = new Translations(Map.of(), "");
     }
@@ -48,7 +49,7 @@ public final class Translations {
         entries.forEach((tag, texts) -> sortedEntries.put(tag, new TreeMap<>(texts)));
         customTextsHash = Sha256.hex(sortedEntries + preferredDefault);
         entries.forEach((tag, texts) -> customTexts.put(tag, LocalizedText.groupByBaseKey(texts)));
-        Stream.concat(Bundled.FILES.keySet().stream(), customTexts.keySet().stream())
+        Stream.concat(BundledTextsHolder.FILES.keySet().stream(), customTexts.keySet().stream())
                 .forEach(tag -> namesByTag.put(tag, resolveName(tag)));
         matcher = LocaleMatcher.builder()
                 .setSupportedULocales(namesByTag.keySet().stream()
@@ -60,7 +61,7 @@ public final class Translations {
     }
 
     public static Translations bundled() {
-        return Bundled.ALL;
+        return BundledTextsHolder.ALL;
     }
 
     /**
@@ -86,20 +87,22 @@ public final class Translations {
 
     /** Returns the texts in a bundled file, or none if the language has no file. */
     public static Map<String, LocalizedText> bundledFile(String tag) {
-        return Collections.unmodifiableMap(Bundled.FILES.getOrDefault(tag, Map.of()));
+        return Collections.unmodifiableMap(BundledTextsHolder.FILES.getOrDefault(tag, Map.of()));
     }
 
-    /** Returns the library's own texts in a language, including those that are ignored. */
+    /**
+     * Returns the library's own texts in a language, including texts that are not used because they fail validation.
+     */
     public Map<String, LocalizedText> customFile(String tag) {
         return Collections.unmodifiableMap(customTexts.getOrDefault(tag, Map.of()));
     }
 
-    /** Returns a hash that is the same on all nodes, and changes with the library's own texts and default language. */
+    /** Returns a hash of the library's own texts and its default language. All nodes compute the same hash. */
     public String customTextsHash() {
         return customTextsHash;
     }
 
-    /** Returns each language's name for itself, by tag. */
+    /** Returns the native name of each language, such as "Deutsch", keyed by language tag. */
     public SortedMap<String, String> names() {
         return Collections.unmodifiableSortedMap(namesByTag);
     }
@@ -144,9 +147,9 @@ public final class Translations {
         if (!candidates.isEmpty() && namesByTag.containsKey(candidates.getFirst())) {
             return Optional.of(namesByTag.ceilingKey(candidates.getFirst())); // ICU treats zh and zh-CN as equal
         }
-        // ICU never matches tags whose scripts differ, such as zh-Hans and zh-Hant. So follow each preferred tag with
-        // the available tags of the same base language: readers prefer their own language in another script to a
-        // different language.
+        // Readers prefer their own language in another script to a foreign language, but ICU never matches tags whose
+        // scripts differ, such as zh-Hans and zh-Hant. Therefore, after each preferred tag, insert all available tags
+        // of the same base language.
         List<ULocale> locales = candidates.stream()
                 .flatMap(tag -> Stream.concat(Stream.of(tag), findVariants(tag)))
                 .map(ULocale::forLanguageTag)

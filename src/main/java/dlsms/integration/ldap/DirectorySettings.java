@@ -69,7 +69,10 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
     /** The method for finding a person's directory entry. */
     public sealed interface Lookup {}
 
-    /** Binds with a name built from the typed ID, and then asks the directory which entry is bound. */
+    /**
+     * Finds a person's entry by binding (signing in) to the directory with a name built from the typed ID, and then
+     * asking the directory whose entry that is.
+     */
     public record ByLogin(String template) implements Lookup {
 
         /** @param template a template such as {@code uid={},ou=people,dc=example,dc=org} or {@code {}@example.org} */

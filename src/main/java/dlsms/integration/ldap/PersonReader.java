@@ -36,7 +36,10 @@ final class PersonReader {
     private static final List<String> PERMANENT_ID_ATTRIBUTES =
             List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
 
-    /** The DN components that name the directory itself. Other components locate an entry within it. */
+    /**
+     * The types of DN component that name the directory as a whole, as in {@code dc=example,dc=org}. Other types, such
+     * as {@code ou}, locate an entry within the directory.
+     */
     private static final Set<String> ROOT_RDN_TYPES = Set.of("dc", "o", "c", "l", "st");
 
     private final DN baseDn;

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 public interface WrongPasswordCounter {
 
     /**
-     * Counts an attempt before its password is checked, so that concurrent attempts can't exceed the limit. The attempt
-     * is not counted if there have already been {@code attemptsMax} attempts, each less than {@code resetAfter} after
-     * the previous one.
+     * Counts an attempt before its password is checked, so that concurrent attempts can't exceed the limit. Once the
+     * count has reached {@code attemptsMax}, further attempts are refused and not counted. The count returns to zero
+     * when {@code resetAfter} has passed since the last counted attempt.
      *
      * @return how long to wait, or zero if the password may be checked
      */

@@ -19,8 +19,8 @@ final class AuditAnonymizer {
     private static final int BATCH_ROWS_MAX = 2_000;
 
     /**
-     * Advances the cutoff of every cluster that has written to this database. A cluster that was restored from a backup
-     * therefore also anonymizes the rows written before the restore.
+     * Advances the time before which rows must be anonymized, for every cluster that has written to this database.
+     * Restoring a backup creates a new cluster, which must also anonymize the rows from before the restore.
      */
     private static final String ADVANCE_CUTOFF =
             "UPDATE projection.clusters SET names_dropped_before = greatest(names_dropped_before, :before)";
@@ -29,8 +29,8 @@ final class AuditAnonymizer {
             SELECT number, nameless_index FROM projection.clusters WHERE names_dropped_before IS NOT NULL
             ORDER BY number FOR NO KEY UPDATE""";
     /**
-     * Selects the next rows, and for each row whether it has expired. Skips "Gap" rows, which stand for missing events,
-     * because their time stamp only tells when the gap was detected.
+     * Selects the next audit rows, each with a flag that says whether it is old enough to be anonymized. "Gap" rows are
+     * skipped: they stand for missing events, and their time stamp only tells when the gap was detected.
      */
     private static final String SELECT_NEXT_BATCH = """
             SELECT log_index, at < (SELECT names_dropped_before FROM projection.clusters WHERE number = :cluster)
@@ -59,16 +59,16 @@ final class AuditAnonymizer {
             + "WHERE number = :cluster AND nameless_index = :after";
 
     private final Handle handle;
-    private final int ownCluster;
+    private final int ownClusterNumber;
     private final Optional<AuditSealer> auditSealer;
 
     /**
      * @param auditSealer computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never
      *     checked
      */
-    AuditAnonymizer(Handle handle, int ownCluster, Optional<AuditSealer> auditSealer) {
+    AuditAnonymizer(Handle handle, int ownClusterNumber, Optional<AuditSealer> auditSealer) {
         this.handle = handle;
-        this.ownCluster = ownCluster;
+        this.ownClusterNumber = ownClusterNumber;
         this.auditSealer = auditSealer;
     }
 
@@ -76,7 +76,10 @@ final class AuditAnonymizer {
 
     private record Row(long index, boolean isExpired) {}
 
-    /** Returns the latest name-deletion cutoff in these entries, if any. */
+    /**
+     * Returns the latest time up to which these entries have removed users' names from the history, or empty if they
+     * contain no {@code NamesDropped} event.
+     */
     static Optional<Instant> latestCutoff(List<OutboxEntry> entries) {
         return entries.stream()
                 .flatMap(entry -> entry.events().stream())
@@ -134,8 +137,8 @@ final class AuditAnonymizer {
     private void anonymize(Progress progress, long throughIndex) {
         Map<String, Number> range =
                 Map.of("cluster", progress.cluster(), "after", progress.afterIndex(), "through", throughIndex);
-        Optional<AuditSealWriter> sealWriter = progress.cluster() == ownCluster
-                ? auditSealer.map(sealer -> new AuditSealWriter(handle, ownCluster, sealer))
+        Optional<AuditSealWriter> sealWriter = progress.cluster() == ownClusterNumber
+                ? auditSealer.map(sealer -> new AuditSealWriter(handle, ownClusterNumber, sealer))
                 : Optional.empty();
         List<Long> intactRowNumbers = sealWriter
                 .map(sealer -> sealer.findIntactRows(

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * @param actorId the actor's user number, or 0 if the actor has no account
  * @param before the record before the event, as JSON
  * @param after the record after the event, as JSON
- * @param otherSeat for a move, which has one row per seat, the seat in the other row; 0 for other events
+ * @param otherSeat a move is logged as two rows, one for the old seat and one for the new seat. This is the seat of the
+ *     other row, or 0 if the event is not a move
  */
 public record AuditEntry(
         AuditQuery.RowPosition position,
@@ -66,8 +67,8 @@ public record AuditEntry(
     }
 
     /**
-     * Returns the number of the loan place that the event is about. If the event took a place away from an applicant,
-     * returns that place.
+     * Returns the number of the locker, carrel or seat that a loan or allocation event is about. If an applicant lost a
+     * place in the event, returns the lost place.
      */
     public Optional<Integer> loanPlace() {
         JsonObject record = latestRecord();

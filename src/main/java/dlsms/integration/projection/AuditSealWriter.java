@@ -52,8 +52,8 @@ final class AuditSealWriter {
     record NumberedSeal(long number, byte[] seal) {}
 
     /**
-     * Prepares to seal these rows by finding out which of them already exist. A row can be written twice when the other
-     * tables lag behind the audit log and have to catch up.
+     * Prepares to seal these rows by finding out which of them are already in the audit log. Rows can already exist if
+     * the other tables lag behind the audit log, because catching up processes the same events again.
      */
     void prepare(List<AuditRow> rows) {
         existingRowKeys = new HashSet<>(handle.createQuery(SELECT_EXISTING_KEYS)
@@ -83,7 +83,7 @@ final class AuditSealWriter {
                 new NumberedSeal(lastRowNumber, sealer.computeHmac(lastRowNumber, AuditSealer.sealedValues(row))));
     }
 
-    /** Returns the row numbers of these users' rows that have intact seals. */
+    /** Finds the audit rows about these users, and returns the numbers of the rows whose seal is intact. */
     List<Long> findIntactRowsOfUsers(List<Integer> userIds) {
         return findIntactRows(handle.createQuery(SELECT_BY_USERS)
                 .bind("cluster", cluster)

@@ -90,8 +90,8 @@ final class LoanColumns {
     }
 
     /**
-     * Returns the ticket only after the draw. Staff read the audit log, and must not learn a ticket's owner while they
-     * could still cancel the draw.
+     * Returns the application's ticket, or empty before the draw. The ticket appears in the audit log, which staff can
+     * read. They must not learn who owns a ticket while they could still cancel the draw.
      */
     private static Optional<Ticket> ticketIfDrawn(Application application) {
         boolean isDrawn = application.status() != Application.Status.APPLIED

@@ -43,8 +43,9 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
             ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
 
     /**
-     * The events whose reason the user may read. Other events, such as the offer of a freed seat, may result from a
-     * command about somebody else. They carry that command's reason, so it must stay hidden.
+     * The events for which the user may see the reason that staff entered. Other events may result from a command about
+     * somebody else, as when a cancellation leads to the offer of a seat. The reason of such an event is about that
+     * other person, so it is hidden.
      */
     private static final Set<String> EVENTS_WITH_VISIBLE_REASON = Stream.of(
                     Cause.USER_CHANGED,

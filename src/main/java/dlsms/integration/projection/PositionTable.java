@@ -36,8 +36,8 @@ final class PositionTable {
     private static final String REQUEST_REBUILD_IF_UNCHANGED = REQUEST_REBUILD
             + " WHERE cluster = :cluster AND epoch = :epoch AND applied_index = :applied AND NOT rebuild_wanted";
 
-    // Switches the position to this cluster. audited_index is set to include the cluster's existing audit log rows, so
-    // that they are not reported as a gap.
+    // Makes this cluster the owner of the database. If the cluster has written audit rows here before, audited_index is
+    // set to the last of them, so that their events are not reported as missing.
     private static final String ADOPT_DATABASE = """
             UPDATE projection.position
             SET cluster = c.number, applied_index = 0, rebuild_wanted = true, rebuilding = NULL, updated_at = now(),
@@ -112,7 +112,7 @@ final class PositionTable {
     }
 
     /**
-     * Requests a rebuild because the outbox no longer contains the entries that follow the position.
+     * Requests a rebuild because entries that PostgreSQL still needs have been deleted from the outbox.
      *
      * @return false if another writer has changed the position
      */

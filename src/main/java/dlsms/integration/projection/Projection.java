@@ -24,8 +24,8 @@ public final class Projection implements AutoCloseable {
     /**
      * Creates the projection without connecting.
      *
-     * @param afterCommit called on the projector's thread after each confirmed commit; receives the log index of the
-     *     last change to each changed branch
+     * @param afterCommit called on the projector's thread after PostgreSQL has confirmed a commit. Its argument maps
+     *     each changed branch to the log index of the branch's last change
      */
     public Projection(
             PostgresUrl url,

@@ -13,10 +13,11 @@ import java.util.function.Supplier;
  * @param nodeName the node's name
  * @param clusterId the cluster's id, or empty before the cluster is initialized
  * @param isLeader whether the node considers itself the leader. A stale value is harmless, because every write does a
- *     compare-and-set on the position
+ *     compare-and-set on the {@link ProjectionPosition} row
  * @param appliedIndex the index of the last applied entry
  * @param snapshots opens a consistent snapshot of the state
- * @param auditSecret the secret that seals audit log rows; empty while an older release may still write rows
+ * @param auditSecret the secret for the HMACs of audit log rows; empty while an older release may still write rows
+ *     without an HMAC
  */
 public record ProjectionSource(
         String nodeName,

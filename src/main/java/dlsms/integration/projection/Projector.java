@@ -15,10 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes committed events to PostgreSQL, exactly once and in order, while this node is the leader. Each transaction
- * begins with a compare-and-set on the position and then writes the rows, so if two nodes both believe they are the
- * leader, only one succeeds. After any failure the position is reread to find out what was committed. Runs on its own
+ * Writes committed events to PostgreSQL, exactly once and in order, while this node is the leader. Runs on its own
  * thread.
+ *
+ * <p>Progress is recorded in the {@link ProjectionPosition} row. Each transaction first advances that row with a
+ * compare-and-set, so if two nodes both believe they are the leader, only one succeeds. After any failure, the row is
+ * reread to find out what was committed.
  */
 final class Projector implements AutoCloseable {
 
@@ -28,7 +30,10 @@ final class Projector implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** After this many transactions, some rows from old epochs are deleted, even if more entries are pending. */
+    /**
+     * The number of transactions after which the projector deletes some of the obsolete rows that rebuilds have left
+     * behind. This happens even if more entries are waiting.
+     */
     private static final int BATCHES_PER_CLEANUP = 16;
 
     private final ProjectorContext context;
@@ -43,7 +48,7 @@ final class Projector implements AutoCloseable {
     private Optional<OverlapStop> overlapStop = Optional.empty();
     private Optional<Long> failingSinceNanos = Optional.empty();
     private boolean isCleanupDone;
-    private int batches;
+    private int projectedBatchCount;
     private Duration backoff = BACKOFF_MIN;
     private long lastLoggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
 
@@ -66,11 +71,12 @@ final class Projector implements AutoCloseable {
             String problem) {}
 
     /**
-     * Records that PostgreSQL rejected overlapping reservations for a seat. Only a rebuild can resume the projection.
+     * Records that the projector stopped because PostgreSQL rejected overlapping reservations for a seat. Only a new
+     * rebuild can resume the projection.
      *
-     * @param epoch the epoch that readers see
-     * @param rebuildEpoch the epoch that a rebuild was writing, or empty if no rebuild was running. If the position no
-     *     longer names this epoch, a new rebuild has been requested
+     * @param epoch the epoch (generation of rows) that readers see
+     * @param rebuildEpoch the epoch that was being rebuilt when the error occurred, or empty if no rebuild was running.
+     *     Used to tell the failed rebuild from a newly requested one
      */
     private record OverlapStop(long epoch, Optional<Long> rebuildEpoch, String problem) {
 
@@ -227,9 +233,9 @@ final class Projector implements AutoCloseable {
         }
         setProjecting(batch.entries().stream().findFirst().map(OutboxEntry::stamp));
         // Entries without events also advance the position, but at most once per poll interval.
-        if (!batch.entries().isEmpty() || batch.through() > position.appliedIndex() && isAdvanceDue()) {
+        if (!batch.entries().isEmpty() || batch.through() > position.appliedIndex() && isPositionUpdateDue()) {
             commit(position, batch);
-            if (++batches % BATCHES_PER_CLEANUP == 0) {
+            if (++projectedBatchCount % BATCHES_PER_CLEANUP == 0) {
                 cleanUp(position);
             }
             boolean isBatchFull = batch.through() < appliedIndex;
@@ -244,7 +250,7 @@ final class Projector implements AutoCloseable {
                 new StatusSnapshot(ProjectionState.PROJECTING, cachedPosition, oldestPendingTime, Optional.empty(), "");
     }
 
-    private boolean isAdvanceDue() {
+    private boolean isPositionUpdateDue() {
         return System.nanoTime() - lastCommitNanos
                 > context.limits().pollInterval().toNanos();
     }

@@ -20,13 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rewrites all rows as a new epoch, while readers still see the old one. The rows come from a snapshot of the state, in
- * one transaction per chunk. New events are written between chunks, so the outbox only has to retain the events that
- * occur during one chunk. Later chunks skip rows that an event has already written or deleted. The new epoch therefore
- * never holds outdated rows. When it is complete, one update of the position switches readers to it.
+ * Rewrites all rows in PostgreSQL. The rows are written as a new generation, called an epoch. Readers see the old epoch
+ * until the new one is complete, and are then switched over in a single update.
  *
- * <p>Each transaction checks that this rebuild is still the current one. The next rebuild deletes the rows of an
- * interrupted one. Runs on the projector's thread.
+ * <p>The rows are copied from a snapshot of the state, in one transaction per chunk. New events are written between
+ * chunks, so the outbox only has to retain the events that occur during one chunk. If an event has written or deleted a
+ * row, the snapshot's outdated version of that row is skipped.
+ *
+ * <p>Each transaction checks that no newer rebuild has replaced this one. If a rebuild is interrupted, the next rebuild
+ * deletes its rows. Runs on the projector's thread.
  */
 final class Rebuild {
 
@@ -36,7 +38,7 @@ final class Rebuild {
     private final ProjectionPosition startPosition;
 
     // The ids of the rows that events have changed or deleted since the snapshot was taken. The rebuild skips these
-    // rows when it copies the snapshot. A row added after the snapshot is listed only if it was deleted again.
+    // rows when it copies the snapshot. For rows that are newer than the snapshot, only deletions are recorded.
     private final Map<RecordTable, Set<Integer>> changedIds = new HashMap<>();
     private int firstKeptReservationId;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);

@@ -27,8 +27,9 @@ record RecordColumn<R>(String name, boolean isTimestamp, Function<R, Optional<?>
     }
 
     /**
-     * Returns a copy of this column that appears in an audit row only if the record meets the condition. The audit rows
-     * of all other records keep the same content, and so the same HMAC, as in earlier releases.
+     * Returns a copy of this column that is included in the audit log only for records that meet the condition. A
+     * column can thus be added without changing the audit rows of other records, whose HMACs stay the same as in
+     * earlier releases.
      */
     RecordColumn<R> auditedOnlyIf(Predicate<R> condition) {
         return new RecordColumn<>(name, isTimestamp, value, condition);

@@ -72,7 +72,8 @@ final class RecordColumns {
                             .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.lifecycle().expiresAt()),
             text("staff_branches", user -> String.join("\n", user.assignment().branches())),
-            // Empty for managers of single branches, to match the rows that older releases write.
+            // The column stays empty for a manager who is restricted to certain branches. Older releases write such
+            // accounts without a role, and the rows must not depend on which release wrote them.
             text(
                     "staff_role",
                     user -> user.assignment().needsStaffRoles()
@@ -335,8 +336,8 @@ final class RecordColumns {
     }
 
     /**
-     * Returns a rule's column. Newer rules appear in audit rows only if set, so that the rows have the same HMAC as in
-     * older releases.
+     * Returns the column for a booking rule. Rules that older releases don't know are left out of an audit row unless
+     * they are set. The row then has the same content and HMAC as in those releases.
      */
     private static RecordColumn<BookingRules> ruleColumn(BookingRule rule) {
         var column = new RecordColumn<BookingRules>(rule.field(), rules -> ruleValue(rules, rule));

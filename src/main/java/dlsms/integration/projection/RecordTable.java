@@ -54,7 +54,7 @@ final class RecordTable {
     static final RecordTable DRAW_ENTRIES = new RecordTable("draw_entries", DrawEntry.class, DrawColumns.ENTRY_COLUMNS);
     static final RecordTable DRAW_RESULTS =
             new RecordTable("draw_results", DrawResult.class, DrawColumns.RESULT_COLUMNS);
-    static final RecordTable OWN_TEXTS = new RecordTable("own_texts", CustomTexts.class, RecordColumns.CUSTOM_TEXTS);
+    static final RecordTable CUSTOM_TEXTS = new RecordTable("own_texts", CustomTexts.class, RecordColumns.CUSTOM_TEXTS);
 
     /** All tables in dependency order, referenced tables first. */
     static final List<RecordTable> ALL = List.of(
@@ -71,7 +71,7 @@ final class RecordTable {
             APPLICATIONS,
             DRAW_ENTRIES,
             DRAW_RESULTS,
-            OWN_TEXTS);
+            CUSTOM_TEXTS);
 
     private static final String NULL_TEXT = "none";
 
@@ -108,7 +108,7 @@ final class RecordTable {
             case Application application -> APPLICATIONS;
             case DrawEntry entry -> DRAW_ENTRIES;
             case DrawResult result -> DRAW_RESULTS;
-            case CustomTexts customTexts -> OWN_TEXTS;
+            case CustomTexts customTexts -> CUSTOM_TEXTS;
         };
     }
 

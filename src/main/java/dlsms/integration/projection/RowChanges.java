@@ -116,7 +116,7 @@ final class RowChanges {
         return reservations;
     }
 
-    /** Returns the number below which all reservations are deleted, or 0 if this batch has no range deletion. */
+    /** Returns the lowest reservation number to keep if this batch deletes all older reservations, and 0 otherwise. */
     int firstKeptReservationId() {
         return firstKeptReservationId;
     }

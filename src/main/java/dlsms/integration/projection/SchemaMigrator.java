@@ -64,9 +64,9 @@ final class SchemaMigrator implements AutoCloseable {
                 .defaultSchema("projection")
                 .createSchemas(true)
                 .locations(migrationLocations.toArray(String[]::new));
-        // Make Flyway use a session lock. Its transactional lock needs a separate transaction that stays idle while the
-        // migrations run. PostgreSQL ends an idle transaction after five seconds, so a longer migration would restart
-        // forever.
+        // Make Flyway use a session lock instead of a transactional lock. A transactional lock is held by a separate
+        // transaction, which is idle while the migrations run. PostgreSQL ends an idle transaction after five seconds,
+        // so any longer migration would fail on every attempt.
         configuration
                 .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
                 .setTransactionalLock(false);

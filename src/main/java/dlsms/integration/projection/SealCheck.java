@@ -51,7 +51,8 @@ final class SealCheck {
                 .map((row, context) -> new Row(
                         row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), sealer.isIntact(row)))
                 .useStream(rows -> rows.forEach(this::checkRow));
-        // The cluster seals every row after the first sealed one, so a later unsealed row came from elsewhere.
+        // Once the cluster has started sealing rows, it seals all of them. An unsealed row after the first sealed row
+        // was therefore not written by the cluster.
         handle.createQuery(SELECT_UNSEALED_ROWS)
                 .bind("cluster", cluster)
                 .bind("after", firstSealedIndex)

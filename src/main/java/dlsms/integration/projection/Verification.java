@@ -11,8 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Compares PostgreSQL with this node's state, row by row, without pausing either. A snapshot of the database is
- * compared with a slightly earlier snapshot of the state plus the events in between. Blocks the calling thread.
+ * Compares PostgreSQL with this node's state, row by row, without pausing either. It takes a snapshot of the state and
+ * then a snapshot of the database. The events that occurred between the two snapshots are applied to the first one
+ * before the comparison. Blocks the calling thread.
  */
 final class Verification {
 

@@ -70,8 +70,8 @@ public final class CalendarFile {
     }
 
     /**
-     * Returns the UID of a stay that began before the cluster reached level 3. The UID is unique only within one
-     * installation.
+     * Returns a calendar event's UID in the old format, which is unique only within one installation. Stays that began
+     * before the cluster reached level 3 keep this format.
      */
     public static String legacyReservationUid(int number) {
         return "reservation-" + number + "@dlsms";

@@ -5,8 +5,9 @@ import static dlsms.integration.sheet.HolidayWords.compilePattern;
 import java.util.regex.Pattern;
 
 /**
- * Decides from a calendar event's title whether a closure applies to a place. Every word of the title must be
- * recognized, because an unknown word may name another facility, an exception or a condition.
+ * Decides whether a closure in a calendar applies to the given branch or library, based on the event's title. The
+ * closure applies only if every word of the title is recognized, because an unknown word may name another facility, an
+ * exception or a condition.
  */
 final class ClosureTitles {
 
@@ -90,7 +91,10 @@ final class ClosureTitles {
 
     private static final Pattern UNRECOGNIZED_TEXT = compilePattern("[\\w?]");
 
-    /** Matches titles such as "Library Thanksgiving", which may be a party, and "Day before Thanksgiving". */
+    /**
+     * Matches titles that mention a holiday but mean something else, such as "Day before Thanksgiving" or "Library
+     * Thanksgiving" (perhaps a party).
+     */
     private static final Pattern NAMED_AFTER_HOLIDAY =
             compilePattern("\\b(?:before|eve of)\\b|(?:librar|bibliot)\\w* (?:" + HolidayWords.HOLIDAY_NAMES + ")");
 

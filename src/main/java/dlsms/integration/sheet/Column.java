@@ -20,7 +20,10 @@ public record Column(
 
     /** The kind of data in the cells, which determines how they are read. */
     public enum Content {
-        /** IDs, labels and opening times, which are read as their number format shows them. */
+        /**
+         * Cells that are read as the spreadsheet displays them, with their number format applied. Used for IDs, labels
+         * and opening times.
+         */
         AS_SHOWN,
         /** Dates, which {@link SwappedDateDetector} checks for swapped days and months. */
         DATES,
@@ -53,8 +56,8 @@ public record Column(
     }
 
     /**
-     * Returns a copy that is ignored if several titles match. Used for columns that earlier releases ignored, so that
-     * existing files stay valid.
+     * Returns a copy of this column that is ignored if several titles match it, instead of causing an error. Used for
+     * newly supported columns, so that files that earlier releases accepted can still be imported.
      */
     public Column ignoredIfAmbiguous() {
         return new Column(name, titles, fallbackTitles, true, content);

@@ -26,13 +26,14 @@ final class CsvRows implements RawRows {
     private static final int SEPARATOR_LINE_CHARS_MAX = 16;
 
     /**
-     * Matches the header of LibreBooking's resources, in which one title lacks its closing quotation mark. The rows
-     * have no cell for that title, so only the titles before it, in group 1, are usable.
+     * Matches the malformed header of LibreBooking's resource export, in which "Maximum Concurrent Reservations" lacks
+     * its closing quotation mark. The data rows have no cell for that column, so only the columns before it are usable.
+     * Group 1 captures their titles.
      */
-    private static final Pattern UNCLOSED_HEADER =
+    private static final Pattern LIBREBOOKING_BROKEN_HEADER =
             Pattern.compile("\"(.*)\",\"Maximum Concurrent Reservations(?:,\".*)?\\R(?=\\s*(?:\"|$))");
 
-    private static final int UNCLOSED_HEADER_CHARS_MAX = 4_000;
+    private static final int BROKEN_HEADER_CHARS_MAX = 4_000;
 
     private final TextFile text;
     private final String encodingHint;
@@ -89,7 +90,7 @@ final class CsvRows implements RawRows {
         var reader = new TokenLimitReader(text.open(), FileLimit.ROW_CHARS);
         reader.skip(separatorLineChars);
         int rowNumber = separatorLineChars == 0 ? 1 : 2;
-        Matcher unclosedHeader = UNCLOSED_HEADER.matcher(readPrefix(text, UNCLOSED_HEADER_CHARS_MAX));
+        Matcher unclosedHeader = LIBREBOOKING_BROKEN_HEADER.matcher(readPrefix(text, BROKEN_HEADER_CHARS_MAX));
         if (separator == ',' && unclosedHeader.lookingAt()) {
             reader.skip(unclosedHeader.end());
             if (!visitor.test(

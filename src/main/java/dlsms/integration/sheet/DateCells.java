@@ -49,7 +49,10 @@ public final class DateCells {
             MONTH_NAME + "[-/ ]?\\s*" + DAY + "[-/, ]+" + YEAR,
             "(?<year>[0-9]{4})[-/ ]" + MONTH_NAME + "[-/ ](?<day>[0-9]{1,2})");
 
-    /** The patterns for a partial date. One end of a range may omit parts given at the other end. */
+    /**
+     * The patterns for incomplete dates in a range. For example, the start of "24.-26.12.2026" takes its month and year
+     * from the end.
+     */
     private static final List<Pattern> PARTIAL_DATES = compileAll(
             "(?<day>[0-9]{1,2})(?:st|nd|rd|th|\\.|日|号)?",
             "(?<day>[0-9]{1,2})\\.\\s*(?<month>[0-9]{1,2})\\.?",

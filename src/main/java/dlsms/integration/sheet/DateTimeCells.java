@@ -51,7 +51,10 @@ public final class DateTimeCells {
                     + "(?: ?(?<after>[ap])\\.? ?m\\b\\.?)?",
             Pattern.CASE_INSENSITIVE);
 
-    /** Matches a time zone's name after a time. Abbreviations are ambiguous, and some are also foreign weekdays. */
+    /**
+     * Matches a time zone's name after a time. Such names are not interpreted, because abbreviations are ambiguous, and
+     * some are also weekday names in other languages.
+     */
     private static final Pattern NAMED_ZONE = Pattern.compile("(?:[:.][0-9]{2}|[0-9] ?(?i:[ap]\\.?m\\.?)) ?\\(?"
             + "(?<zone>(?:GMT|UTC)[+-][0-9:]{1,5}|(?!GMT|SAT|O[CK]T|SEPT)[A-Z]{1,3}T|MES?Z|MSK"
             + "|[A-Z][a-z]+/[A-Z][\\w/]+)"
@@ -91,8 +94,10 @@ public final class DateTimeCells {
     }
 
     /**
-     * Resolves an unknown day/month order by testing a day-first and a month-first parser. If exactly one of them is
-     * plausible, returns it. Otherwise, or if the order is already known, returns this parser.
+     * Chooses the day/month order if it is still unknown. Applies {@code isPlausible} to a day-first and a month-first
+     * copy of this parser.
+     *
+     * @return the copy that passes the test; this parser if both or neither pass, or if the order was already known
      */
     public DateTimeCells withOrderMatching(Predicate<DateTimeCells> isPlausible) {
         List<DateTimeCells> matchingParsers = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
@@ -146,7 +151,8 @@ public final class DateTimeCells {
     }
 
     /**
-     * Parses a booked time that {@linkplain #lacksYear lacks its year}. Returns empty unless exactly one date fits.
+     * Parses a booking's date and time that {@linkplain #lacksYear has no year}. The year is inferred from the weekday
+     * and from when the booking was made. Returns empty unless exactly one date fits.
      *
      * @param createdCell the cell that says when the booking was made
      */

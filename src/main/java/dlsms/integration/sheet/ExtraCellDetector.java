@@ -46,8 +46,9 @@ public final class ExtraCellDetector {
                 overflowingRows.add(row.number());
             }
         }
-        // Staff may upload the rows that an earlier import skipped. In that file, a row's surplus cells are in untitled
-        // columns before the reason column. If they still contain text, the row was not corrected.
+        // Staff can download the rows that an import skipped, correct them and upload them again. In that file, a row's
+        // surplus cells are in untitled columns, just before the column that says why the row was skipped. If those
+        // cells still contain text, the row was not corrected.
         if (reasonColumnIndex >= 0
                 && row.cell(reasonColumnIndex).contains(ERROR_MESSAGE)
                 && !String.join("", row.cells().subList(titleCount, reasonColumnIndex))

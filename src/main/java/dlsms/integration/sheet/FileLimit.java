@@ -10,7 +10,9 @@ enum FileLimit {
     /** Excel has the same limit. */
     CELL_CHARS("cellCharsMax", 32_767, "characters in one cell"),
     ROW_CHARS("rowCharsMax", 100_000, "characters in one row"),
-    /** Counts what is held in memory: the stored cells and a workbook's shared strings, with their indexes. */
+    /**
+     * The size of the text held in memory: the stored cells and a workbook's shared strings, including their indexes.
+     */
     TEXT_BYTES("textBytesMax", 48 << 20, "bytes of text", Advice.FEWER_COLUMNS),
     SHARED_STRINGS("sharedStringsMax", 2_000_000, "different texts", Advice.FEWER_COLUMNS),
     /** Excel allows slightly fewer. */
@@ -18,7 +20,10 @@ enum FileLimit {
     SHEETS("sheetsMax", 256, "sheets", Advice.CSV),
     ZIP_ENTRIES("zipEntriesMax", 2_000, "parts", Advice.CSV),
     NAME_CHARS("nameCharsMax", 512, "characters in the name of a sheet or part", Advice.CSV),
-    /** Counts only the parts that are read. A shared string counts again for each cell that uses it. */
+    /**
+     * The decompressed size of a workbook, excluding the parts that are never read. A shared string is counted again
+     * for each cell that uses it.
+     */
     UNPACKED_BYTES("unpackedBytesMax", 512 << 20, "bytes when unpacked", Advice.FEWER_COLUMNS),
     XML_TOKEN_CHARS("xmlTokenCharsMax", 50_000, "characters in one XML tag or comment", Advice.CSV),
     XML_ATTRIBUTES("xmlAttributesMax", 48, "attributes in one XML tag", Advice.CSV),
@@ -30,11 +35,17 @@ enum FileLimit {
 
     CALENDAR_BYTES("calendarBytesMax", 4 << 20, "bytes", Advice.HOLIDAYS),
     CALENDAR_EVENTS("calendarEventsMax", 5_000, "events", Advice.HOLIDAYS),
-    /** Counts the properties that are used, with their parameters and list items. */
+    /**
+     * The number of values in a calendar file. Each property that the import reads counts as one value, as does each of
+     * its parameters and list items.
+     */
     CALENDAR_VALUES("calendarValuesMax", 100_000, "values", Advice.HOLIDAYS),
     CALENDAR_LINE_CHARS("calendarLineCharsMax", 100_000, "characters in one property"),
     CALENDAR_DEPTH("calendarDepthMax", 16, "levels of components"),
-    /** A step is a day of an event, a month that a rule searches, or a comparison of two versions of an event. */
+    /**
+     * The work needed to evaluate a calendar file, in steps. Steps are counted for each day of an event, for each month
+     * that is searched for a recurrence, and for each comparison of two versions of an event.
+     */
     CALENDAR_STEPS("calendarStepsMax", 2_000_000, "days and repetitions to calculate", Advice.HOLIDAYS),
     RULE_CHARS("ruleCharsMax", 500, "characters in one recurrence rule"),
     RULE_INTERVAL("ruleIntervalMax", 10_000, "as the interval of a recurrence rule"),

@@ -167,7 +167,10 @@ final class HeaderRow {
                         : ", mapped but not in the file: '" + String.join("', '", missingTitles) + "'");
     }
 
-    /** Returns an error if a column occurs twice. A mapping may, however, join different titles into one column. */
+    /**
+     * Returns an error if several of the file's columns have the same meaning. This is allowed only if their titles
+     * differ and a mapping explicitly assigns all of them to the same column.
+     */
     Optional<String> checkDuplicates() {
         for (String name : new LinkedHashSet<>(columns.values())) {
             List<Integer> positions = columns.keySet().stream()

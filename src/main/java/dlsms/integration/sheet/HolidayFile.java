@@ -26,13 +26,16 @@ import java.util.stream.Stream;
 /** Reads holidays, which are events that cover whole days, from calendar files (.ics). */
 public final class HolidayFile {
 
-    /** A longer title is cut off, because each day of the event repeats it. */
+    /**
+     * The maximum length of an event's title. Longer titles are truncated, because the title is repeated for each day
+     * of the event.
+     */
     private static final int TITLE_CHARS_MAX = 1_000;
 
     private final List<VEvent> events;
     // The dates of each recurring event's overridden occurrences, by UID.
     private final Map<String, Set<LocalDate>> overriddenDatesByUid = new HashMap<>();
-    private final HolidayGuess.CalendarKind source;
+    private final HolidayGuess.CalendarKind calendarKind;
     private final Window window;
     private final ClosureTitles closureTitles;
     private final ReadBudget budget;
@@ -42,7 +45,7 @@ public final class HolidayFile {
         this.window = window;
         this.closureTitles = new ClosureTitles(window.branch());
         this.events = removeObsoleteEvents(allEvents);
-        this.source = HolidayGuess.CalendarKind.of(name, events);
+        this.calendarKind = HolidayGuess.CalendarKind.of(name, events);
         allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())
                 .ifPresent(date -> overriddenDatesByUid
                         .computeIfAbsent(event.id(), id -> new TreeSet<>())
@@ -228,7 +231,7 @@ public final class HolidayFile {
         String title = valueOf(event.getSummary())
                 .map(text -> CellText.clean(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
                 .orElse("");
-        HolidayGuess guess = HolidayGuess.of(event, title, wholeDays.count(), source, closureTitles);
+        HolidayGuess guess = HolidayGuess.of(event, title, wholeDays.count(), calendarKind, closureTitles);
         return findStartDates(event, wholeDays.first()).stream().flatMap(startDate -> {
             LocalDate from = startDate.isBefore(window.first()) ? window.first() : startDate;
             LocalDate until = startDate.plusDays(wholeDays.count());

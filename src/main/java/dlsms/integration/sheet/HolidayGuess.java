@@ -42,7 +42,10 @@ public enum HolidayGuess {
         MARKS_HOLIDAYS,
         /** The calendar's name says that it lists holidays, and perhaps also closures. */
         LISTS_HOLIDAYS,
-        /** The calendar lists a library's own closures or holidays. A title may just name the closed place. */
+        /**
+         * The calendar lists a library's own closures or holidays. An event's title may consist of only the name of the
+         * place that is closed.
+         */
         LISTS_CLOSURES,
         UNKNOWN;
 
@@ -70,8 +73,9 @@ public enum HolidayGuess {
     }
 
     /**
-     * Returns the rank among events on the same day. From highest to lowest: an explicit one-day closure, different
-     * hours for one day, a longer explicit closure, a working day, a holiday, and anything else.
+     * Returns the priority that decides which event wins if several fall on the same day. From highest to lowest: a
+     * one-day event whose title says "closed", a one-day change of opening hours, a longer event whose title says
+     * "closed", a working day, a holiday, and anything else.
      *
      * @param dayCount the length of the event in days
      */
@@ -199,8 +203,9 @@ public enum HolidayGuess {
     }
 
     /**
-     * Returns whether any remark that the pattern finds in the text may name a region. There is no list of all regions,
-     * so every remark counts unless it is a country or a known non-regional phrase.
+     * Returns whether the text has a remark that may name a region, such as "(Bavaria)". There is no list of all
+     * regions, so every match of {@code remarks} is taken for a region unless it is a country or a known non-regional
+     * phrase.
      */
     private static boolean mentionsRegion(Pattern remarks, String text) {
         return remarks.matcher(text)

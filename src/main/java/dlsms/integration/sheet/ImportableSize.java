@@ -13,7 +13,7 @@ public final class ImportableSize {
     private int rowCount;
     private long totalBytes;
 
-    /** Adds a row, and returns the refusal that an import would give if the table is now too large. */
+    /** Adds a row. If the table is now too large to be imported again, returns the import's error message. */
     public Optional<String> add(List<String> cells) {
         rowCount += 1;
         totalBytes += ROW_OVERHEAD_BYTES + String.join(",", cells).getBytes(StandardCharsets.UTF_8).length;

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class LegacyEncodings {
 
     /** The most frequent Korean syllables in the names of people and of places in a library. */
-    private static final Pattern COMMON_KOREAN = Pattern.compile("[김이박최정강조윤장임한오서신권황안송류전홍고문양손배백허유"
+    private static final Pattern COMMON_KOREAN_SYLLABLE = Pattern.compile("[김이박최정강조윤장임한오서신권황안송류전홍고문양손배백허유"
             + "남심노하곽성차주우구민진나지엄채원천방공현함변염여추도소석선설마길연위표명기반왕금옥육인맹제모준수영은희호재미경"
             + "동혜승상훈예아태철숙순자용종규빈근환혁형범시다보병광창식찬건린율세대중앙관열람실층좌학번름과교부생터디룸트북"
             + "일사법의료본분캠퍼스그휴게]");
@@ -30,7 +30,7 @@ final class LegacyEncodings {
     private static final Pattern HANGUL = Pattern.compile("[가-힣]");
 
     /** Kana, and the most frequent kanji in the names of people and of places in a library. */
-    private static final Pattern COMMON_JAPANESE = Pattern.compile(
+    private static final Pattern COMMON_JAPANESE_CHARACTER = Pattern.compile(
             "[ぁ-ー佐藤鈴木高橋田中伊渡辺山本村小林加吉松井上口清水崎森" + "池石川原野岡島大谷宮内西東北南前後長太郎子美一花真由健翔陽菜愛結優和恵裕明直樹介也平央図書館閲覧室階席学習番号氏名]");
 
     /**
@@ -42,24 +42,30 @@ final class LegacyEncodings {
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
 
     /**
-     * The lowest lead byte that counts as high. In GB18030, the common characters whose pinyin begins with x, y or z
-     * have high lead bytes.
+     * In the Chinese encoding GB18030, common characters whose pinyin begins with x, y or z have a lead (first) byte of
+     * at least this value.
      */
     private static final int HIGH_LEAD_BYTE_MIN = 0xD0;
 
     /**
-     * If Chinese text has this many distinct lead bytes, at least one of them is almost certainly
-     * {@link #HIGH_LEAD_BYTE_MIN} or higher.
+     * The number of distinct lead bytes that {@link #lacksHighLeadBytes} needs for a reliable result. Chinese text with
+     * this many almost certainly has a lead byte of {@link #HIGH_LEAD_BYTE_MIN} or higher.
      */
     private static final int DISTINCT_LEAD_BYTES_MIN = 18;
 
-    /** Matches full-width letters. Chinese text that is decoded as Japanese has mostly half-width ones. */
+    /**
+     * Matches a word in kanji or full-width kana. Half-width kana are excluded, because Chinese text mostly turns into
+     * them when it is wrongly decoded as Japanese.
+     */
     private static final Pattern JAPANESE_WORD = Pattern.compile("(?<![A-Za-z])[\\p{IsHan}ぁ-ー]{2,}+(?![A-Za-z])");
 
     private static final int JAPANESE_LETTERS_MIN = 8;
     private static final int JAPANESE_COMMON_LETTERS_MIN = 3;
 
-    /** Matches a word with one accent, in which only the last letter can be a final sigma. */
+    /**
+     * Matches a plausible Greek word: it has exactly one accent, and the final form of sigma (ς) occurs only at its
+     * end.
+     */
     private static final Pattern GREEK_WORD = Pattern.compile("(?<!\\p{L})(?=\\p{L}{3})"
             + "(?:[ΆΈΉΊΌΎΏ]|[Α-Ω]?[α-ρσ-ωϊϋ]*+[άέήίόύώΐ])[α-ρσ-ωϊϋ]*+(?:ς|(?<!σ))(?!\\p{L})");
 
@@ -80,10 +86,10 @@ final class LegacyEncodings {
                     .replace("V", CYRILLIC_VOWELS));
 
     /**
-     * Matches Cyrillic letters which show that a file is not Hebrew. Decoded as Hebrew, the same bytes would either not
-     * be letters, or put a word-final letter in the middle of a word.
+     * Matches evidence that Cyrillic text is not wrongly decoded Hebrew. In Hebrew, the matched bytes would be
+     * non-letters, or a word-final letter in the middle of a word.
      */
-    private static final Pattern NOT_HEBREW = Pattern.compile("[ыья]|[кнпух][а-ъ]");
+    private static final Pattern NON_HEBREW_SEQUENCE = Pattern.compile("[ыья]|[кнпух][а-ъ]");
 
     /**
      * The number of Cyrillic letters that a file needs to be considered Cyrillic. One word is not enough, because a
@@ -100,10 +106,10 @@ final class LegacyEncodings {
             Pattern.compile("[a-zıü]ş(?:[ıçkt]|e?(?!\\p{L}))|[Yy]ıl|oğ(?:lu|an)");
 
     /**
-     * A text is considered Central European or Turkish only if it has enough typical letter sequences. This is the
-     * maximum number of non-ASCII characters per sequence found.
+     * A text is considered Central European or Turkish only if it has more than one typical letter sequence per
+     * {@value} non-ASCII characters.
      */
-    private static final int CHARS_PER_SEQUENCE = 20;
+    private static final int NON_ASCII_PER_MATCH_MAX = 20;
 
     /**
      * Matches quotation marks and no-break spaces. Other punctuation is excluded, because it often indicates wrongly
@@ -126,7 +132,7 @@ final class LegacyEncodings {
 
     private record Candidate(String charset, Predicate<TextFile> isPlausible) {}
 
-    /** The stricter tests come first. */
+    /** The encodings to try, in order. Encodings with stricter tests come first. */
     private static final List<Candidate> CANDIDATES = List.of(
             new Candidate("x-windows-949", LegacyEncodings::isKorean),
             new Candidate("windows-1251", LegacyEncodings::isCyrillic),
@@ -140,7 +146,10 @@ final class LegacyEncodings {
 
     private LegacyEncodings() {}
 
-    /** Returns the file with its likely encoding, or empty if it is not Western text and no other encoding fits. */
+    /**
+     * Guesses the file's encoding. Returns empty if the text is not plausible in any supported encoding, including the
+     * Western ones.
+     */
     static Optional<TextFile> detect(byte[] file) {
         return CANDIDATES.stream()
                 .flatMap(each ->
@@ -151,12 +160,12 @@ final class LegacyEncodings {
     }
 
     private static boolean isKorean(TextFile text) {
-        return hasCommonLetters(COMMON_KOREAN, KOREAN_SYLLABLES_MIN, text)
+        return hasCommonLetters(COMMON_KOREAN_SYLLABLE, KOREAN_SYLLABLES_MIN, text)
                 && 10 * text.countMatchedChars(HANGUL) > 9 * text.countNonAsciiChars();
     }
 
     private static boolean hasCommonJapanese(TextFile text) {
-        return hasCommonLetters(COMMON_JAPANESE, JAPANESE_COMMON_LETTERS_MIN, text);
+        return hasCommonLetters(COMMON_JAPANESE_CHARACTER, JAPANESE_COMMON_LETTERS_MIN, text);
     }
 
     /**
@@ -208,7 +217,7 @@ final class LegacyEncodings {
 
     private static boolean isLowerCaseCyrillic(TextFile text) {
         return text.countMatchedChars(CYRILLIC_LOWER_CASE) == text.countNonAsciiChars()
-                && text.countMatchedChars(NOT_HEBREW) > 0
+                && text.countMatchedChars(NON_HEBREW_SEQUENCE) > 0
                 && text.countMatchedChars(UNPRONOUNCEABLE_WORD) == 0;
     }
 
@@ -257,7 +266,7 @@ final class LegacyEncodings {
     private static boolean hasTypicalSequences(Pattern sequence, TextFile text) {
         long sequenceCount =
                 text.sumOverChunks(chunk -> sequence.matcher(chunk).results().count());
-        return sequenceCount * CHARS_PER_SEQUENCE > text.countNonAsciiChars();
+        return sequenceCount * NON_ASCII_PER_MATCH_MAX > text.countNonAsciiChars();
     }
 
     private static boolean isGarbled(TextFile text) {

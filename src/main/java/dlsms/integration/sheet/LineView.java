@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
 
-/** An unmodifiable list that builds a line each time it is asked for one. */
+/** An unmodifiable list of table rows, whose elements are created on each access instead of being stored. */
 final class LineView extends AbstractList<SheetFile.Line> implements RandomAccess {
 
     private final int size;

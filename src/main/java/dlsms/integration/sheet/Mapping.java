@@ -46,8 +46,8 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
     }
 
     /**
-     * Returns the table with its words replaced and the fixed values added. The caller must first remove rows such as
-     * totals.
+     * Returns the table with the {@link Word} substitutions applied and the fixed values added to every row. The caller
+     * must first remove rows that hold no data, such as totals.
      */
     public SheetFile.Table applyTo(SheetFile.Table table) {
         if (fixedValues.isEmpty() && words.isEmpty() && table.product().isEmpty()) {

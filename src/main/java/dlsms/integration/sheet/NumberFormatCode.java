@@ -104,8 +104,8 @@ final class NumberFormatCode {
     }
 
     /**
-     * Puts digits into their placeholders, moving away from the decimal point. The last placeholder takes all remaining
-     * digits.
+     * Replaces the digit placeholders of a number format, such as 0 and #, with digits. It starts at the decimal point
+     * and works outwards. If there are more digits than placeholders, the outermost placeholder takes the rest.
      */
     private static String fillPlaceholders(List<String> tokens, String digits, boolean isReversed) {
         var result = new StringBuilder();

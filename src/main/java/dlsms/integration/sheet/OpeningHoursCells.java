@@ -62,13 +62,13 @@ public final class OpeningHoursCells {
             Pattern.CASE_INSENSITIVE);
 
     /**
-     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #EARLIEST_LIKELY_CLOSING} is
+     * A start time earlier than this is probably a p.m. time on a 12-hour clock. {@link #LIKELY_CLOSING_MINUTE_MIN} is
      * the equivalent threshold for end times.
      */
-    private static final int EARLIEST_LIKELY_OPENING =
+    private static final int LIKELY_OPENING_MINUTE_MIN =
             ClockTime.parseMinutes("6:00").orElseThrow();
 
-    private static final int EARLIEST_LIKELY_CLOSING =
+    private static final int LIKELY_CLOSING_MINUTE_MIN =
             ClockTime.parseMinutes("10:00").orElseThrow();
 
     private static final int NOON_MINUTES = ClockTime.parseMinutes("12:00").orElseThrow();
@@ -197,12 +197,12 @@ public final class OpeningHoursCells {
             return openingTime.mayBePm() && openingTime.pmMinutes() < closingTime.minutes(); // such as 8:00 to 10:00 pm
         }
         boolean endsEarly = closingTime.minutes() < openingTime.minutes()
-                && closingTime.minutes() < EARLIEST_LIKELY_CLOSING; // 9:00 to 5:00
+                && closingTime.minutes() < LIKELY_CLOSING_MINUTE_MIN; // 9:00 to 5:00
         boolean isNoonHour =
                 openingTime.minutes() >= NOON_MINUTES && openingTime.minutes() < ONE_PM_MINUTES; // 12:00 to 1:00
         return closingTime.mayBePm()
                 && (openingTime.hasAmPm()
                         || isNoonHour
-                        || openingTime.mayBePm() && (endsEarly || openingTime.minutes() < EARLIEST_LIKELY_OPENING));
+                        || openingTime.mayBePm() && (endsEarly || openingTime.minutes() < LIKELY_OPENING_MINUTE_MIN));
     }
 }

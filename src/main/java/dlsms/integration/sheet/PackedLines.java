@@ -12,20 +12,20 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
 /**
- * Stores each data row as one packed string: its number, the cells of the recognized columns, and then the position and
- * text of other cells.
+ * Stores a table's data rows compactly, as one string per row. The string holds the row number, the cells of the
+ * recognized columns, and then the position and text of the other cells.
  */
 final class PackedLines {
 
     /**
-     * The total number of characters up to which all cells of unknown columns are stored. This is enough for any table
-     * of opening hours. Beyond it, such cells are stored only if they are needed to distinguish a data row from a
-     * footer row.
+     * The limit on the characters stored from unrecognized columns, summed over all rows. It is enough for any table of
+     * opening hours. Once the limit is reached, such cells are stored only if they are needed to distinguish a data row
+     * from a footer row.
      */
     private static final int UNKNOWN_COLUMN_CHARS_MAX = 2_000_000;
 
     /** A row with at least this many text cells is a data row, never a footer; see {@link RemarkLines}. */
-    private static final int DATA_ROW_TEXTS_MIN = 2;
+    private static final int DATA_ROW_TEXT_CELLS_MIN = 2;
 
     /** No cell contains a tab, because {@link CellText#clean} replaces it. */
     private static final String SEPARATOR = "\t";
@@ -68,18 +68,19 @@ final class PackedLines {
     }
 
     /**
-     * Selects the cells of unknown columns that are needed to tell a data row from a footer, and returns their
-     * positions. Selects the first cell and then only text cells, and stops as soon as the row has
-     * {@link #DATA_ROW_TEXTS_MIN} text cells.
+     * Returns the positions of the cells in unrecognized columns that are needed to tell a data row from a footer.
+     * These are the first such cell and any later ones that contain text. The search stops once
+     * {@link #DATA_ROW_TEXT_CELLS_MIN} text cells have been found, counting those in recognized columns, because the row is
+     * then known to be a data row.
      */
     private List<Integer> significantUnknownCells(RawRows.Row row) {
         long textCellCount = columns.keySet().stream()
                 .map(row::cell)
                 .filter(RemarkLines::isText)
-                .limit(DATA_ROW_TEXTS_MIN)
+                .limit(DATA_ROW_TEXT_CELLS_MIN)
                 .count();
         List<Integer> positions = new ArrayList<>();
-        for (int position = 0; position < row.cells().size() && textCellCount < DATA_ROW_TEXTS_MIN; position++) {
+        for (int position = 0; position < row.cells().size() && textCellCount < DATA_ROW_TEXT_CELLS_MIN; position++) {
             if (isUnknownCell(row, position)) {
                 boolean isText = RemarkLines.isText(row.cell(position));
                 if (isText || positions.isEmpty()) {

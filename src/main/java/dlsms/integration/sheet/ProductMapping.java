@@ -6,11 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The built-in mapping for one of another product's export formats.
+ * The built-in mapping for a file format that another product exports.
  *
- * @param titles the titles that together identify the export, each with its translations, as {@link Column#key keys}
+ * @param titles the column titles by which the format is recognized. Each title is listed with its translations,
+ *     normalized by {@link Column#key}
  * @param columns maps titles to column names; an empty name means that the column is ignored
- * @param words the replacements for each column, of which the first that matches applies
+ * @param words the replacements for cell values, by column. The first matching replacement is used
  */
 public record ProductMapping(
         String name, List<List<String>> titles, Map<String, String> columns, Map<String, List<Replacement>> words) {
@@ -27,7 +28,7 @@ public record ProductMapping(
      */
     public record Replacement(Pattern cell, String meaning) {}
 
-    /** @param normalizedTitles the {@link Column#key keys} of a file's titles */
+    /** @param normalizedTitles a file's column titles, normalized by {@link Column#key} */
     boolean matches(List<String> normalizedTitles) {
         return titles.stream().allMatch(variants -> variants.stream().anyMatch(normalizedTitles::contains));
     }

@@ -42,7 +42,7 @@ final class RecurringDays {
     }
 
     /**
-     * Passes each day of a rule to the consumer, up to the end of the window.
+     * Passes each date on which a recurring event occurs to the consumer, up to the last day that is being imported.
      *
      * @throws DateTimeException if the rule has a value that is out of range
      */
@@ -60,8 +60,8 @@ final class RecurringDays {
                                 rule.getBySetPos())
                         .mapToLong(List::size)
                         .sum();
-        // Deduct the cost of the longest possible search from the budget in advance. The last search may find no
-        // occurrence, in which case there is no way to tell how far it went.
+        // The final search may find no further occurrence, and its cost can't be measured afterwards. Therefore deduct
+        // the cost of the longest possible search from the budget now.
         budget.consume(FileLimit.CALENDAR_STEPS, SEARCH_MONTHS_MAX * stepsPerMonth);
         DateIterator dates = rule.getDateIterator(toUtcMidnight(firstDate), UTC);
         LocalDate previousDate = firstDate;
@@ -79,7 +79,10 @@ final class RecurringDays {
         }
     }
 
-    /** Checks the rule and removes its times of day, which could repeat each day 86,400 times. */
+    /**
+     * Validates a recurrence rule and removes its hours, minutes and seconds. With them, the rule could produce up to
+     * 86,400 occurrences per day.
+     */
     private Recurrence toAllDayRule(Recurrence originalRule) {
         FileLimit.RULE_INTERVAL.check(Objects.requireNonNullElse(originalRule.getInterval(), 1));
         requireInRange(

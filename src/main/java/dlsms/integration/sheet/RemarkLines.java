@@ -27,7 +27,7 @@ public final class RemarkLines {
     private static final Pattern CHINESE_REMARK =
             Pattern.compile("(?:合计|总计|总数|小计|共计|人数|總計|合計|共\\s*[0-9]|第\\s*[0-9]+\\s*页|制表|导出|打印|备注|说明|注[:：]|生成).*");
 
-    /** Matches personal names that start with the same word as a remark. */
+    /** Matches text that starts like a footer but may be a person's name, such as "Page Smith". */
     private static final Pattern PERSONAL_NAME =
             compileKeywords("page|date|sum|rows?|records?|count|stand", "(?: \\p{L}+){0,2}");
 

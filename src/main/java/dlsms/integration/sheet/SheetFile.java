@@ -150,7 +150,7 @@ public sealed interface SheetFile {
                             .orElse(""));
         }
 
-        /** @param description gives the text that follows the number of a skipped row */
+        /** @param description returns the text that is shown after "row N" in the list of skipped rows */
         public Table withoutRows(Predicate<Line> isRemark, Function<Line, String> description) {
             var remarkIndexes = new BitSet();
             for (int index = 0; index < lines.size(); index++) {

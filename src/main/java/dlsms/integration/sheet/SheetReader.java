@@ -202,7 +202,10 @@ public final class SheetReader {
         return byColumnCount.isEmpty() ? List.of() : byColumnCount.lastEntry().getValue();
     }
 
-    /** Returns the error for a missing header. Its titles come from the early row with the most non-empty cells. */
+    /**
+     * Returns the error for a file without a recognizable header row. The error lists the probable column titles, which
+     * are taken from the row near the top that has the most non-empty cells.
+     */
     private SheetFile missingHeaderError(List<RawRows> candidates) throws IOException {
         List<String> fullestRow = List.of();
         for (RawRows rows : candidates) {

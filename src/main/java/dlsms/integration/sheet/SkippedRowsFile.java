@@ -9,8 +9,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * Copies some rows of an uploaded table to a new file, with a reason in a last column. The titles and cells stay as
- * they were, so the copy is read with the same mapping. Not thread-safe.
+ * Creates a file with the rows of an uploaded table that an import skipped. An extra last column says why each row was
+ * skipped. The titles and cells are unchanged, so the new file can be imported with the same mapping. Not thread-safe.
  */
 public final class SkippedRowsFile {
 
@@ -34,7 +34,10 @@ public final class SkippedRowsFile {
     /** @param cells the joined cells, which take far less memory than a list */
     private record CopiedRow(String cells, String reason) {}
 
-    /** @param reasonForRow gives the reason for each row number that is to be copied */
+    /**
+     * @param reasonForRow takes a row number and returns why that row was skipped, or empty if the row is not to be
+     *     copied
+     */
     public SkippedRowsFile(IntFunction<Optional<String>> reasonForRow) {
         this.reasonForRow = reasonForRow;
     }
@@ -75,8 +78,9 @@ public final class SkippedRowsFile {
     }
 
     /**
-     * Returns the cells with the reason why the row was skipped, replacing any reason from an earlier import. A new
-     * reason column is added at the end, because an untitled first column is recognized by its position.
+     * Returns the cells together with the reason why the row was skipped. If the table has a reason column from an
+     * earlier import, that column is overwritten. Otherwise the reason is appended. It can't come first, because
+     * imports rely on an untitled first column staying in first place.
      */
     private List<String> withReason(List<String> cells, String reason) {
         int position = titles.contains(REASON_COLUMN_TITLE) ? titles.indexOf(REASON_COLUMN_TITLE) : columnCount;

@@ -33,8 +33,8 @@ final class SwappedDateDetector {
     private static final int YEARS_PER_CENTURY = 100;
 
     /**
-     * Allows for dates that were corrected by hand. A swap is still reported if some converted dates can't have been
-     * swapped, as long as their share is at most {@code 1 / DATES_PER_OUTLIER}.
+     * The tolerance for dates that were corrected by hand. A table is reported as having swapped days and months even
+     * if up to one in this many converted dates can't be the result of a swap.
      */
     private static final int DATES_PER_OUTLIER = 10;
 
@@ -109,8 +109,8 @@ final class SwappedDateDetector {
     }
 
     /**
-     * Returns whether the date could result from a swap. This includes the year: a spreadsheet that expects the year
-     * first reads 11/3/26 as 26 March 2011.
+     * Returns whether a spreadsheet could have produced this date by reading its parts in the wrong order. Besides day
+     * and month, the year can be affected: a spreadsheet that expects the year first reads 11/3/26 as 26 March 2011.
      */
     private static boolean canBeSwapped(LocalDate date, Set<Integer> textYears) {
         return date.getDayOfMonth() <= MONTHS_PER_YEAR

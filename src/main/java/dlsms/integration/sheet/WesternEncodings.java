@@ -19,7 +19,7 @@ final class WesternEncodings {
     private static final String WORD_PUNCTUATION = "’‘–—·´`­";
 
     /** Characters that never directly follow a letter. */
-    private static final String NEVER_AFTER_LETTER = "§‰‚„†‡ˆ¸";
+    private static final String SYMBOLS_NEVER_AFTER_LETTER = "§‰‚„†‡ˆ¸";
 
     private static final String COMMON_LETTERS = "äöüßéèêëáàâãåíìîïóòôõøúùûñçæ";
 
@@ -71,7 +71,7 @@ final class WesternEncodings {
             boolean isBetweenLetters = Character.isLetter(previousChar)
                     && Character.isLetter(nextChar)
                     && WORD_PUNCTUATION.indexOf(character) < 0;
-            return isBetweenLetters || Character.isLetter(previousChar) && NEVER_AFTER_LETTER.indexOf(character) >= 0
+            return isBetweenLetters || Character.isLetter(previousChar) && SYMBOLS_NEVER_AFTER_LETTER.indexOf(character) >= 0
                     ? -1
                     : 0;
         }

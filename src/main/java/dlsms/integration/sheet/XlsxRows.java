@@ -50,7 +50,10 @@ record XlsxRows(XlsxWorkbook workbook, String name, String part, ReadBudget budg
         return row.build(rowNumber, isHidden, 0);
     }
 
-    /** Returns the column of a reference such as AB12, counted from 0. Stops counting once it is past the limit. */
+    /**
+     * Returns the zero-based column index of a cell reference such as AB12. Stops parsing once the index exceeds
+     * {@link FileLimit#COLUMNS}.
+     */
     private static int columnIndex(String reference, int fallback) {
         int column = 0;
         for (int index = 0; index < reference.length() && column <= FileLimit.COLUMNS.max(); index++) {

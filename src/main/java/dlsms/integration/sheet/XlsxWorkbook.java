@@ -81,7 +81,10 @@ final class XlsxWorkbook {
         return sheets;
     }
 
-    /** Returns the names of the parts that a part refers to, by relationship id. */
+    /**
+     * Returns the names of the parts (files in the workbook's archive) to which the given part refers, keyed by
+     * relationship id.
+     */
     private Map<String, String> readRelationships(String part) throws IOException {
         String folder = part.substring(0, part.lastIndexOf('/') + 1);
         var targets = new HashMap<String, String>();

@@ -133,7 +133,10 @@ final class XmlPart implements Closeable {
         return content.toString();
     }
 
-    /** Reads to the end of a string element, and returns its formatted runs without the phonetic guides. */
+    /**
+     * Reads to the end of a rich text element, and returns its plain text. Pronunciation hints, as used in Japanese,
+     * are left out.
+     */
     String readRichText() throws IOException {
         var content = new StringBuilder();
         int elementDepth = depth;

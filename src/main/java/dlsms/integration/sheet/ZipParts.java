@@ -26,16 +26,16 @@ final class ZipParts {
     private static final int ZIP64_END_DIRECTORY_OFFSET = 48;
     private static final int ENTRY_SIGNATURE = 0x02014b50;
     private static final int ENTRY_BYTES = 46;
-    private static final int ENTRY_METHOD = 10;
-    private static final int ENTRY_COMPRESSED_SIZE = 20;
-    private static final int ENTRY_SIZE = 24;
-    private static final int ENTRY_NAME_LENGTH = 28;
-    private static final int ENTRY_EXTRA_LENGTH = 30;
-    private static final int ENTRY_COMMENT_LENGTH = 32;
-    private static final int ENTRY_LOCAL_HEADER = 42;
+    private static final int ENTRY_METHOD_OFFSET = 10;
+    private static final int ENTRY_COMPRESSED_SIZE_OFFSET = 20;
+    private static final int ENTRY_SIZE_OFFSET = 24;
+    private static final int ENTRY_NAME_LENGTH_OFFSET = 28;
+    private static final int ENTRY_EXTRA_LENGTH_OFFSET = 30;
+    private static final int ENTRY_COMMENT_LENGTH_OFFSET = 32;
+    private static final int ENTRY_LOCAL_HEADER_OFFSET = 42;
     private static final int LOCAL_HEADER_BYTES = 30;
-    private static final int LOCAL_NAME_LENGTH = 26;
-    private static final int LOCAL_EXTRA_LENGTH = 28;
+    private static final int LOCAL_NAME_LENGTH_OFFSET = 26;
+    private static final int LOCAL_EXTRA_LENGTH_OFFSET = 28;
     private static final int EXTRA_HEADER_BYTES = 4;
     private static final int ZIP64_EXTRA_FIELD_ID = 1;
 
@@ -52,15 +52,15 @@ final class ZipParts {
         long entryOffset = findDirectory();
         while (read32(entryOffset) == ENTRY_SIGNATURE) {
             budget.consume(FileLimit.ZIP_ENTRIES, 1);
-            int length = read16(entryOffset + ENTRY_NAME_LENGTH);
+            int length = read16(entryOffset + ENTRY_NAME_LENGTH_OFFSET);
             FileLimit.NAME_CHARS.check(length);
             String name =
                     new String(file, checkBounds(entryOffset + ENTRY_BYTES, length), length, StandardCharsets.UTF_8);
             entryOffsets.putIfAbsent(name.replace('\\', '/'), entryOffset);
             entryOffset += ENTRY_BYTES
                     + length
-                    + read16(entryOffset + ENTRY_EXTRA_LENGTH)
-                    + read16(entryOffset + ENTRY_COMMENT_LENGTH);
+                    + read16(entryOffset + ENTRY_EXTRA_LENGTH_OFFSET)
+                    + read16(entryOffset + ENTRY_COMMENT_LENGTH_OFFSET);
         }
     }
 
@@ -89,14 +89,14 @@ final class ZipParts {
             throw new ZipException("no entry " + name);
         }
         long entryOffset = entryOffsets.get(name);
-        long localHeaderOffset = readZip64AwareField(entryOffset, ENTRY_LOCAL_HEADER);
-        long size = readZip64AwareField(entryOffset, ENTRY_COMPRESSED_SIZE);
+        long localHeaderOffset = readZip64AwareField(entryOffset, ENTRY_LOCAL_HEADER_OFFSET);
+        long size = readZip64AwareField(entryOffset, ENTRY_COMPRESSED_SIZE_OFFSET);
         long start = localHeaderOffset
                 + LOCAL_HEADER_BYTES
-                + read16(localHeaderOffset + LOCAL_NAME_LENGTH)
-                + read16(localHeaderOffset + LOCAL_EXTRA_LENGTH);
+                + read16(localHeaderOffset + LOCAL_NAME_LENGTH_OFFSET)
+                + read16(localHeaderOffset + LOCAL_EXTRA_LENGTH_OFFSET);
         var compressed = new ByteArrayInputStream(file, checkBounds(start, size), (int) size);
-        return switch (read16(entryOffset + ENTRY_METHOD)) {
+        return switch (read16(entryOffset + ENTRY_METHOD_OFFSET)) {
             case ZipEntry.STORED -> {
                 budget.consume(FileLimit.UNPACKED_BYTES, size);
                 yield compressed;
@@ -106,17 +106,20 @@ final class ZipParts {
         };
     }
 
-    /** Reads a size or offset that may be stored in the ZIP64 extra field, which holds only oversized values. */
+    /**
+     * Reads a size or offset of a ZIP entry. A value that doesn't fit into 32 bits is read from the entry's ZIP64 extra
+     * field.
+     */
     private long readZip64AwareField(long entryOffset, int field) throws ZipException {
         if (read32(entryOffset + field) != ZIP64_MARKER) {
             return read32(entryOffset + field);
         }
-        int skippedBytes = read32(entryOffset + ENTRY_SIZE) == ZIP64_MARKER ? Long.BYTES : 0;
-        skippedBytes += field == ENTRY_LOCAL_HEADER && read32(entryOffset + ENTRY_COMPRESSED_SIZE) == ZIP64_MARKER
+        int skippedBytes = read32(entryOffset + ENTRY_SIZE_OFFSET) == ZIP64_MARKER ? Long.BYTES : 0;
+        skippedBytes += field == ENTRY_LOCAL_HEADER_OFFSET && read32(entryOffset + ENTRY_COMPRESSED_SIZE_OFFSET) == ZIP64_MARKER
                 ? Long.BYTES
                 : 0;
-        long extraFieldOffset = entryOffset + ENTRY_BYTES + read16(entryOffset + ENTRY_NAME_LENGTH);
-        long end = extraFieldOffset + read16(entryOffset + ENTRY_EXTRA_LENGTH);
+        long extraFieldOffset = entryOffset + ENTRY_BYTES + read16(entryOffset + ENTRY_NAME_LENGTH_OFFSET);
+        long end = extraFieldOffset + read16(entryOffset + ENTRY_EXTRA_LENGTH_OFFSET);
         while (extraFieldOffset < end) {
             if (read16(extraFieldOffset) == ZIP64_EXTRA_FIELD_ID) {
                 return read64(extraFieldOffset + EXTRA_HEADER_BYTES + skippedBytes);

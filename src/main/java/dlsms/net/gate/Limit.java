@@ -1,8 +1,8 @@
 package dlsms.net.gate;
 
 /**
- * The limits on concurrent use of the public port. Per-address limits come first, so that heavy users are refused
- * before anyone else. docs/api/api.md lists the limits by these names.
+ * The limits on concurrent use of the public port. Per-address limits are checked before the overall limits, so that
+ * heavy users are refused before anyone else. docs/api/api.md lists the limits by these names.
  */
 public enum Limit {
     /** Concurrent calls from one address: half of the total limit. */
@@ -14,8 +14,8 @@ public enum Limit {
     OPEN_CALLS("openCallsMax", 4_096),
 
     /**
-     * Long-lived unauthenticated streams, such as health watches and reflection. They don't count towards the call
-     * limits.
+     * The long-lived unauthenticated streams on one connection, such as gRPC's health watches and server reflection.
+     * They don't count towards the limits on calls.
      */
     WATCHES_PER_CONNECTION("watchesPerConnectionMax", 16),
     WATCHES_PER_ADDRESS("watchesPerAddressMax", 128),

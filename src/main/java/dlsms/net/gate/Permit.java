@@ -7,7 +7,7 @@ import java.util.Optional;
 public final class Permit {
 
     /** The number of bytes that each stream may hold even when a byte limit is reached. */
-    private static final long ALLOWANCE_BYTES = 64 << 10;
+    private static final long GUARANTEED_BYTES_PER_STREAM = 64 << 10;
 
     private final Permits permits;
     private final Permits.AddressUsage usage;
@@ -46,15 +46,21 @@ public final class Permit {
         }
     }
 
-    /** Returns whether this stream holds more than its free allowance while a byte limit is reached. */
+    /**
+     * Returns whether this stream must be refused because of its size: a byte limit has been reached, and the stream
+     * holds more than {@link #GUARANTEED_BYTES_PER_STREAM}.
+     */
     public boolean isTooLarge() {
         return exceededByteLimit().isPresent();
     }
 
-    /** Returns the byte limit that has been reached, if any. Always empty while this stream is within its allowance. */
+    /**
+     * Returns the byte limit that has been reached, if any. A stream that holds at most {@link #GUARANTEED_BYTES_PER_STREAM} is
+     * exempt, and always gets an empty result.
+     */
     public synchronized Optional<Limit> exceededByteLimit() {
         Optional<Limit> reachedLimit =
-                isReleased || bytesHeld <= ALLOWANCE_BYTES ? Optional.empty() : permits.reachedByteLimit(usage, kind);
+                isReleased || bytesHeld <= GUARANTEED_BYTES_PER_STREAM ? Optional.empty() : permits.reachedByteLimit(usage, kind);
         reachedLimit.ifPresent(permits::recordRefusal);
         return reachedLimit;
     }

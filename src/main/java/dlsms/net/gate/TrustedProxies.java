@@ -41,7 +41,10 @@ public final class TrustedProxies {
         return new TrustedProxies(networks);
     }
 
-    /** Returns the addresses that have acted as a proxy since the node started, but are not trusted. */
+    /**
+     * Returns the addresses that appear to be proxies but are not configured as trusted. Based on the requests since
+     * the node started.
+     */
     public List<String> untrusted() {
         return untrustedProxies.detectedAddresses();
     }

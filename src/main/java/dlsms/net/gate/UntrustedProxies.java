@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class UntrustedProxies {
 
     /** An address is considered a proxy once it has forwarded this many distinct callers. */
-    static final int CALLERS_MIN = 20;
+    static final int FORWARDED_CALLERS_MIN = 20;
 
     /** The maximum number of addresses tracked. When it is reached, all counts are reset. */
     private static final int TRACKED_ADDRESSES_MAX = 1_000;
@@ -42,14 +42,14 @@ final class UntrustedProxies {
         }
         Set<CallerAddress> forwardedCallers = callersByProxy.computeIfAbsent(proxy, first -> new HashSet<>());
         forwardedCallers.add(caller);
-        if (forwardedCallers.size() == CALLERS_MIN) {
+        if (forwardedCallers.size() == FORWARDED_CALLERS_MIN) {
             callersByProxy.remove(proxy);
             reportedProxies.add(proxy);
             LOG.warn(
                     "event=proxy-not-trusted address={} {} callers behind it share the limits of one address. If it is"
                             + " your proxy, add it to --trusted-proxies on all nodes",
                     proxy.getHostAddress(),
-                    CALLERS_MIN);
+                    FORWARDED_CALLERS_MIN);
         }
     }
 

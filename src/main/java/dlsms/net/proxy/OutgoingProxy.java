@@ -69,7 +69,8 @@ public final class OutgoingProxy extends ProxySelector {
     public void install() {
         ProxySelector.setDefault(this);
         authenticator.ifPresent(credentials -> {
-            // By default the JDK sends no password with CONNECT. It reads this property only once.
+            // Allow Basic authentication for HTTPS tunnels (CONNECT), which the JDK disables by default. The JDK reads
+            // this property only once.
             System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
             Authenticator.setDefault(credentials);
         });

@@ -32,7 +32,7 @@ public final class CertificateAuthority {
      * An authority's validity is extended when less than this time remains. The window is longer than the lifetime of a
      * node's certificate, so that no certificate outlives its authority.
      */
-    private static final Duration EXTENSION_WINDOW = Duration.ofDays(2 * 365);
+    private static final Duration REMAINING_VALIDITY_MIN = Duration.ofDays(2 * 365);
 
     private static final String PRIVATE_PERMISSIONS = "rw-------";
     private static final String PUBLIC_PERMISSIONS = "rw-r--r--";
@@ -68,7 +68,7 @@ public final class CertificateAuthority {
         KeyAndCertificates keys = KeyAndCertificates.read(certificate, folder.resolve(KEY_FILE));
         while (keys.chain().size() == 1
                 && Certificates.isGeneratedAuthority(keys.chain().getFirst())
-                && keys.expiry().isBefore(now.plus(EXTENSION_WINDOW))) {
+                && keys.expiry().isBefore(now.plus(REMAINING_VALIDITY_MIN))) {
             keys = Certificates.extendAuthority(keys);
             writePem(certificate, PUBLIC_PERMISSIONS, keys.chain().getFirst());
         }

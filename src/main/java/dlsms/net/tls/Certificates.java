@@ -50,8 +50,8 @@ final class Certificates {
     private Certificates() {}
 
     /**
-     * Creates a certificate authority. Its name is unique, so that a client that trusts a different authority gets a
-     * clear error.
+     * Creates a certificate authority with a random suffix in its name. Because no two authorities share a name, a
+     * client that trusts the wrong one gets a clear error.
      */
     static KeyAndCertificates createAuthority(Instant now) {
         String name = AUTHORITY_PREFIX + new BigInteger(NAME_SUFFIX_BITS, RANDOM).toString(Character.MAX_RADIX);

@@ -16,9 +16,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * A trust manager that accepts only the nodes of this cluster. A certificate must be signed by the trusted authority.
- * It must also contain either a node id or the host name of a member; certificates from {@code dlsms certs} contain a
- * node id. The signature alone is not enough, because a university's authority also signs certificates for other
- * servers, which must not act as nodes.
+ * That alone is not enough, because a university's authority also signs certificates for other servers. The certificate
+ * must therefore also contain either a member's host name or a node id. Certificates from {@code dlsms certs} contain a
+ * node id.
  */
 final class NodeTrustManager extends X509ExtendedTrustManager {
 
@@ -70,10 +70,10 @@ final class NodeTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         if (targetNode.isPresent() && targetNode.equals(CertificateNames.readNodeId(chain[0]))) {
-            // The certificate names the node, so it is accepted at any address.
+            // The certificate contains the id of the expected node, so skip the host name check.
             delegate.checkServerTrusted(chain, type);
         } else {
-            // The certificate must name the host that was called, which the SSLEngine knows.
+            // Passing the SSLEngine enables the check that the certificate matches the host being connected to.
             delegate.checkServerTrusted(chain, type, engine);
         }
     }

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds TLS to all connections of a node, below gRPC. Handshakes run on separate threads, so that handshakes with
- * untrusted callers don't delay heartbeats. Thread-safe.
+ * Adds TLS to all connections of a node, in the network layer underneath gRPC. Handshakes run on separate threads, so
+ * that handshakes with untrusted callers don't delay heartbeats. Thread-safe.
  */
 public final class SecurePorts implements AutoCloseable {
 

@@ -40,7 +40,7 @@ public final class SelfRenewal {
         return Files.exists(folder.resolve(CertificateAuthority.KEY_FILE));
     }
 
-    /** Returns why the files in the folder don't allow a renewal. */
+    /** Returns why the node can't renew its certificate with the files in its TLS folder, or empty if it can. */
     public Optional<String> findRenewalProblem() {
         Path authorityFile = folder.resolve(TlsFolder.AUTHORITY_FILE);
         Path certificate = folder.resolve(TlsFolder.CERTIFICATE_FILE);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Reads the options for the university's directory. */
 final class DirectoryOptions {
 
-    private static final Pattern WRONG_PASSWORDS_PATTERN = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,3})");
+    private static final Pattern FAILURE_LIMIT_PATTERN = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,3})");
 
     /** The options that require {@code --ldap}. */
     private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
@@ -111,7 +111,7 @@ final class DirectoryOptions {
     private DirectorySettings.FailureLimit readFailureLimit() {
         var option = NodeOption.LDAP_WRONG_PASSWORDS;
         String text = reader.value(option).orElse(option.defaultValue());
-        Matcher parts = WRONG_PASSWORDS_PATTERN.matcher(text);
+        Matcher parts = FAILURE_LIMIT_PATTERN.matcher(text);
         if (!parts.matches()) {
             throw FatalCondition.usage(option.flag() + " must be COUNT/MINUTES, such as " + option.defaultValue()
                     + ", not '" + text + "'");

@@ -70,7 +70,8 @@ public record ServerConfig(
      * The authentication and authorization settings.
      *
      * @param corsOrigins other sites whose pages may call the API
-     * @param oldClientsRelease the release from which old Java clients were generated
+     * @param oldClientsRelease the release whose fields and enum values are sent to Java clients generated from version
+     *     1 of the OpenAPI document
      * @param oidc client settings for signing in with a university account
      * @param staySignedInMax how long people can stay signed in on their own device, or zero if they can't
      */

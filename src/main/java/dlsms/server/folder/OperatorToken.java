@@ -80,8 +80,8 @@ public final class OperatorToken implements AutoCloseable {
         return true;
     }
 
-    // Logs a failed write. Returns true, as for a success, so that the write is not retried before the next regular
-    // renewal. The node works without the token file.
+    // Logs a failure to write the token file. Always returns true, which tells the caller to wait for the next regular
+    // renewal. An earlier retry is unnecessary, because the node works without the file.
     private boolean logFailure(Exception cause) {
         LOG.warn("event=operator-token-failed file={} why=\"{}\"", file, cause.toString());
         return true;

@@ -95,11 +95,11 @@ public final class DataTools {
     }
 
     /**
-     * Restores a backup, and makes the new cluster erase again any accounts that were erased after the backup was
-     * taken. Keys that were withdrawn after the backup stay withdrawn.
+     * Restores a backup. If accounts were erased or keys were withdrawn after the backup was taken, the new cluster
+     * repeats these erasures and withdrawals.
      *
-     * @param erasuresFrom the data folder of a stopped node that has recorded these erasures; if empty, they are read
-     *     from the data being replaced
+     * @param erasuresFrom the data folder of a stopped node that has recorded the erasures; if empty, the erasures are
+     *     read from the data being replaced
      */
     public static String restore(RestoreOptions options, Optional<Path> erasuresFrom) {
         return restore(options, erasuresFrom, false);

@@ -43,7 +43,10 @@ public final class DirectCalls {
 
     private static final String GET_SESSION_METHOD = "dlsms.v1.AccountService/GetSession";
 
-    /** Set only in direct calls. True from the end of the call until the caller has read a downloaded file. */
+    /**
+     * The context key of a flag that is true while the call has ended but its response, such as a downloaded file, is
+     * still being sent. Only the contexts of direct calls have this key.
+     */
     private static final Context.Key<AtomicBoolean> IS_SENDING = Context.key("dlsms-direct");
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
@@ -121,7 +124,7 @@ public final class DirectCalls {
         return isSending != null && isSending.get();
     }
 
-    /** Calls a method by its full name. Must be called on the caller's thread. */
+    /** Calls a method by its full name. Must be called on the thread of {@link Caller#executor}. */
     public Call start(String method, Message request, Caller caller, Responder responder) {
         return start(method, () -> request, caller, responder);
     }
@@ -135,7 +138,10 @@ public final class DirectCalls {
         return start(methods.get(method), request, caller, responder);
     }
 
-    /** Returns the error for a caller who may not use a method, so that a large request need not be received. */
+    /**
+     * Returns an error if the caller may not use the method. This allows a large request to be refused before its body
+     * is received.
+     */
     public Optional<Problem> checkAccess(String method, Caller caller) {
         CallerAddress callerAddress =
                 gate.caller(caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
@@ -156,13 +162,13 @@ public final class DirectCalls {
     }
 
     /**
-     * Returns a new token for the caller if a renewal is due. Methods that need no authentication never renew a token,
-     * because they include sign-in and sign-out, and because shared caches may store their responses.
+     * Returns a new token for the caller if a renewal is due. Always returns empty for a method that needs no
+     * authentication. Such methods include sign-in and sign-out, and a shared cache may store their responses.
      */
     public Optional<Sessions.RenewedToken> renewedToken(String method, String token) {
         MethodRule rule = GrpcApi.METHOD_RULES.of(method);
-        // Open pages read in the background, so most reads don't count as activity. Pages report the user's activity by
-        // calling GetSession.
+        // A page polls even while its user is idle, so only writes and GetSession count as user activity. Pages call
+        // GetSession to report that the user is active.
         boolean isActivity = rule.effect() == MethodRule.Effect.WRITES || method.equals(GET_SESSION_METHOD);
         return rule.callers() == MethodRule.Callers.ANYBODY
                 ? Optional.empty()

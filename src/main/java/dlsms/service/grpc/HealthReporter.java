@@ -26,8 +26,8 @@ final class HealthReporter implements AutoCloseable {
     private static final long CHECK_INTERVAL_MILLIS = 100;
 
     /**
-     * The number of consecutive checks (one second in total) at a limit before the port counts as full. Shorter peaks
-     * are ignored.
+     * The number of consecutive checks that must find the node at a limit before the port counts as full. These checks
+     * take one second, so shorter peaks are ignored.
      */
     private static final int CHECKS_AT_LIMIT_MAX = 10;
 
@@ -71,7 +71,7 @@ final class HealthReporter implements AutoCloseable {
     }
 
     private void updateStatus() {
-        checkPort();
+        updateAcceptsCalls();
         ServingStatus status = readiness.notReadyReason().isEmpty() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         if (status != reportedStatus) {
             reportedStatus = status;
@@ -80,7 +80,7 @@ final class HealthReporter implements AutoCloseable {
         }
     }
 
-    private void checkPort() {
+    private void updateAcceptsCalls() {
         Optional<Limit> reachedLimit = permits.reachedGlobalLimit();
         checksAtLimit = reachedLimit.isPresent() ? Math.min(checksAtLimit + 1, CHECKS_AT_LIMIT_MAX) : 0;
         boolean canAccept = checksAtLimit < CHECKS_AT_LIMIT_MAX;

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Closes open-ended streams when they reach their maximum age, with a status that tells the client to open a new
- * stream. A stream whose caller has been signed out is closed instead of sending its next message.
+ * stream. Also checks before each message whether the caller has been signed out, and if so closes the stream.
  */
 final class StreamAgeLimiter implements ServerInterceptor {
 
@@ -28,7 +28,7 @@ final class StreamAgeLimiter implements ServerInterceptor {
      * The maximum random jitter, as a fraction of the maximum age. It keeps clients that connected together from
      * reconnecting together.
      */
-    private static final double JITTER_MAX = 0.1;
+    private static final double JITTER_FRACTION_MAX = 0.1;
 
     private final MethodRules methodRules;
     private final Duration ageMax;
@@ -49,7 +49,7 @@ final class StreamAgeLimiter implements ServerInterceptor {
         var expiringCall = new ExpiringCall<>(call, Optional.ofNullable(CallContext.current()));
         var listener = next.startCall(expiringCall, headers);
         long lifetimeNanos = (long) (ageMax.toNanos()
-                * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
+                * (1 + JITTER_FRACTION_MAX * ThreadLocalRandom.current().nextDouble()));
         return new ExpiryListener<>(
                 listener,
                 expiringCall,

@@ -8,8 +8,8 @@ import java.util.Optional;
  * The properties of an API method that apply to all its calls, over both gRPC and HTTP. They come from the method's
  * {@code rule} option in proto/, where the constants are documented.
  *
- * @param permission with {@link Callers#PERMITTED}, the permission needed to call the method; otherwise, the permission
- *     needed to access another user's records
+ * @param permission the permission needed to call the method, if {@code callers} is {@link Callers#PERMITTED}. For
+ *     other methods, the permission needed to access another user's records
  */
 public record MethodRule(Effect effect, Callers callers, Optional<Permission> permission, Time time) {
 

@@ -109,9 +109,8 @@ export async function placesOf(draw, order, places, progress) {
 }
 
 /**
- * Updates `withdrawnPlaces` with the given withdrawals and reinstatements, and returns the places that were withdrawn.
- * The result includes places that were withdrawn and then reinstated, because reinstating a place doesn't give it back
- * to its holder.
+ * Applies the given withdrawals and reinstatements to `withdrawnPlaces`. Returns every place that `changes` withdraws,
+ * even if a later change reinstates it, because the holder loses the place either way.
  * @param {Set<number>} withdrawnPlaces
  * @param {Draw['changes']} changes
  */
@@ -137,7 +136,8 @@ export function changePlaces(withdrawnPlaces, changes) {
  */
 async function runRound(claims, freePlaces, yieldIfDue) {
   /**
-   * Maps each place to the index of the first ticket that would rather have it than its current place.
+   * For each taken place, the index of the first ticket that asked for it in vain. If the place becomes free, the loop
+   * goes back to that index.
    * @type {Map<number, number>}
    */
   const firstClaimByPlace = new Map();

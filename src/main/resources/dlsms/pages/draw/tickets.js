@@ -10,8 +10,8 @@ import { formatNumber, formatDateTime, drawText } from './words.js';
 /** @typedef {import('./words.js').Text} Text */
 
 /**
- * The reasons for which a ticket leaves the draw through an action by staff. Cancelling the whole allocation is not
- * included, because the page lists that once rather than for each ticket.
+ * The reasons for leaving the draw that count as changes by staff. Cancellation of the whole allocation is omitted,
+ * because the page lists a cancellation once rather than for each ticket.
  */
 const staffLeavingReasons = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 

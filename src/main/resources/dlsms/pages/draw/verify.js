@@ -81,9 +81,9 @@ function findWrongWeights({ list, allocation }) {
 }
 
 /**
- * Returns the number of rounds to replay. If no offer is open and offers can still be made, this is one more than the
- * server has recorded. The extra round reveals whether the server skipped a round: in a correct draw, no ticket is
- * waiting for a free place, so the extra round changes nothing.
+ * Returns the number of rounds to replay: the recorded rounds, plus an extra round if no offer is open and new offers
+ * are still possible. In a correct draw the extra round changes nothing, because no ticket is waiting for a place that
+ * is free. A change therefore shows that the server skipped a round.
  * @param {import('./list.js').Draw} draw
  */
 function countRoundsToReplay({ allocation: { stage, terms }, tickets, rounds }) {

@@ -16,11 +16,11 @@ let session;
  * Whether sign-in was refused, because staff erased the account or a node does not have it yet. The screen keeps the
  * credentials and retries.
  */
-let isRefused = false;
+let isSignInRefused = false;
 
 export const hasAccount = () => localStorage.getItem(accountStorageKey) !== null;
 
-export const isSetUp = () => hasAccount() && !isRefused;
+export const isSetUp = () => hasAccount() && !isSignInRefused;
 
 /**
  * Creates the screen's account.
@@ -37,7 +37,7 @@ const randomSecret = () =>
 
 /** @param {import('dlsms/api').components['schemas']['Session']} answer */
 function useSession(answer) {
-  isRefused = false;
+  isSignInRefused = false;
   session = { token: answer.token ?? '', end: Date.parse(answer.expire_time ?? '') };
   return session.token;
 }
@@ -51,7 +51,7 @@ export async function token() {
     const body = JSON.parse(localStorage.getItem(accountStorageKey) ?? '{}');
     return useSession(await ask('/v1/sessions', { verb: 'POST', body, token: '' }));
   } catch (error) {
-    isRefused ||= error instanceof Problem && error.reason === 'CREDENTIALS_WRONG';
+    isSignInRefused ||= error instanceof Problem && error.reason === 'CREDENTIALS_WRONG';
     throw error;
   }
 }

@@ -19,7 +19,7 @@ const codeLifetimeMillis = 30_000;
 /** The maximum polling interval, short enough to keep the free-seat counts current. */
 const pollMillisMax = 10_000;
 const retryMillis = 3_000;
-const pictureMillisMax = 3_000;
+const qrCodeTimeoutMillis = 3_000;
 
 /** How long an outdated code stays on the screen while the next one is loading. */
 const graceMillis = 5_000;
@@ -115,7 +115,7 @@ async function fetchCode() {
  */
 async function fetchPicture(code) {
   const controller = new AbortController();
-  setTimeout(() => controller.abort(), pictureMillisMax);
+  setTimeout(() => controller.abort(), qrCodeTimeoutMillis);
   try {
     const query = new URLSearchParams({ address: `${location.origin}/#here/${code}` });
     const answer = await fetch(`/code.svg?${query}`, { signal: controller.signal, cache: 'no-store' });

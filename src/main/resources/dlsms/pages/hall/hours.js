@@ -50,7 +50,8 @@ export class Hours {
   }
 
   /**
-   * Whether a closing time is so far ahead that it probably only marks the end of the loaded days.
+   * Whether a closing time lies near the end of the days whose opening hours were loaded. Such a time probably marks
+   * the end of the data rather than a real closing.
    * @param {Date} closingTime
    * @param {Date} now
    */

@@ -40,7 +40,7 @@ export function arrange(seats, shapes, screen, canRotate, picture) {
       : picture?.hash
         ? layoutOnPicture(sortedSeats, shapes, picture)
         : layoutFromPositions(sortedSeats, shapes);
-  // The fractions of the screen that hall.css leaves for the plan.
+  // The space that hall.css leaves for the plan, either below or beside the free-seat count.
   const sizeBelowCount = {
     width: screen.width * 0.96,
     height: screen.height - 0.27 * Math.min(screen.width, screen.height),

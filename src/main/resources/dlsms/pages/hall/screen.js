@@ -82,7 +82,7 @@ export class Screen {
   }
 
   tick() {
-    // When seats have moved, staff have probably moved tables and walls too.
+    // Reload the area when its seats have moved, because staff have probably moved tables and walls too.
     const hasMoved = this.wanted.has('area') && this.seats?.layout !== this.layout;
     this.layout = this.seats?.layout;
     if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > reloadMillis)) {

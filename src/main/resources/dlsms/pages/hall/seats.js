@@ -4,8 +4,8 @@ import { LiveSeats } from '../live.js';
 import { discardToken, token } from './account.js';
 import { reloadIfChanged } from './version.js';
 
-const pauseMillis = 1_000;
-const pauseMillisMax = 30_000;
+const reconnectDelayMillis = 1_000;
+const reconnectDelayMillisMax = 30_000;
 
 /** The server sends data every 15 seconds, so a longer silence means that the connection is lost. */
 const silenceMillisMax = 40_000;
@@ -26,14 +26,14 @@ export class ScreenSeats extends LiveSeats {
 
   /** @param {AbortSignal} stopSignal */
   async keepWatching(stopSignal) {
-    let delayMillis = pauseMillis;
+    let delayMillis = reconnectDelayMillis;
     while (!stopSignal.aborted) {
       try {
         await this.watch(stopSignal, () => {
-          delayMillis = pauseMillis;
+          delayMillis = reconnectDelayMillis;
         });
       } catch {
-        delayMillis = Math.min(2 * delayMillis, pauseMillisMax);
+        delayMillis = Math.min(2 * delayMillis, reconnectDelayMillisMax);
       }
       await sleep(delayMillis);
     }

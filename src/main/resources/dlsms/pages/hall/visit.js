@@ -40,7 +40,8 @@ function roundEnd(now, millis, rules) {
 }
 
 /**
- * Returns the first allowed end of a fixed slot that gives the desired length, or else the last allowed one.
+ * Chooses a stay's end time when the rules prescribe fixed slots. Returns the earliest allowed slot end that is at
+ * least `millis` from now. If there is none, returns the latest allowed slot end.
  * @param {number} now
  * @param {number} millis the desired length
  * @param {import('dlsms/api').components['schemas']['BookingRules']} rules

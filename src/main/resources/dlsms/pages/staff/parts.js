@@ -139,7 +139,8 @@ export function unavailableReason(seat, from, until) {
 }
 
 /**
- * Returns a warning if a period extends past the end of the seat's truncated list of reservations.
+ * Returns a warning that the seat may be taken if its availability is not known up to `until`. The API lists a seat's
+ * reservations only up to `more_taken_from`.
  * @param {import('./desk.js').Seat} seat @param {Date} until
  */
 export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>

@@ -14,7 +14,10 @@ export { loading };
 /** @type {{read: Read<void>, page: import('./desk.js').Page | undefined, branch: string, user?: number} | undefined} */
 let latestRead;
 
-/** Returns the latest read if it belongs to the current page, branch and user. */
+/**
+ * Returns the state of the latest data request, provided that the request was made for the current page, branch and
+ * user.
+ */
 const currentRead = () =>
   latestRead && latestRead.page === desk.page && latestRead.branch === desk.branch && latestRead.user === desk.user?.id
     ? latestRead.read

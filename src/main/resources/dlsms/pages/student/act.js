@@ -132,8 +132,8 @@ async function createBatch(batch, people) {
 }
 
 /**
- * Returns a refusal handler that offers an earlier end time. Batches get no such offer, because the API can't validate
- * them.
+ * Returns a refusal handler that offers an earlier end time. The offer is made only for a single reservation, because
+ * the API can't check in advance whether a batch would be accepted.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
 const offerEarlierEndOnRefusal = ([first, ...rest], people, retry) =>
@@ -397,7 +397,7 @@ const undoOne = (oldReservation, code) =>
     });
   });
 
-/** The extension that is offered if the usual one is refused. */
+/** The length of the shorter extension that is offered if the requested extension is refused. */
 const shortExtensionMinutes = 15;
 
 /** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */

@@ -1,4 +1,7 @@
-/** Finds the cancelled reservations that fall outside the opening hours. Notices don't state a cancellation's cause. */
+/**
+ * Finds the cancellation notices for times when the library is closed. A notice doesn't say why its reservation was
+ * cancelled, so the page checks the opening hours instead.
+ */
 
 import { ask } from '../api.js';
 import { overlaps } from '../standing.js';
@@ -11,8 +14,8 @@ import { daysAfter } from './reservations/slots.js';
 /** @typedef {import('./page.js').Notice} Notice */
 
 /**
- * The range of days to load. An opening period can begin on the day before, and the branch's date can differ from the
- * page's by a day.
+ * The days around a reservation for which opening hours are loaded. The range starts two days early: one because an
+ * opening period can begin the day before, and one because the branch's time zone may differ from the page's.
  */
 const [daysBefore, dayCount] = [2, 5];
 

@@ -45,7 +45,8 @@ const rules = new Map();
 useZone(localStorage.getItem(zoneKey) ?? undefined);
 
 /**
- * Returns a place's rules for today. For a future reservation in the current area, returns the rules for its day.
+ * Returns today's booking rules for a branch and area. If `place` is a future reservation in the current area, returns
+ * the rules for the day of that reservation instead.
  * @param {{branch?: string, area?: string, start_time?: string}} place
  */
 export function rulesAt(place) {
@@ -370,15 +371,15 @@ function refreshUserData() {
       .catch(() => {})
       .finally(show); // a failure is retried every minute
   } else if (page.live?.seats.size) {
-    // Reload only once seats have arrived. Before that, the page is still starting and has just requested the user's
-    // data.
+    // Reload the user's data only if the seats have been received. Until then the page is still starting, and has only
+    // just requested the user's data.
     refreshMine(true)
       .catch(() => {})
       .finally(show);
   }
 }
 
-let lastOffers = '';
+let lastOffersFingerprint = '';
 
 // Handles a seat update. Reloads the user's data if the offers have changed, because one may be for this user.
 function onSeatsChanged() {
@@ -389,12 +390,12 @@ function onSeatsChanged() {
   }
   loadPlaceIfDue();
   const currentOffers = offersFingerprint(seats);
-  if (page.waiting.length && currentOffers !== lastOffers) {
+  if (page.waiting.length && currentOffers !== lastOffersFingerprint) {
     refreshMine(true)
       .catch(() => {})
       .finally(show);
   }
-  lastOffers = currentOffers;
+  lastOffersFingerprint = currentOffers;
   show();
 }
 

@@ -56,9 +56,9 @@ const hasDrawEntry = ({ start_time: start, end_time: end }) =>
   page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
 
 /**
- * Whether the user still needs a replacement for the reservation that a notice is about: its period is not over, and
- * the user has made no new reservation in that period. An interrupted stay has already ended when its notice is
- * created, so its period is treated as ending 24 hours after the notice.
+ * Whether the user still needs to replace the reservation that a notice is about. This is true until the reservation's
+ * period is over or the user makes a new reservation in that period. An interrupted stay ends no later than its notice,
+ * so for such a stay the period is extended to 24 hours after the notice.
  * @param {Notice} notice
  */
 function needsReplacement(notice) {
@@ -154,16 +154,16 @@ export const currentNotices = () =>
     return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
-const readKey = () => `dlsms.seen.${page.user?.id}`;
+const lastReadStorageKey = () => `dlsms.seen.${page.user?.id}`;
 
 /** Returns the time of the newest notice that the user has read on this device. */
-export const lastReadTime = () => Number(localStorage.getItem(readKey()));
+export const lastReadTime = () => Number(localStorage.getItem(lastReadStorageKey()));
 
 export const unread = (since = lastReadTime()) => currentNotices().filter((each) => +time(each.create_time) > since);
 
 export function markRead() {
   if (page.told.length) {
-    localStorage.setItem(readKey(), String(+time(page.told[0].create_time)));
+    localStorage.setItem(lastReadStorageKey(), String(+time(page.told[0].create_time)));
   }
 }
 

@@ -7,8 +7,9 @@ import { daysMax } from './reservations/starts.js';
 /** @typedef {{branch?: string, area?: string, prefer_reserved?: boolean, own_only?: boolean}} Query */
 
 /**
- * Whether the overview must be read through the leader, because this page doesn't know which log index a node needs in
- * order to be up to date. Cleared when such a read succeeds.
+ * Whether the next overview must be read through the leader. Normally any node may answer once it has reached the last
+ * log index that this page has seen. That is not enough after a failed request, or when a caller needs the latest data.
+ * Cleared when a read through the leader succeeds.
  */
 let needsLeader = false;
 

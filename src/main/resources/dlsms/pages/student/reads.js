@@ -17,9 +17,9 @@ function escalate(error) {
 }
 
 /**
- * Returns a function that provides a view's `Read`, and starts the request if necessary. When `subject` or the user
- * changes, the last response is discarded. When `version` changes, the last response stays visible until the next one
- * arrives.
+ * Creates a reader: a function that a view calls on every render to get its `Read`. The reader starts the request if
+ * necessary. If its `subject` argument or the signed-in user changes, the last response is discarded. If only its
+ * `version` argument changes, the last response stays visible until the new one arrives.
  * @template T
  * @param {(subject: string) => Promise<T>} work
  * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}

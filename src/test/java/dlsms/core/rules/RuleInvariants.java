@@ -246,7 +246,7 @@ final class RuleInvariants {
                 && entry.end().isEmpty()
                 && entry.desired().stream().allMatch(given.slot()::contains)
                 && UserRules.mayReserve(library.state.user(entry.user()).orElseThrow(), library.now())
-                && OfferRules.mayRequest(
+                && OfferRules.passesGroupAndAdvanceRules(
                         new RuleContext(library.state, Actor.SYSTEM, library.now()).asUser(entry.user()),
                         seat,
                         entry.desired().orElse(given.slot().start()))

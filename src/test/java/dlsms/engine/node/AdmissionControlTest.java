@@ -26,7 +26,7 @@ class AdmissionControlTest {
     private final ManualClock clock = new ManualClock();
     private final Counters counters = new Counters();
     private final AdmissionControl admission =
-            new AdmissionControl(PendingProposals.WAIT_LIMIT, MOST, SETTINGS, counters, clock);
+            new AdmissionControl(PendingProposals.WAIT_LIMIT_NAME, MOST, SETTINGS, counters, clock);
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
 
     // Statistics of the most recent {@code run}.
@@ -102,7 +102,7 @@ class AdmissionControlTest {
         assertThat(asked - refused).isBetween(19_500, 20_500);
         assertThat(longestNanos).isLessThan(Duration.ofMillis(2 * WAIT_MILLIS).toNanos());
         assertThat(most).isLessThan(600);
-        assertThat(counters.refusalCounts().get(PendingProposals.WAIT_LIMIT)).isGreaterThanOrEqualTo(refused);
+        assertThat(counters.refusalCounts().get(PendingProposals.WAIT_LIMIT_NAME)).isGreaterThanOrEqualTo(refused);
     }
 
     @Test
@@ -288,7 +288,7 @@ class AdmissionControlTest {
 
     @Test
     void hardQueueLimitIsNeverExceeded() {
-        var small = new AdmissionControl(PendingReads.WAIT_LIMIT, 3, SETTINGS, counters, clock);
+        var small = new AdmissionControl(PendingReads.WAIT_LIMIT_NAME, 3, SETTINGS, counters, clock);
 
         assertThat(small.shouldRefuse(2)).isFalse();
         assertThat(small.shouldRefuse(3)).isTrue();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MajorityTest {
 
     private static final int ELECTION_TICKS = 10;
-    private static final int PATIENCE_TICKS = MajorityMonitor.GRACE_TIMEOUTS * ELECTION_TICKS;
+    private static final int PATIENCE_TICKS = MajorityMonitor.GRACE_ELECTION_TIMEOUTS * ELECTION_TICKS;
     private static final Duration LONG = Duration.ofHours(1);
 
     private final NodeHarness rig = new NodeHarness(NodeHarness.N1, NodeHarness.N2, NodeHarness.N3);

@@ -180,7 +180,7 @@ class ProposalBatchingTest {
     }
 
     private static CallerRequest proposal(Clock clock) {
-        return new Proposal(1, NodeHarness.bytes("p"), Deadline.in(LONG, clock), Proposal.Scope.ONLY_HERE);
+        return new Proposal(1, NodeHarness.bytes("p"), Deadline.in(LONG, clock), Proposal.Routing.ONLY_HERE);
     }
 
     private static NodeSettings settings(NodeSettings.Limits limits) {

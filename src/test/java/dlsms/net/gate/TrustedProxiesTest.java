@@ -43,7 +43,7 @@ class TrustedProxiesTest {
         logger.addAppender(log);
         try {
             var proxies = TrustedProxies.parse("10.0.0.2");
-            for (int i = 0; i < 10 * UntrustedProxies.CALLERS_MIN; i++) {
+            for (int i = 0; i < 10 * UntrustedProxies.FORWARDED_CALLERS_MIN; i++) {
                 for (String from : List.of("10.0.0.2", "198.51.100.1", "198.51.100.2")) {
                     // 198.51.100.2 always forwards for the same caller, like a computer with its own local proxy.
                     var named = Optional.of("203.0.113." + (from.endsWith("2") ? 7 : i % 256));

@@ -21,6 +21,9 @@ public sealed interface AccountCommand extends LibraryCommand.FeatureCommand, Li
     /** Announces that these accounts will expire after the given number of days. */
     record EndAccounts(List<UserId> users, int days) implements AccountCommand {}
 
-    /** Advances the expiry of each account: announces the expiry, cancels it, or erases and removes the account. */
+    /**
+     * Takes the next step that is due in each account's expiry. That step is to announce the expiry, to cancel the
+     * expiry, or to erase and remove the account.
+     */
     record ReviewAccounts(List<UserId> users) implements AccountCommand {}
 }

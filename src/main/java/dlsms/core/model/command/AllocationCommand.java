@@ -36,9 +36,9 @@ public sealed interface AllocationCommand extends LendingCommand {
     record Withdraw(int allocation) implements AllocationScoped {}
 
     /**
-     * Accepts an offer, or makes an accepted place final.
+     * Accepts the offer of a place. A user who has already accepted can send this command again to set {@code keep}.
      *
-     * @param place the place that the user was shown, or 0 for any
+     * @param place the offered place as it was shown to the user, or 0 to accept whichever place is offered
      * @param keep true if the user keeps this place even if a preferred one becomes free
      */
     record Accept(int allocation, UserId user, int place, boolean keep) implements AllocationScoped {}

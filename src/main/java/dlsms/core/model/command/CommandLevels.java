@@ -12,7 +12,8 @@ import dlsms.core.model.value.Level;
 import java.util.Optional;
 
 /**
- * Determines which {@link Behaviour} each command needs. The newest behaviour is checked first.
+ * Determines which {@link Behaviour} each command needs. If a command uses several behaviours, the newest one decides,
+ * so it is checked first.
  *
  * <p>An older node stops on an unknown command but silently ignores an unknown field, and could then compute a
  * different result. A command that sets a newer field therefore needs the behaviour that introduced the field.

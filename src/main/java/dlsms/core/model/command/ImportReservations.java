@@ -17,8 +17,9 @@ import java.util.Optional;
 /**
  * Imports reservations atomically. Rows that already exist are skipped.
  *
- * <p>The main loop can't search the whole history on disk. The proposing node therefore compares the rows with the
- * stored reservations beforehand, and the rules check only the reservations added since.
+ * <p>The main loop can't search the whole history on disk for existing rows, so the search has two steps. First, the
+ * node that proposes the command compares the rows with all stored reservations. Then, when the command is applied, the
+ * rules compare them with the reservations that were added in the meantime.
  *
  * @param comparedUpTo the highest reservation number that the proposing node has compared with the rows
  * @param withdrawn previously imported reservations to delete before the rows are added; any that no longer exist are
@@ -27,7 +28,10 @@ import java.util.Optional;
 public record ImportReservations(List<Row> rows, int comparedUpTo, List<ReservationId> withdrawn)
         implements LibraryCommand.FeatureCommand, LibraryCommand.StaffOnly {
 
-    /** The rules read at most this many reservations after {@code comparedUpTo}. */
+    /**
+     * The maximum number of reservations that may have been added after {@code comparedUpTo}. If there are more, the
+     * import is refused.
+     */
     public static final int UNCOMPARED_RESERVATIONS_MAX = 5_000;
 
     public ImportReservations {
@@ -51,8 +55,8 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
     }
 
     /**
-     * The optional fields of a row. Exports include them so that the data yields the same reports when it is imported
-     * again. Needs level 3.
+     * The optional fields of a row. Exports include these fields, so that exporting and re-importing reservations
+     * doesn't change the usage reports. Needs level 3.
      *
      * @param people the number of people, including the host
      * @param continued see {@link Stay#continued}

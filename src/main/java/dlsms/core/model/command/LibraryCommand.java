@@ -42,14 +42,14 @@ public sealed interface LibraryCommand {
     }
 
     /**
-     * Returns the command without the data that a cluster at this level can't store. Explicitly requested changes are
-     * never dropped.
+     * Returns the command without any incidental data that a cluster at this level can't store, such as the newer
+     * columns of an imported file. Changes that the caller has explicitly requested are never dropped.
      */
     default LibraryCommand restrictToLevel(Level level) {
         return this;
     }
 
-    /** The supertype of the sealed interfaces that each group the commands of one feature. */
+    /** A command that belongs to a feature. Each feature groups its commands in a sealed subinterface of this one. */
     sealed interface FeatureCommand extends LibraryCommand
             permits MessageSettingsCommand,
                     MessagingCommand,
@@ -121,8 +121,8 @@ public sealed interface LibraryCommand {
     /**
      * Reserves the best free seats that match the criteria.
      *
-     * @param together the number of adjacent seats
-     * @param orWait true to join the waitlist if no single seat fits
+     * @param together the number of adjacent seats to reserve
+     * @param orWait true to join the waitlist if no matching seat is free; ignored if more than one seat is requested
      */
     record ReserveAny(SeatCriteria criteria, int together, boolean orWait) implements LibraryCommand {
 
@@ -157,7 +157,10 @@ public sealed interface LibraryCommand {
      */
     record ChangeEnd(ReservationId reservation, Instant end) implements LibraryCommand, ReservationScoped {}
 
-    /** Moves the rest of a reservation to another seat, or the reservation to another {@code time}. */
+    /**
+     * Moves a reservation. Without {@code time}, its remaining period moves to another seat. With {@code time}, the
+     * reservation is rescheduled to that period.
+     */
     record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
             implements LibraryCommand, ReservationScoped {
 

@@ -22,9 +22,10 @@ public sealed interface NameRetentionCommand extends LibraryCommand.FeatureComma
      * leader selects the records beforehand, because the main loop can't read the whole history. The rules skip records
      * that are not old enough.
      *
-     * @param before the cutoff: older data is dropped from the log and the outbox. {@code waits} must list every wait
-     *     up to the cutoff that is not yet in the totals
+     * @param before the cutoff: older data is dropped from the log and the outbox
      * @param users the accounts that still hold expired data
+     * @param waits all waiting times up to the cutoff that are not yet in the totals. The list must be complete,
+     *     because only the outbox records waiting times
      */
     record DropNames(
             Instant before,

@@ -48,9 +48,9 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
-     * @param translations the text in other languages, by language tag; needs level 4. An empty map normally keeps the
-     *     existing translations. They are dropped as outdated if the command creates a new version with a different
-     *     text
+     * @param translations the text in other languages, by language tag; needs level 4. If the map is empty, the
+     *     existing translations are kept, unless the command makes them outdated by creating a new version with a
+     *     different text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, LibraryCommand.StaffOnly {

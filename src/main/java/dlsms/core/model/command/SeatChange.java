@@ -118,7 +118,11 @@ public record SeatChange(
                 .toList();
     }
 
-    /** Returns the changed seat. A new closure replaces all existing closures, which is the behaviour below level 3. */
+    /**
+     * Returns the changed seat, in which a new closure replaces all existing closures. This is correct below level 3,
+     * where a seat has at most one closure. From level 3 on, use {@link #applyTo(Seat, Instant)}, which keeps the other
+     * closures.
+     */
     public Seat applyTo(Seat seat) {
         return new Seat(
                 seat.id(),

@@ -6,16 +6,19 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/** Determines an account's next expiry step. Used by the leader to propose a review, and by all nodes to apply it. */
+/**
+ * Determines the next step in an account's expiry. The leader uses this class to select the accounts for a
+ * {@code ReviewAccounts} command, and every node uses it to apply that command.
+ */
 public final class AccountReview {
 
     /** The time between the announcement that an unused account will expire and its expiry. */
     public static final Duration NOTICE_PERIOD = Duration.ofDays(30);
 
     /**
-     * The minimum interval between two recorded uses of an account. The recorded last use can therefore be out of date
-     * by this much. The notice period is at least as long and makes up for the difference, so no account expires too
-     * early.
+     * The minimum interval between two recorded uses of an account. The actual last use can be this much later than the
+     * recorded one, so an expiry may be announced this much too early. The account itself never expires too early,
+     * because the notice period that follows is at least as long.
      */
     private static final Duration USE_RECORDING_INTERVAL = NOTICE_PERIOD;
 

@@ -18,10 +18,13 @@ public final class Applications {
     private final SortedMap<UserId, Cell> byUser = new TreeMap<>();
     private final Map<Application.Status, SortedMap<Integer, Cell>> byStatus = new EnumMap<>(Application.Status.class);
 
-    // The cached draw order. Sorting thousands of hashes takes milliseconds, so it is kept until the tickets change.
+    // The draw order, cached until the tickets change, because sorting thousands of hashes takes milliseconds.
     private Optional<DrawOrder<Cell>> cachedOrder = Optional.empty();
 
-    /** A mutable holder shared by all indexes, so that updating an application doesn't invalidate the draw order. */
+    /**
+     * A mutable reference to an application. The indexes and the cached draw order all share these references, so an
+     * application can be updated without recomputing the order.
+     */
     private static final class Cell {
         private Application application;
 

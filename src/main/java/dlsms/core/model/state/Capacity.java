@@ -40,13 +40,19 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
                 state.seatIndex().reportedSeats().size());
     }
 
-    /** Counts the accounts for {@link Policy#usersMax}. Below level 2 erased ones count, too. */
+    /**
+     * Returns the number of accounts that count towards {@link Policy#usersMax}. Erased accounts are excluded, except
+     * below level 2.
+     */
     public static int countUsers(LibraryState state) {
         return state.users().size()
                 - (countsInactiveRecords(state) ? 0 : state.accounts().erasedCount());
     }
 
-    /** Counts the seats for {@link Policy#seatsMax}. Below level 2 retired ones count, too. */
+    /**
+     * Returns the number of seats that count towards {@link Policy#seatsMax}. Retired seats are excluded, except below
+     * level 2.
+     */
     public static int countSeats(LibraryState state) {
         return (int)
                 state.seats().stream().filter(seat -> isCounted(state, seat)).count();

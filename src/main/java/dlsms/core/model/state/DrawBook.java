@@ -21,15 +21,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The entries and results of the daily draws. The time of a draw is not stored but derived from the current rules, so a
- * draw always takes place when its day is released, even if staff change the release time. Not thread-safe.
+ * The entries and results of the daily draws. Not thread-safe.
+ *
+ * <p>The draw for a day takes place when that day opens for reservations. Staff can change this time, so it is computed
+ * from the current booking rules instead of being stored.
  */
 public final class DrawBook {
 
     private final LibraryState state;
     private final NavigableMap<Integer, DrawEntry> entries = new TreeMap<>();
     private final Map<UserId, List<DrawEntry>> byUser = new TreeMap<>();
-    private final Map<Pool, Map<Integer, DrawEntry>> pools =
+    private final Map<Pool, Map<Integer, DrawEntry>> entriesByAreaDay =
             new TreeMap<>(Comparator.comparing(Pool::day).thenComparing(Pool::area));
     private final NavigableMap<Integer, DrawResult> results = new TreeMap<>();
     private Optional<Instant> cachedNextDue = Optional.empty();
@@ -52,7 +54,7 @@ public final class DrawBook {
             case DrawEntry entry -> {
                 entries.put(entry.number(), entry);
                 byUser.computeIfAbsent(entry.user(), any -> new ArrayList<>(1)).add(entry);
-                pools.computeIfAbsent(new Pool(entry.area(), entry.day()), any -> {
+                entriesByAreaDay.computeIfAbsent(new Pool(entry.area(), entry.day()), any -> {
                             invalidateDrawTimes();
                             return new TreeMap<>();
                         })
@@ -69,8 +71,8 @@ public final class DrawBook {
                 byUser.get(entry.user()).removeIf(each -> each.number() == entry.number());
                 byUser.remove(entry.user(), List.of());
                 var pool = new Pool(entry.area(), entry.day());
-                pools.get(pool).remove(entry.number());
-                if (pools.remove(pool, Collections.emptyMap())) {
+                entriesByAreaDay.get(pool).remove(entry.number());
+                if (entriesByAreaDay.remove(pool, Collections.emptyMap())) {
                     invalidateDrawTimes();
                 }
             }
@@ -91,8 +93,9 @@ public final class DrawBook {
     }
 
     /**
-     * Returns when existing entries are drawn: the time at which their day opens for reservations. This applies even if
-     * staff have since disabled the draw.
+     * Returns when the entries for an area and day are drawn, which is when that day opens for reservations. Unlike
+     * {@link #drawTime}, this returns a time even if staff have disabled the draw, because entries that already exist
+     * must still be drawn.
      */
     public Instant dueTime(Scope area, LocalDate day) {
         return rules(area, day).releaseTime(state.calendars().at(area), day).orElse(Instant.EPOCH);
@@ -104,8 +107,8 @@ public final class DrawBook {
 
     /** Returns when the next entries are due. */
     public Optional<Instant> nextDueTime() {
-        if (cachedNextDue.isEmpty() && !pools.isEmpty()) {
-            cachedNextDue = pools.keySet().stream()
+        if (cachedNextDue.isEmpty() && !entriesByAreaDay.isEmpty()) {
+            cachedNextDue = entriesByAreaDay.keySet().stream()
                     .map(pool -> dueTime(pool.area(), pool.day()))
                     .min(Instant::compareTo);
         }
@@ -119,30 +122,30 @@ public final class DrawBook {
 
     /** Returns whether entries for the branch and day are due but not drawn yet. */
     public boolean isInProgress(String branch, LocalDate day, Instant now) {
-        return duePools(now).anyMatch(pool -> pool.matches(branch, day));
+        return dueAreaDays(now).anyMatch(pool -> pool.matches(branch, day));
     }
 
     /** Returns the next batch of due entries: those of one branch for the earliest day that is due. */
     public List<DrawEntry> dueEntries(Instant now) {
-        List<Pool> due = duePools(now).toList();
+        List<Pool> due = dueAreaDays(now).toList();
         List<DrawEntry> dueEntries = new ArrayList<>();
         due.stream()
                 .filter(pool -> pool.matches(
                         due.getFirst().area().branch(), due.getFirst().day()))
-                .forEach(pool -> dueEntries.addAll(pools.get(pool).values()));
+                .forEach(pool -> dueEntries.addAll(entriesByAreaDay.get(pool).values()));
         return dueEntries;
     }
 
-    private Stream<Pool> duePools(Instant now) {
-        return pools.keySet().stream()
+    private Stream<Pool> dueAreaDays(Instant now) {
+        return entriesByAreaDay.keySet().stream()
                 .filter(pool -> !dueTime(pool.area(), pool.day()).isAfter(now));
     }
 
     /** Counts the active entries that have not been drawn yet. */
     public int countWaiting(String branch, LocalDate day) {
-        return (int) pools.keySet().stream()
+        return (int) entriesByAreaDay.keySet().stream()
                 .filter(pool -> pool.matches(branch, day))
-                .flatMap(pool -> pools.get(pool).values().stream())
+                .flatMap(pool -> entriesByAreaDay.get(pool).values().stream())
                 .filter(DrawEntry::isActive)
                 .count();
     }
@@ -150,7 +153,7 @@ public final class DrawBook {
     /** Returns the days for which a branch has entries or a result, in order. */
     public List<LocalDate> drawDays(String branch) {
         return Stream.concat(
-                        pools.keySet().stream()
+                        entriesByAreaDay.keySet().stream()
                                 .filter(pool -> pool.area().branch().equals(branch))
                                 .map(Pool::day),
                         results()

@@ -146,7 +146,7 @@ final class LevelTwoHashStrings {
                 "freeze=" + formatOptional(draw.freeze(), LevelTwoHashStrings::formatFreeze),
                 "entries=" + formatList(draw.entries(), LevelTwoHashStrings::formatEntry),
                 "mismatches=" + draw.mismatches(),
-                "drawn=" + formatOptional(draw.drawn(), LevelTwoHashStrings::formatDrawn),
+                "drawn=" + formatOptional(draw.drawn(), LevelTwoHashStrings::formatDrawnNumber),
                 "rounds=" + draw.rounds());
     }
 
@@ -159,7 +159,7 @@ final class LevelTwoHashStrings {
         return formatRecord("Entry", "by=" + entry.by().value(), "number=" + entry.number(), "time=" + entry.time());
     }
 
-    private static String formatDrawn(DrawProgress.Drawn drawn) {
+    private static String formatDrawnNumber(DrawProgress.Drawn drawn) {
         return formatRecord("Drawn", "number=" + drawn.number(), "time=" + drawn.time());
     }
 
@@ -232,8 +232,8 @@ final class LevelTwoHashStrings {
     /**
      * Formats the value like {@code Optional.toString()}.
      *
-     * @param text converts the value to a string, a number or an instant, which are types whose string format the JDK
-     *     specifies
+     * @param text converts the value to a string, a number or an instant. Only these types are safe to hash, because
+     *     the JDK specifies their {@code toString()} format
      */
     private static <T> String formatOptional(Optional<T> value, Function<T, Object> text) {
         return value.map(present -> "Optional[" + text.apply(present) + "]").orElse("Optional.empty");

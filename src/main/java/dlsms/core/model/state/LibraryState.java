@@ -225,8 +225,9 @@ public final class LibraryState {
     }
 
     /**
-     * Finds the user with a student ID: by exact match, or else by {@linkplain TypedText normalized match}. The oldest
-     * release allowed several IDs with the same normalized form; such IDs must match exactly.
+     * Finds the user with a student ID: by exact match, or else by {@linkplain TypedText normalized match}. If several
+     * accounts have IDs with the same normalized form, which the oldest release allowed, only an exact match finds
+     * them.
      */
     public Optional<User> userByStudentId(String studentId) {
         return users.byStudentId(studentId);
@@ -248,8 +249,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns whether the user is the last administrator, so that no other staff account could restore the user's
-     * rights. Accounts of programs are not counted.
+     * Returns whether the user is the last administrator. If such a user lost their rights, no other staff account
+     * could restore them. Accounts of programs don't count as administrators.
      */
     public boolean isLastAdministrator(User user) {
         return users.isLastAdministrator(user);
@@ -314,8 +315,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns a counter that increases when seats, rules, opening hours or place details change. It is local to this
-     * object, so use it only for caches.
+     * Returns a counter that increases when seats, rules, opening hours or place details change. The counter is not
+     * replicated and can differ between nodes, so use it only to invalidate caches.
      */
     public long catalogueVersion() {
         return catalogueVersion;
@@ -373,7 +374,7 @@ public final class LibraryState {
      * {@link Reservation#earlyCheckInPeriod}.
      */
     public List<Reservation> earlyCheckInsOf(SeatId seat) {
-        List<LiveReservation> early = reservations.checkedInEarly(seat);
+        List<LiveReservation> early = reservations.findEarlyCheckIns(seat);
         return early.isEmpty() || !has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT) ? List.of() : toReservations(early);
     }
 
@@ -437,7 +438,10 @@ public final class LibraryState {
         return user.details().history().passage();
     }
 
-    /** Reschedules the user's reservations and meetings after a change that affects {@link #gateEntryTime}. */
+    /**
+     * Updates the automatic check-ins of the user's reservations and meetings, after a change that affects
+     * {@link #gateEntryTime}.
+     */
     private void rescheduleAutoCheckIns(User user) {
         for (Reservation each : Stream.concat(
                         reservationsOf(user.id()).stream(), parties().confirmedBy(user.id()))
@@ -502,7 +506,7 @@ public final class LibraryState {
     /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
     public Optional<Instant> nextDeadline() {
         Optional<Instant> due = earlier(
-                earlier(reservations.nextDue(), seatIndex.nextReportEnd()),
+                earlier(reservations.nextDeadline(), seatIndex.nextReportEnd()),
                 earlier(waitlist.nextOfferExpiry(), waitlist.nextExpiry()));
         return loanTasks().isEmpty()
                 ? due
@@ -510,8 +514,8 @@ public final class LibraryState {
     }
 
     /**
-     * Returns the time from which users depend on the cluster being available, because a check-in window, a break or an
-     * offer is open, or a deadline has passed. An outage before this time harms nobody. Empty below level 3, where
+     * Returns the earliest time at which an outage could harm a user. An outage is harmful while a user has to check
+     * in, return from a break or answer an offer, and once a deadline has passed. Always empty below level 3, where
      * outages are not detected.
      */
     public Optional<Instant> availabilityNeededSince() {
@@ -520,7 +524,7 @@ public final class LibraryState {
         }
         return waitlist.nextOfferExpiry().isPresent()
                 ? Optional.of(Instant.EPOCH)
-                : earlier(reservations.awaitedSince(), reservations.nextDue());
+                : earlier(reservations.earliestActionNeededTime(), reservations.nextDeadline());
     }
 
     /** Returns when the latest outage ended, or the epoch if there has been none. */

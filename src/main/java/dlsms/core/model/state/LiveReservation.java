@@ -32,7 +32,10 @@ public final class LiveReservation {
     private final Reservation.Status status;
     private final ReservationDetails details;
 
-    /** Whether the user is to be checked in at the start. Derived from the party's latest gate passages. */
+    /**
+     * Whether the latest gate passages show that the user or a confirmed guest is in the building. If so, the
+     * reservation is checked in automatically at its start.
+     */
     final boolean isUserInside;
 
     /** The user and seat ids are passed separately, so that reservations can share these objects. */
@@ -130,9 +133,12 @@ public final class LiveReservation {
     }
 
     /**
-     * Returns the time, in microseconds, from which the reservation waits for somebody to act. This is normally its
-     * start, when the user must check in. For a pending reservation it is the confirmation or approval deadline minus
-     * {@code graceMicros}, if that is earlier. Returns 0 during a break.
+     * Returns the time, in microseconds, from which somebody must act to keep the reservation. This is normally its
+     * start, when the user must check in.
+     *
+     * <p>A pending reservation also needs action from {@code graceMicros} before its confirmation or approval deadline,
+     * so the earlier of the two times is returned. During a break the result is 0, because the user's return is already
+     * awaited.
      */
     long actionNeededSince(long graceMicros) {
         if (status != Reservation.Status.CONFIRMED) {

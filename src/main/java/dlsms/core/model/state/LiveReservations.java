@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 final class LiveReservations {
 
-    private final long graceMicros;
+    private final long noShowGraceMicros;
     private final long retentionMicros;
     private final NumberMap<LiveReservation> byId = new NumberMap<>();
     private final ReservationsBySeat bySeat = new ReservationsBySeat();
@@ -29,7 +29,7 @@ final class LiveReservations {
     private final PartyIndex parties = new PartyIndex();
 
     LiveReservations(Policy policy) {
-        this.graceMicros = policy.noShowGrace().toNanos() / 1_000;
+        this.noShowGraceMicros = policy.noShowGrace().toNanos() / 1_000;
         this.retentionMicros = policy.reservationMax().toNanos() / 1_000;
     }
 
@@ -46,7 +46,7 @@ final class LiveReservations {
             earlyCheckInsBySeat.add(live.seat.value(), live.id, live);
         }
         if (live.isAwaitingUser()) {
-            awaitingUser.add(live.actionNeededSince(graceMicros), live.id, live);
+            awaitingUser.add(live.actionNeededSince(noShowGraceMicros), live.id, live);
         }
     }
 
@@ -82,7 +82,7 @@ final class LiveReservations {
         return bySeat.of(seat).findOverlapping(Micros.of(slot.start()), Micros.of(slot.end()));
     }
 
-    List<LiveReservation> checkedInEarly(SeatId seat) {
+    List<LiveReservation> findEarlyCheckIns(SeatId seat) {
         return earlyCheckInsBySeat.isEmpty()
                 ? List.of()
                 : earlyCheckInsBySeat.values(seat.value(), seat.value(), Integer.MAX_VALUE);
@@ -102,13 +102,14 @@ final class LiveReservations {
     }
 
     /**
-     * Returns the earliest {@link LiveReservation#actionNeededSince} of the reservations whose users are not present.
+     * Returns the earliest {@link LiveReservation#actionNeededSince} among the reservations that are waiting for a
+     * check-in or for a return from a break.
      */
-    Optional<Instant> awaitedSince() {
-        return awaitingUser.first().map(live -> Micros.toInstant(live.actionNeededSince(graceMicros)));
+    Optional<Instant> earliestActionNeededTime() {
+        return awaitingUser.first().map(live -> Micros.toInstant(live.actionNeededSince(noShowGraceMicros)));
     }
 
-    Optional<Instant> nextDue() {
+    Optional<Instant> nextDeadline() {
         return openByDeadline.first().map(live -> Micros.toInstant(queueKey(live)));
     }
 
@@ -128,7 +129,7 @@ final class LiveReservations {
         if (live.isCheckedInEarly()) {
             earlyCheckInsBySeat.remove(live.seat.value(), live.id);
         }
-        awaitingUser.remove(live.actionNeededSince(graceMicros), live.id);
+        awaitingUser.remove(live.actionNeededSince(noShowGraceMicros), live.id);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);
         queueOf(live).remove(queueKey(live), live.id);
@@ -139,6 +140,6 @@ final class LiveReservations {
     }
 
     private long queueKey(LiveReservation live) {
-        return live.status() == Reservation.Status.COMPLETED ? live.end : live.nextDeadline(graceMicros);
+        return live.status() == Reservation.Status.COMPLETED ? live.end : live.nextDeadline(noShowGraceMicros);
     }
 }

@@ -42,12 +42,12 @@ public final class LoanBook {
     private final NavigableMap<Integer, Allocation> allocations = new TreeMap<>();
     private final NavigableMap<Integer, Application> applications = new TreeMap<>();
     // Applications by allocation. An entry is removed once an archived allocation has no applications left.
-    private final SortedMap<Integer, Applications> byAllocation = new TreeMap<>();
+    private final SortedMap<Integer, Applications> applicationsByAllocation = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
     private final SortedMap<Integer, Long> allocationVersions = new TreeMap<>();
-    // The allocations whose draw order has not been precomputed yet, each mapped to its public number. Until the draw,
-    // this is the number that staff entered most recently.
+    // The allocations whose draw order has yet to be precomputed, each mapped to the public number to compute it from.
+    // Before the draw, the public number is not final, so the one that staff entered most recently is used.
     private final NavigableMap<Integer, String> pendingDrawOrders = new TreeMap<>();
 
     private final NavigableSet<LoanTask> tasks = new TreeSet<>();
@@ -84,7 +84,7 @@ public final class LoanBook {
             }
             case Allocation allocation -> {
                 allocations.put(allocation.number(), allocation);
-                byAllocation.computeIfAbsent(allocation.number(), any -> new Applications());
+                applicationsByAllocation.computeIfAbsent(allocation.number(), any -> new Applications());
                 markChanged(allocation.number());
                 allocation
                         .draw()
@@ -96,7 +96,7 @@ public final class LoanBook {
                     throw new IllegalStateException("allocation " + application.allocation() + " is missing");
                 }
                 applications.put(application.number(), application);
-                byAllocation
+                applicationsByAllocation
                         .computeIfAbsent(application.allocation(), any -> new Applications())
                         .put(application);
                 markChanged(application.allocation());
@@ -116,7 +116,7 @@ public final class LoanBook {
             }
             case Allocation allocation -> throw new IllegalStateException("an allocation is never removed");
             case Application application -> {
-                byAllocation.get(application.allocation()).remove(applications.remove(application.number()));
+                applicationsByAllocation.get(application.allocation()).remove(applications.remove(application.number()));
                 markChanged(application.allocation());
             }
         }
@@ -129,8 +129,8 @@ public final class LoanBook {
 
     private void markChanged(int allocation) {
         if (allocations.get(allocation).archived()
-                && byAllocation.get(allocation).size() == 0) {
-            byAllocation.remove(allocation);
+                && applicationsByAllocation.get(allocation).size() == 0) {
+            applicationsByAllocation.remove(allocation);
         }
         changedAllocations.add(allocation);
         allocationVersions.merge(allocation, 1L, Long::sum);
@@ -160,7 +160,7 @@ public final class LoanBook {
                 || calendars != settings.calendars) {
             settings = new Settings(nameRetention.days(), schedulesKeys, calendars);
             changedPlaces.addAll(loansByPlace.keySet());
-            changedAllocations.addAll(byAllocation.keySet());
+            changedAllocations.addAll(applicationsByAllocation.keySet());
         }
         while (!changedPlaces.isEmpty()) {
             loansAt(changedPlaces.removeFirst()).forEach(loan -> scheduleTask(loan, nameRetention));
@@ -168,8 +168,8 @@ public final class LoanBook {
         while (!changedAllocations.isEmpty()) {
             int number = changedAllocations.removeFirst();
             Optional.ofNullable(allocationTasks.remove(number)).ifPresent(tasks::remove);
-            if (byAllocation.containsKey(number)) {
-                LoanTask next = LoanTask.of(allocations.get(number), byAllocation.get(number), nameRetention);
+            if (applicationsByAllocation.containsKey(number)) {
+                LoanTask next = LoanTask.of(allocations.get(number), applicationsByAllocation.get(number), nameRetention);
                 allocationTasks.put(number, next);
                 tasks.add(next);
             }
@@ -258,7 +258,7 @@ public final class LoanBook {
 
     /** Returns the allocations that aren't archived, by number. */
     public Stream<Allocation> unarchivedAllocations() {
-        return byAllocation.keySet().stream().map(allocations::get).filter(each -> !each.archived());
+        return applicationsByAllocation.keySet().stream().map(allocations::get).filter(each -> !each.archived());
     }
 
     /** Returns the applications of all allocations, ordered by number. */
@@ -267,11 +267,11 @@ public final class LoanBook {
     }
 
     public Applications applications(int allocation) {
-        return Optional.ofNullable(byAllocation.get(allocation)).orElseGet(Applications::new);
+        return Optional.ofNullable(applicationsByAllocation.get(allocation)).orElseGet(Applications::new);
     }
 
     public Stream<Application> applicationsOf(UserId user) {
-        return byAllocation.values().stream().flatMap(each -> each.of(user).stream());
+        return applicationsByAllocation.values().stream().flatMap(each -> each.of(user).stream());
     }
 
     /** Returns whether the user has a loan, a key, or a ticket that can still win. */

@@ -45,7 +45,8 @@ public record LoanTask(Instant due, Kind kind, int number) implements Comparable
     }
 
     /**
-     * Returns the next step for a loan, or empty if its key has not been returned and no more reminders will be sent.
+     * Returns the next step for a loan. Returns empty if the loan is waiting only for the return of its key, and no
+     * more reminders will be sent.
      *
      * @param keepsKey true if the holder keeps the key for their next loan
      * @param calendar the opening hours; a reminder is postponed until the branch is open

@@ -142,9 +142,10 @@ public final class MessageQueue {
     }
 
     /**
-     * Returns at most {@code max} due messages of a channel, by priority and then oldest first. Attempts scheduled more
-     * than {@link QueuedMessage#RETRY_DELAY_MAX} ahead count as due, because only a wrong clock can have scheduled
-     * them.
+     * Returns at most {@code max} due messages of a channel, by priority and then oldest first.
+     *
+     * <p>A message also counts as due if its next attempt is more than {@link QueuedMessage#RETRY_DELAY_MAX} in the
+     * future. No retry delay is that long, so the clock must have been wrong when the attempt was scheduled.
      */
     public List<QueuedMessage> findDue(MessageChannel channel, Instant now, int max) {
         return Stream.of(MessagePriority.values())

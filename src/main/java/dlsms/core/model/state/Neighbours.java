@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 final class Neighbours {
 
     /**
-     * The maximum distance between adjacent seats, as a multiple of the typical spacing. It is below 2, so that no
-     * third seat fits between them.
+     * The maximum distance between neighbouring seats, as a multiple of the typical distance between seats. The factor
+     * is just below 2, so that two seats with a third one between them don't count as neighbours.
      */
     private static final double SPACING_FACTOR_MAX = 1.95;
 

@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Resolves user-entered branch and area names to one stored spelling. The oldest release treated each spelling as a
- * different branch or area, so names added by that release keep their own spelling.
+ * Maps the branch and area names that users enter to their stored spelling, so that variants such as "main" and "Main"
+ * refer to the same place. The oldest release created a separate place for each variant, and those places stay
+ * separate.
  */
 public final class PlaceNames {
 
@@ -90,9 +91,10 @@ public final class PlaceNames {
     }
 
     /**
-     * Resolves a branch name in a batch that may add new branches.
+     * Returns the spelling to store for a branch name in a batch that may add new branches. For a new branch, the first
+     * spelling in the batch is used throughout.
      *
-     * @param newNames the spellings of the batch's new names, by key; a new name is added to this map
+     * @param newNames the new names seen so far in the batch, by normalized name. This method adds to the map
      */
     public String resolveBranch(String input, Map<String, String> newNames) {
         return hasBranch(input)

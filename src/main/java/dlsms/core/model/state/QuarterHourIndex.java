@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  */
 final class QuarterHourIndex {
 
-    private static final long QUARTER_MICROS = Micros.ofMinutes(15);
+    private static final long MICROS_PER_QUARTER_HOUR = Micros.ofMinutes(15);
     private static final int QUARTERS_PER_DAY = 96;
-    private static final long DAY_MICROS = QUARTERS_PER_DAY * QUARTER_MICROS;
+    private static final long DAY_MICROS = QUARTERS_PER_DAY * MICROS_PER_QUARTER_HOUR;
 
     /** The maximum number of indexed days. Each takes 240 kB with 20,000 seats. */
     private static final int INDEXED_DAYS_MAX = 16;
@@ -27,7 +27,7 @@ final class QuarterHourIndex {
      * Maps each UTC day to one set of reserved seat numbers per quarter-hour mark. The least recently searched day
      * comes first.
      */
-    private final SequencedMap<Long, BitSet[]> days = new LinkedHashMap<>();
+    private final SequencedMap<Long, BitSet[]> reservedSeatsByDay = new LinkedHashMap<>();
 
     private final Function<SeatId, SeatReservations> reservations;
 
@@ -40,11 +40,11 @@ final class QuarterHourIndex {
      * reservations never overlap, so no two of them share a bit.
      */
     void setReserved(LiveReservation live, boolean isReserved) {
-        if (days.isEmpty()) {
+        if (reservedSeatsByDay.isEmpty()) {
             return;
         }
-        for (long quarter = Math.ceilDiv(live.start, QUARTER_MICROS); quarter * QUARTER_MICROS < live.end; quarter++) {
-            BitSet[] day = days.get(Math.floorDiv(quarter, QUARTERS_PER_DAY));
+        for (long quarter = Math.ceilDiv(live.start, MICROS_PER_QUARTER_HOUR); quarter * MICROS_PER_QUARTER_HOUR < live.end; quarter++) {
+            BitSet[] day = reservedSeatsByDay.get(Math.floorDiv(quarter, QUARTERS_PER_DAY));
             if (day != null) {
                 day[Math.floorMod(quarter, QUARTERS_PER_DAY)].set(live.seat.value(), isReserved);
             }
@@ -59,8 +59,8 @@ final class QuarterHourIndex {
         long start = Micros.of(slot.start());
         long end = Math.min(Micros.of(slot.end()), start + DAY_MICROS);
         BitSet[] day = null;
-        for (long quarter = Math.ceilDiv(start, QUARTER_MICROS);
-                quarter * QUARTER_MICROS < end && !seats.isEmpty();
+        for (long quarter = Math.ceilDiv(start, MICROS_PER_QUARTER_HOUR);
+                quarter * MICROS_PER_QUARTER_HOUR < end && !seats.isEmpty();
                 quarter++) {
             int quarterOfDay = Math.floorMod(quarter, QUARTERS_PER_DAY);
             if (day == null || quarterOfDay == 0) {
@@ -71,14 +71,14 @@ final class QuarterHourIndex {
     }
 
     private BitSet[] loadDay(long epochDay, int lastSeatId) {
-        BitSet[] cachedDay = days.get(epochDay);
+        BitSet[] cachedDay = reservedSeatsByDay.get(epochDay);
         if (cachedDay != null) {
-            return days.putLast(epochDay, cachedDay);
+            return reservedSeatsByDay.putLast(epochDay, cachedDay);
         }
-        if (days.size() == INDEXED_DAYS_MAX) {
-            days.pollFirstEntry();
+        if (reservedSeatsByDay.size() == INDEXED_DAYS_MAX) {
+            reservedSeatsByDay.pollFirstEntry();
         }
-        days.put(epochDay, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
+        reservedSeatsByDay.put(epochDay, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
         long end = (epochDay + 1) * DAY_MICROS;
         for (int seat = 1; seat <= lastSeatId; seat++) {
             SeatReservations all = reservations.apply(new SeatId(seat));
@@ -88,6 +88,6 @@ final class QuarterHourIndex {
                 setReserved(next.get(), true);
             }
         }
-        return days.get(epochDay);
+        return reservedSeatsByDay.get(epochDay);
     }
 }

@@ -40,9 +40,9 @@ public final class RuleBook {
     private final LibraryState state;
     private final TreeMap<Integer, BookingRules> byNumber = new TreeMap<>();
     private final TreeMap<Scope, List<BookingRules>> byScope = new TreeMap<>();
-    private final TreeSet<LocalDate> boundaryDays = new TreeSet<>(); // days on which rules begin or cease to apply
+    private final TreeSet<LocalDate> dateRangeBoundaries = new TreeSet<>(); // days on which rules begin or cease to apply
     private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
-    private final Set<BookingRule> rulesSetLocally = EnumSet.noneOf(BookingRule.class);
+    private final Set<BookingRule> rulesSetForBranchOrArea = EnumSet.noneOf(BookingRule.class);
     private boolean hasWeekdayRules;
 
     // Caches the effective rules by firstEquivalentDay() and scope, because one command looks up the same rules many
@@ -84,9 +84,9 @@ public final class RuleBook {
 
     private void rebuildIndex() {
         byScope.clear();
-        boundaryDays.clear();
+        dateRangeBoundaries.clear();
         rulesSetAnywhere.clear();
-        rulesSetLocally.clear();
+        rulesSetForBranchOrArea.clear();
         hasWeekdayRules = false;
         cache.clear();
         lastLookup = Optional.empty();
@@ -94,12 +94,12 @@ public final class RuleBook {
             byScope.computeIfAbsent(each.scope(), scope -> new ArrayList<>()).add(each);
             each.terms()
                     .days()
-                    .ifPresent(days -> boundaryDays.addAll(
+                    .ifPresent(days -> dateRangeBoundaries.addAll(
                             List.of(days.first(), days.last().plusDays(1))));
             hasWeekdayRules |= !each.terms().weekdays().isEmpty();
             each.rules().forEach(rulesSetAnywhere::add);
             if (!each.scope().branch().isEmpty()) {
-                each.rules().forEach(rulesSetLocally::add);
+                each.rules().forEach(rulesSetForBranchOrArea::add);
             }
         }
     }
@@ -166,18 +166,20 @@ public final class RuleBook {
     }
 
     /**
-     * Returns the cache key for {@code day}, which is shared by days with the same rules. The key is the first day that
-     * is covered by the same rule date ranges as {@code day}. If any rule depends on the weekday, the key is the first
-     * such day with the same weekday.
+     * Returns the cache key for {@code day}, which is shared by days with the same rules.
+     *
+     * <p>The starts and ends of the rules' date ranges divide the calendar into intervals. The key is the first day of
+     * the interval that contains {@code day}. If any rule depends on the weekday, the key is instead that interval's
+     * first day with the same weekday as {@code day}.
      */
     private LocalDate firstEquivalentDay(LocalDate day) {
-        LocalDate first = Optional.ofNullable(boundaryDays.floor(day)).orElse(LocalDate.MIN);
+        LocalDate first = Optional.ofNullable(dateRangeBoundaries.floor(day)).orElse(LocalDate.MIN);
         return hasWeekdayRules ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
     }
 
     /** Returns whether any rules apply only on certain days. */
     public boolean dependsOnDay() {
-        return hasWeekdayRules || !boundaryDays.isEmpty();
+        return hasWeekdayRules || !dateRangeBoundaries.isEmpty();
     }
 
     /** Returns whether the rule is set in any scope. */
@@ -187,12 +189,12 @@ public final class RuleBook {
 
     /** Returns whether any branch or area has its own value for the rule. */
     public boolean dependsOnPlace(BookingRule rule) {
-        return rulesSetLocally.contains(rule);
+        return rulesSetForBranchOrArea.contains(rule);
     }
 
     /**
-     * Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes, which would fill the
-     * cache.
+     * Returns the same rules as {@link #at}, without caching them. Use this method for arbitrary scopes, which could
+     * fill the cache.
      */
     public BookingRules resolve(Scope scope, Instant moment) {
         return resolve(scope, effectiveDay(scope, moment)).rules();

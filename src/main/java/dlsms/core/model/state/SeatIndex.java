@@ -28,11 +28,11 @@ public final class SeatIndex {
     private final QuarterHourIndex quarterHourIndex;
     private final NavigableMap<Scope, BitSet> byPlace = new TreeMap<>(); // areas and whole branches
     private final Map<String, BitSet> byFeature = new TreeMap<>();
-    private final BitSet sharedSeats = new BitSet(); // seats for more than one person
+    private final BitSet multiPersonSeats = new BitSet(); // seats for more than one person
     private final BitSet retiredSeats = new BitSet();
     private final BitSet possiblyClosedSeats = new BitSet(); // seats in maintenance, or with a closure or a loan
     private final BitSet reportedSeats = new BitSet();
-    private final Map<Slot, BitSet> closedBySlot = new TreeMap<>(Slot.ORDER); // a cache
+    private final Map<Slot, BitSet> closedSeatsBySlot = new TreeMap<>(Slot.ORDER); // a cache
     private final Map<Scope, Neighbours> neighbours = new TreeMap<>(); // a cache
 
     private Optional<Instant> nextReportEnd = Optional.empty(); // a cache
@@ -56,14 +56,14 @@ public final class SeatIndex {
         seat.features()
                 .forEach(name ->
                         byFeature.computeIfAbsent(name, any -> new BitSet()).set(seat.number(), isPresent));
-        sharedSeats.set(seat.number(), seat.details().people() > 1);
+        multiPersonSeats.set(seat.number(), seat.details().people() > 1);
         retiredSeats.set(seat.number(), seat.details().retired());
         reportedSeats.set(seat.number(), seat.details().report().isPresent());
         possiblyClosedSeats.set(
                 seat.number(),
                 seat.maintenance()
                         || seat.details().unavailablePeriods().findAny().isPresent());
-        closedBySlot.clear();
+        closedSeatsBySlot.clear();
         nextReportEnd = Optional.empty();
         invalidateNeighbours(Scope.of(seat));
     }
@@ -102,7 +102,7 @@ public final class SeatIndex {
             matches.andNot(seatsWithFeature(SeatFeature.GROUP_ROOM.fieldName()));
         }
         if (requirements.people() > 1) {
-            matches.and(sharedSeats);
+            matches.and(multiPersonSeats);
             seats(copy(matches))
                     .filter(room -> !requirements.areMetBy(room))
                     .forEach(room -> matches.clear(room.number()));
@@ -169,10 +169,10 @@ public final class SeatIndex {
     }
 
     private BitSet seatsClosedDuring(Slot slot) {
-        if (closedBySlot.size() == CACHED_SLOTS_MAX) {
-            closedBySlot.clear();
+        if (closedSeatsBySlot.size() == CACHED_SLOTS_MAX) {
+            closedSeatsBySlot.clear();
         }
-        return closedBySlot.computeIfAbsent(
+        return closedSeatsBySlot.computeIfAbsent(
                 slot,
                 any -> seats(possiblyClosedSeats)
                         .filter(seat -> seat.isClosed(slot))

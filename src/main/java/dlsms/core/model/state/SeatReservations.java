@@ -26,11 +26,11 @@ final class SeatReservations {
     private final Run[] runs;
 
     /** The start time of each run's first reservation, so that a search reads only this array. */
-    private final long[] firstStarts;
+    private final long[] runStartMicros;
 
-    private SeatReservations(Run[] runs, long[] firstStarts) {
+    private SeatReservations(Run[] runs, long[] runStartMicros) {
         this.runs = runs;
-        this.firstStarts = firstStarts;
+        this.runStartMicros = runStartMicros;
     }
 
     /** A sorted array of reservations. Start times are kept in a separate array for memory locality. */
@@ -121,18 +121,18 @@ final class SeatReservations {
 
     private SeatReservations withRunReplaced(int runIndex, Run... replacement) {
         Run[] newRuns = Arrays.copyOf(runs, runs.length - 1 + replacement.length);
-        if (replacement.length == 1 && replacement[0].starts()[0] == firstStarts[runIndex]) {
+        if (replacement.length == 1 && replacement[0].starts()[0] == runStartMicros[runIndex]) {
             newRuns[runIndex] = replacement[0];
-            return new SeatReservations(newRuns, firstStarts);
+            return new SeatReservations(newRuns, runStartMicros);
         }
-        long[] newFirstStarts = Arrays.copyOf(firstStarts, newRuns.length);
+        long[] newFirstStarts = Arrays.copyOf(runStartMicros, newRuns.length);
         for (int i = 0; i < replacement.length; i++) {
             newRuns[runIndex + i] = replacement[i];
             newFirstStarts[runIndex + i] = replacement[i].starts()[0];
         }
         for (int i = runIndex + 1; i < runs.length; i++) {
             newRuns[i - 1 + replacement.length] = runs[i];
-            newFirstStarts[i - 1 + replacement.length] = firstStarts[i];
+            newFirstStarts[i - 1 + replacement.length] = runStartMicros[i];
         }
         return new SeatReservations(newRuns, newFirstStarts);
     }
@@ -228,7 +228,7 @@ final class SeatReservations {
 
     /** Returns the index of the last run that starts at or before the moment, or 0 if there is none. */
     private int runIndexOf(long micros) {
-        int found = Arrays.binarySearch(firstStarts, micros);
+        int found = Arrays.binarySearch(runStartMicros, micros);
         return found >= 0 ? found : Math.max(0, -found - 2);
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 final class SpellingIndex {
 
     // Seats by normalized name, and then by exact spelling.
-    private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> byKey = new TreeMap<>();
+    private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> seatsByNormalizedName = new TreeMap<>();
     private final TreeMap<String, String> normalizedNames =
             new TreeMap<>(); // caches normalized names, which are slow to compute
 
@@ -23,14 +23,14 @@ final class SpellingIndex {
         if (before.equals(Optional.of(name))) {
             return;
         }
-        before.ifPresent(old -> byKey.computeIfPresent(normalize(old), (key, names) -> {
+        before.ifPresent(old -> seatsByNormalizedName.computeIfPresent(normalize(old), (key, names) -> {
             names.computeIfPresent(old, (same, seats) -> {
                 seats.remove(seat);
                 return seats.isEmpty() ? null : seats;
             });
             return names.isEmpty() ? null : names;
         }));
-        byKey.computeIfAbsent(normalizedNames.computeIfAbsent(name, TypedText::comparisonKey), key -> new TreeMap<>())
+        seatsByNormalizedName.computeIfAbsent(normalizedNames.computeIfAbsent(name, TypedText::comparisonKey), key -> new TreeMap<>())
                 .computeIfAbsent(name, same -> new TreeSet<>())
                 .add(seat);
     }
@@ -41,11 +41,11 @@ final class SpellingIndex {
     }
 
     /**
-     * Returns the stored spelling of a name. This is {@code input} itself if any seat uses exactly that spelling.
-     * Otherwise, among the seats that use an equivalent spelling, the seat with the lowest id determines the result.
+     * Returns the stored spelling of a name. An exact match is preferred. If there are only equivalent spellings,
+     * returns the one that is used by the seat with the lowest id.
      */
     Optional<String> find(String input) {
-        return Optional.ofNullable(byKey.get(normalize(input)))
+        return Optional.ofNullable(seatsByNormalizedName.get(normalize(input)))
                 .map(names -> names.containsKey(input) ? input : spellingOfFirstSeat(names));
     }
 

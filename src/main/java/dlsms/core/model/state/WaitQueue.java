@@ -69,9 +69,9 @@ final class WaitQueue {
     /**
      * Returns the entry's position in the queue, from 1.
      *
-     * <p>If the entry has {@link WaitlistEntry#requirements}, only entries for overlapping periods count as being ahead
-     * of it. Hundreds of entries are added whenever a day opens for reservations, so counting them all would give a
-     * misleading position.
+     * <p>For an entry from a draw or a request for any seat (one with {@link WaitlistEntry#requirements}), only older
+     * entries for overlapping periods count. Hundreds of such entries are added for each day, and those for other
+     * periods don't compete with this one.
      *
      * @param max the position at which counting stops
      */

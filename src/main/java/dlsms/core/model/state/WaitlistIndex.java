@@ -196,9 +196,9 @@ public final class WaitlistIndex {
     /**
      * Returns the oldest entry whose requested period overlaps {@code freedSlot}.
      *
-     * <p>Normally the seat's queue is searched first, then the area's, then the branch's. If any candidate comes from a
-     * draw or a request for any seat, the three queues are merged instead, so that nobody can jump the queue by asking
-     * for a specific seat or area.
+     * <p>Normally the seat's queue is searched first, then the area's, then the branch's. However, if any matching
+     * entry comes from a draw or a request for any seat, the three queues are searched as one. Otherwise a later user
+     * could overtake that entry by asking for a specific seat or area.
      *
      * @param isFree tests whether the seat is available for a whole period
      * @param eligibility filters for eligible entries; each is tried only if the previous filters matched no entry

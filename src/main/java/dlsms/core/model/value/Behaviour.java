@@ -75,27 +75,31 @@ public enum Behaviour {
      * interval between permitted start times to exceed an hour.
      */
     EXTENDED_BOOKING_RULES(Level.TWO),
-    /** A limit counts only the reservations and the usage in the place that sets it. */
+    /** A limit that is set for a branch or area counts only the reservations and the usage in that branch or area. */
     LIMITS_PER_PLACE(Level.TWO),
     /**
-     * A new reservation must satisfy the limit on simultaneous seats not only at the requested seat, but also at every
-     * other seat that the user holds at that time.
+     * The limit on simultaneous seats can differ between places. A new reservation is checked against the limit for the
+     * requested seat, and also against the limit for each other seat that the user holds at that time.
      */
     SEAT_LIMIT_OF_HELD_SEATS(Level.TWO),
     /**
      * The permitted start times, such as every 45 minutes, are counted from local midnight instead of midnight in UTC.
      */
     LOCAL_START_STEPS(Level.TWO),
-    /** The limit on days in advance applies to the opening day on which a slot ends. */
+    /**
+     * The limit on how many days ahead a user can reserve is checked against the opening day on which the slot ends,
+     * instead of the day on which it starts.
+     */
     ADVANCE_LIMIT_BY_LAST_OPENING_DAY(Level.TWO),
     /**
-     * A reservation whose check-in deadline has already passed is refused, unless the request sets {@code late}. A
-     * reservation accepted in this way never counts as a no-show.
+     * A request to reserve is refused if the slot's check-in deadline has already passed. A request that sets
+     * {@code late} is accepted anyway, and its reservation never counts as a no-show.
      */
     LATE_RESERVATIONS_REFUSED(Level.TWO),
     /**
-     * If a requested slot began before the seat's previous user left, its start is moved to the time when the seat
-     * became free. Length limits ignore the seconds of a slot that has already begun.
+     * A requested slot that has already begun is adjusted in two ways. If the seat's previous user left after the
+     * slot's start, the start is moved to that time. For the length limits, the slot's times are truncated to whole
+     * minutes.
      */
     STARTED_SLOTS_ADJUSTED(Level.TWO),
     /** A reservation that results from a move keeps the origin and details of the one that it replaces. */
@@ -113,13 +117,19 @@ public enum Behaviour {
     FIELD_BASED_HASH(Level.THREE),
     /** Staff can have a role other than manager, and an assignment to all branches. */
     STAFF_ROLES(Level.THREE),
-    /** An actor's branches are limited to those that the account's current rights include. */
+    /**
+     * The rules authorize a command with the rights that the actor's account currently has. Being assigned to a branch
+     * is not enough if those rights don't include the branch.
+     */
     RIGHTS_FOLLOW_ACCOUNT(Level.THREE),
     /** Blocking a staff account withholds its rights. */
     BLOCK_WITHHOLDS_RIGHTS(Level.THREE),
     /** The branch names in a staff assignment are replaced by their stored spelling. */
     STORED_SPELLING_IN_ASSIGNMENTS(Level.THREE),
-    /** A card belongs to one account, and an import takes it from its previous holder. */
+    /**
+     * A card number can belong to only one account. An import that assigns a card to an account removes the card from
+     * the account that had it before.
+     */
     UNIQUE_CARDS(Level.THREE),
     /** The rules treat an erased account as one that doesn't exist. */
     ERASED_ACCOUNTS_ARE_UNKNOWN(Level.THREE),
@@ -183,8 +193,9 @@ public enum Behaviour {
     /** A user who has entered through a gate is checked in when a reservation starts. */
     CHECK_IN_WHILE_INSIDE(Level.THREE),
     /**
-     * A passage that a gate reports late takes effect as of the time when it happened. For example, if a delayed report
-     * of an entry checks a user in, the user's exit counts even if it happened before that check-in was recorded.
+     * A passage that a gate reports late takes effect as of the time when it happened. For example, a gate that was
+     * offline reports at 11:00 that a user entered at 10:00 and left at 10:30. The exit counts, although it happened
+     * before the check-in was recorded.
      */
     DELAYED_GATE_REPORTS(Level.THREE),
     /** A proof that the user was present withdraws the no-show, and restores the seat if the user's rules allow it. */
@@ -237,11 +248,14 @@ public enum Behaviour {
     LOAN_IMPORTS(Level.THREE),
     /** The holder of a loan is notified when its seat is closed. */
     LOAN_CLOSURE_NOTICES(Level.THREE),
-    /** Staff can hand over a key that the user still has from an expired loan of the same place. */
+    /**
+     * Staff can record a key as handed over for a new loan even if the user never returned that key after their
+     * previous loan of the same place.
+     */
     HANDOVER_OF_KEPT_KEY(Level.THREE),
     /**
-     * A key is transferred automatically to its holder's next loan, and return reminders are postponed until opening
-     * hours.
+     * If a user's loan is followed by another loan of the same place, the key is transferred to the new loan
+     * automatically. Reminders to return a key are postponed until the branch is open.
      */
     SCHEDULED_KEY_HANDLING(Level.THREE),
     /** An overdue loan can still be extended. */
@@ -254,18 +268,18 @@ public enum Behaviour {
     /** If the rules allow only walk-ins, the refusal of a reservation tells the user to take a free seat instead. */
     WALK_IN_ONLY_REFUSAL(Level.FOUR),
     /**
-     * A retry is also recognized by the hash of the caller's input, even if that input now produces a different
-     * command.
+     * A retried request is recognized by a hash of the caller's original input, as well as by the command built from
+     * that input. A retry is thus detected even if the same input now produces a different command.
      */
     DEDUPLICATION_BY_INPUT_HASH(Level.FOUR),
     /**
-     * Replacements and offers use the same ranking as requests for any seat, and assign a room only to a party of a
-     * suitable size.
+     * Replacement seats and waitlist offers are chosen with the same seat ranking as requests for any seat. A room is
+     * assigned only to a party of a suitable size.
      */
     UNIFIED_SEAT_RANKING(Level.FOUR),
     /**
-     * A problem report is stored with the seat, which is not assigned while the report is open. The number of reports
-     * per user is limited.
+     * A report that a seat is occupied or broken is stored with the seat. While the report is open, the seat is not
+     * assigned to anybody automatically. The number of reports per user is limited.
      */
     SEAT_REPORTS(Level.FOUR),
     /**
@@ -287,13 +301,16 @@ public enum Behaviour {
     UNORDERED_PASSAGES(Level.FOUR),
     /** An early check-in occupies the seat from that moment. */
     EARLY_CHECK_IN_HOLDS_SEAT(Level.FOUR),
-    /** A late return is penalized only if the user was not checked in automatically. */
+    /** A user who returns late from a break gets no penalty if the reservation was checked in automatically. */
     LATE_RETURN_NEEDS_CHECK_IN(Level.FOUR),
-    /** A host gets no penalty if the last guest confirms too late for a full check-in window. */
+    /**
+     * A host gets no penalty if the last guest confirms so late that the host has less than the usual time to check in.
+     */
     LATE_CONFIRMATION_EXCUSES_HOST(Level.FOUR),
     /**
-     * An undo skips some of the checks for new reservations. A reservation's exemption from quotas covers only its
-     * original seat and time, so it doesn't automatically carry over to a move or an extension.
+     * Changes how undos, moves and extensions are checked. An undo skips some of the checks for new reservations. If a
+     * reservation is exempt from quotas, the exemption covers only its original seat and time, and doesn't
+     * automatically carry over to a move or an extension.
      */
     CONTINUATION_CHECKS(Level.FOUR),
     /** The rules for groups, release times and daily quotas are checked for every opening day that a period spans. */
@@ -304,15 +321,15 @@ public enum Behaviour {
      */
     CONFIRM_DEADLINE_FOLLOWS_START(Level.FOUR),
     /**
-     * Where fixed slots apply, a slot satisfies a length rule if either its elapsed or its wall-clock length does. The
-     * two lengths differ when the clocks change.
+     * A daylight saving change can make a fixed slot's elapsed length differ from its wall-clock length. Such a slot
+     * satisfies a length rule if either of the two lengths does.
      */
     WALL_CLOCK_SLOT_LENGTHS(Level.FOUR),
     /** Any session can be revoked individually, and a revoked session never becomes valid again. */
     SESSION_REVOCATION(Level.FOUR),
     /**
-     * Issued keys are recorded. A credential is revoked when the account gains rights that the person who issued the
-     * credential didn't have.
+     * Issued keys are recorded. If an account gains rights that the issuer of one of its credentials didn't have, that
+     * credential is revoked, so that the issuer can't use it to obtain those rights.
      */
     CREDENTIAL_ORIGINS(Level.FOUR),
     /** An account with a local password can have an authenticator app as its second factor. */

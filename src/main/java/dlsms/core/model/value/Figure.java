@@ -18,8 +18,8 @@ public enum Figure {
     /** Counts the check-ins that were more than a given number of minutes late. The key is that number. */
     LATE_CHECK_INS(6),
     /**
-     * Sums the seconds by which a shorter check-in deadline would have freed the seats of no-shows earlier. The key is
-     * that deadline in minutes.
+     * Sums the seconds of seat time that a shorter check-in deadline would have saved, by releasing the seats of
+     * no-shows earlier. The key is that deadline in minutes.
      */
     FREED_SECONDS(7),
     /** Sums the seconds for which seats were kept for no-shows. The key is 0. */
@@ -34,7 +34,10 @@ public enum Figure {
     RESERVED_CHANGES(12),
     /** The changes in the number of used seats. The key is the minute of the day. */
     USED_CHANGES(13),
-    /** Counts non-cancelled reservations, as evidence that a seat was open. The key is the seat's number. */
+    /**
+     * Counts each seat's reservations, excluding cancelled ones. The key is the seat's number. Reports use this figure
+     * to tell that a seat that is closed now was open on that day.
+     */
     SEATS(14),
     /** Counts the waitlist users who were notified of a free seat. The key is their waiting time in minutes. */
     WAITS(15);

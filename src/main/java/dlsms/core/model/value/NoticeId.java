@@ -18,7 +18,7 @@ public record NoticeId(long index, int number) implements Comparable<NoticeId> {
     private static final Comparator<NoticeId> ORDER =
             Comparator.comparingLong(NoticeId::index).thenComparingInt(NoticeId::number);
 
-    /** Returns the position just before all notices of the log entries after {@code index}. */
+    /** Returns the position between the notices of log entry {@code index} and those of all later entries. */
     public static NoticeId after(long index) {
         return new NoticeId(index + 1, 0);
     }

@@ -15,7 +15,7 @@ public final class Times {
     private static final Instant RANGE_START = Instant.parse("0001-01-01T00:00:00Z");
     private static final Instant RANGE_END = Instant.parse("+10000-01-01T00:00:00Z");
 
-    private static final String TEMPLATE = "0000-00-00 00:00:00.000000";
+    private static final String FORMAT_TEMPLATE = "0000-00-00 00:00:00.000000";
     private static final int LENGTH_WITHOUT_FRACTION = 19;
 
     /** Interprets a time without an offset as UTC. */
@@ -61,7 +61,7 @@ public final class Times {
     public static String format(Instant moment) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(moment.getEpochSecond(), moment.getNano(), ZoneOffset.UTC);
         int micros = time.getNano() / 1_000;
-        byte[] buffer = TEMPLATE.getBytes(StandardCharsets.ISO_8859_1);
+        byte[] buffer = FORMAT_TEMPLATE.getBytes(StandardCharsets.ISO_8859_1);
         putDigits(buffer, 4, time.getYear());
         putDigits(buffer, 7, time.getMonthValue());
         putDigits(buffer, 10, time.getDayOfMonth());
@@ -69,7 +69,7 @@ public final class Times {
         putDigits(buffer, 16, time.getMinute());
         putDigits(buffer, 19, time.getSecond());
         putDigits(buffer, 26, micros);
-        int length = micros == 0 ? LENGTH_WITHOUT_FRACTION : TEMPLATE.length();
+        int length = micros == 0 ? LENGTH_WITHOUT_FRACTION : FORMAT_TEMPLATE.length();
         return new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
     }
 

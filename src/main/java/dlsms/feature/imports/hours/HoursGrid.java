@@ -90,8 +90,8 @@ final class HoursGrid {
     }
 
     /**
-     * Returns an error message if an unrecognized column contains opening times, or could be a branch or weekday column
-     * that the table otherwise lacks.
+     * Returns an error message if an unrecognized column contains opening times. If the table lacks a branch or weekday
+     * column ({@code isComplete} is false), any unrecognized column is an error, because it may be the missing column.
      */
     private static Optional<String> checkUnknownColumns(SheetFile.Table table, boolean isComplete) {
         return table.lines().stream()

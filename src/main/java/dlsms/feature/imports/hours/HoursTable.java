@@ -129,8 +129,9 @@ final class HoursTable {
     }
 
     /**
-     * Detects a branch cell that was probably merged across several rows, which leaves the branch empty in all but the
-     * first row. The sign is that the rows without a branch list only weekdays that the place above them lacks.
+     * Detects a branch cell that was probably merged across several rows. Only the first of those rows has the branch,
+     * so the others seem to apply to the whole library. A merged cell is assumed if the rows without a branch share no
+     * weekday with the place above them, for example "Sat" below "Main Library, Mon-Fri".
      */
     private Optional<PlaceHours> findContinuationRows() {
         return Optional.ofNullable(places.get(Scope.ALL))

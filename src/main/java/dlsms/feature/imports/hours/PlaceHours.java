@@ -51,7 +51,10 @@ record PlaceHours(
                 cancelReservations);
     }
 
-    /** Returns the time zone and weekly hours to set. An unchanged time zone keeps its stored offsets. */
+    /**
+     * Returns the time zone and weekly hours to set. If the table names no zone or the same zone as before, the stored
+     * zone is reused with its UTC offsets.
+     */
     private LibraryCommand.UsualHours regularHours(Optional<OpeningHours> storedHours) {
         return new LibraryCommand.UsualHours(
                 storedHours

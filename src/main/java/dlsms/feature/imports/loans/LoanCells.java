@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the loan in a row, and finds the stored loan that it corrects. Not thread-safe. */
+/** Reads the loan in a spreadsheet row. If the row updates a stored loan, also finds that loan. Not thread-safe. */
 final class LoanCells {
 
-    private final StoredLoans.Snapshot snapshot;
+    private final StoredLoans.Snapshot stateCopy;
     private final StoredLoans storedLoans;
     private final CellReader cells;
     private final RowUserResolver userResolver;
@@ -37,12 +37,12 @@ final class LoanCells {
 
     record ParsedLoan(Optional<Loan> before, ImportLoans.Row after) {}
 
-    LoanCells(SheetFile.Table table, StoredLoans.Snapshot snapshot, StoredLoans storedLoans, CellReader cells) {
-        this.snapshot = snapshot;
+    LoanCells(SheetFile.Table table, StoredLoans.Snapshot stateCopy, StoredLoans storedLoans, CellReader cells) {
+        this.stateCopy = stateCopy;
         this.storedLoans = storedLoans;
         this.cells = cells;
         this.userResolver =
-                new RowUserResolver(snapshot.users(), new UserSeatResolver(snapshot.users(), List.of(), cells), cells);
+                new RowUserResolver(stateCopy.users(), new UserSeatResolver(stateCopy.users(), List.of(), cells), cells);
         this.dates = new DayRangeCells(table, cells);
     }
 
@@ -82,7 +82,7 @@ final class LoanCells {
 
     private ParsedLoan parseLoan(
             SheetFile.Line line, LoanPlace place, UserId user, Optional<LocalDate> firstDay, LocalDate lastDay) {
-        LocalDate today = snapshot.localDate(place, snapshot.now());
+        LocalDate today = stateCopy.localDate(place, stateCopy.now());
         var rowDays = new RuleTerms.Days(firstDay.orElse(Collections.min(List.of(today, lastDay))), lastDay);
         Optional<Loan> before = findStoredLoan(place, user, rowDays, firstDay.isPresent());
         before.ifPresent(matchedLoans::add);
@@ -118,10 +118,10 @@ final class LoanCells {
                             || loan.term().ended().isPresent()
                                     && !hasFirstDay
                                     && loan.term().days().contains(days.first())
-                            || loan.isOpen(snapshot.now())
+                            || loan.isOpen(stateCopy.now())
                                     && (storedDays.contains(days.first()) || days.contains(storedDays.first()));
                 })
-                .max(Comparator.comparing(loan -> loan.isOpen(snapshot.now())));
+                .max(Comparator.comparing(loan -> loan.isOpen(stateCopy.now())));
     }
 
     /**

@@ -54,7 +54,7 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         if (file.lines().size() > ROWS_MAX) {
             return ImportReport.ofUnreadableFile("a table of loans has at most " + ROWS_MAX + " rows");
         }
-        StoredLoans.Snapshot snapshot = job.read(this::snapshot);
+        StoredLoans.Snapshot snapshot = job.read(this::copyState);
         var cells = job.newCellReader(snapshot.calendars());
         var table = new LoanTable(job, file, snapshot, cells);
         List<PlaceChange> changes = table.compare().stream()
@@ -142,13 +142,13 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
 
     /** @param asExcel true for an Excel workbook, false for CSV */
     public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        return gateway.read(call, this::snapshot)
+        return gateway.read(call, this::copyState)
                 .thenCompose(result -> gateway.runAsync(
                         () -> result.map(all -> SheetWriter.write(new StoredLoans(all).toExportRows(), asExcel))))
                 .thenCompose(file -> Exports.audit(gateway, call, "loans", file));
     }
 
-    private StoredLoans.Snapshot snapshot(LibraryState state) {
+    private StoredLoans.Snapshot copyState(LibraryState state) {
         return StoredLoans.Snapshot.of(state, gateway.now());
     }
 }

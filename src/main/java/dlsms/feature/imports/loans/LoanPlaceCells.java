@@ -28,7 +28,7 @@ final class LoanPlaceCells {
     private final CellReader cells;
     private final Map<String, List<LoanPlace>> placesByLabel;
     private final Map<String, List<Seat>> seatsByLabel;
-    private final Map<String, MangledNumbers> labelsByArea = new HashMap<>();
+    private final Map<String, MangledNumbers> labelCheckersByArea = new HashMap<>();
     private final Map<String, String> areaNames = new HashMap<>();
     private final Map<String, Optional<String>> branchNames = new HashMap<>();
 
@@ -47,7 +47,7 @@ final class LoanPlaceCells {
                 .collect(Collectors.groupingBy(place -> areaKey(place.branch(), place.area())))
                 .forEach((area, inArea) -> {
                     areaNames.put(area, inArea.getFirst().area());
-                    labelsByArea.put(
+                    labelCheckersByArea.put(
                             area,
                             new MangledNumbers(
                                     inArea.stream().map(storedLoans::label).map(TypedText::comparisonKey)));
@@ -133,7 +133,7 @@ final class LoanPlaceCells {
         String input = TypedText.clean(cells.readRequiredText(line, SeatTable.AREA, TextRule.AREA));
         String key = areaKey(branch.get(), input);
         String area = areaNames.computeIfAbsent(key, any -> input);
-        MangledNumbers inArea = labelsByArea.getOrDefault(key, new MangledNumbers(Stream.empty()));
+        MangledNumbers inArea = labelCheckersByArea.getOrDefault(key, new MangledNumbers(Stream.empty()));
         Optional<String> corruption =
                 inArea.isKnown(label.replace(".", "")) ? inArea.findProblem(label, false) : inArea.findProblem(label);
         return corruption.isPresent()

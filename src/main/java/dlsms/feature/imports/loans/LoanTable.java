@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
 /** Compares a spreadsheet of loan places and loans with the stored ones. Not thread-safe. */
 final class LoanTable {
 
-    private static final int PLACE_LOANS_MAX = 100;
+    private static final int LOANS_PER_PLACE_MAX = 100;
 
     private final SheetFile.Table table;
-    private final StoredLoans.Snapshot snapshot;
+    private final StoredLoans.Snapshot stateCopy;
     private final StoredLoans storedLoans;
     private final CellReader cells;
     private final SkippedRows skippedRows;
@@ -57,14 +57,14 @@ final class LoanTable {
         }
     }
 
-    LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.Snapshot snapshot, CellReader cells) {
+    LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.Snapshot stateCopy, CellReader cells) {
         this.table = table;
-        this.snapshot = snapshot;
-        this.storedLoans = new StoredLoans(snapshot);
+        this.stateCopy = stateCopy;
+        this.storedLoans = new StoredLoans(stateCopy);
         this.cells = cells;
         this.skippedRows = job.skippedRows();
-        this.placeCells = new LoanPlaceCells(job, snapshot, storedLoans, cells);
-        this.loanCells = new LoanCells(table, snapshot, storedLoans, cells);
+        this.placeCells = new LoanPlaceCells(job, stateCopy, storedLoans, cells);
+        this.loanCells = new LoanCells(table, stateCopy, storedLoans, cells);
     }
 
     /** Reads all rows. Must be called once, before {@link #report}. */
@@ -107,8 +107,8 @@ final class LoanTable {
             cells.reportProblem(
                     line.row(), "", "kind or out_of_order differs from row " + change.row() + " of this place");
         }
-        if (change.loans().size() >= PLACE_LOANS_MAX) {
-            cells.reportProblem(line.row(), "", "a file has at most " + PLACE_LOANS_MAX + " loans of one place");
+        if (change.loans().size() >= LOANS_PER_PLACE_MAX) {
+            cells.reportProblem(line.row(), "", "a file has at most " + LOANS_PER_PLACE_MAX + " loans of one place");
         }
         Optional<String> leftOut = parsed.flatMap(each -> findOmissionReason(place, each));
         leftOut.ifPresent(
@@ -142,7 +142,7 @@ final class LoanTable {
         ImportLoans.Row row = loan.after();
         if (loan.before().isEmpty()
                 && row.key().isEmpty()
-                && row.days().last().isBefore(snapshot.localDate(place, snapshot.now()))) {
+                && row.days().last().isBefore(stateCopy.localDate(place, stateCopy.now()))) {
             return Optional.of("the loan is over. If its key is still out, set key_status to issued");
         }
         return loan.before()
@@ -154,10 +154,10 @@ final class LoanTable {
     /** Finds the open loans that are missing from the table, but only in the areas that the table mentions. */
     private void findMissing() {
         Set<Scope> areas = changesByPlace.keySet().stream().map(this::area).collect(Collectors.toSet());
-        for (LoanPlace place : snapshot.places()) {
+        for (LoanPlace place : stateCopy.places()) {
             for (Loan loan : storedLoans.loansAt(place)) {
                 if (areas.contains(area(place))
-                        && loan.isOpen(snapshot.now())
+                        && loan.isOpen(stateCopy.now())
                         && loan.canBeReimported()
                         && !loanCells.isMatched(loan)) {
                     changes.addMissing(

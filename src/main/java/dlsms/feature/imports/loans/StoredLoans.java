@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 /** The existing loan places and loans, as a table shows them. Immutable. */
 final class StoredLoans {
 
-    private final Snapshot snapshot;
+    private final Snapshot stateCopy;
     private final Map<Integer, List<Loan>> loansByPlace;
     private final Map<UserId, String> studentIds;
     private final Map<SeatId, Seat> seats;
@@ -57,15 +57,15 @@ final class StoredLoans {
         }
     }
 
-    StoredLoans(Snapshot snapshot) {
-        this.snapshot = snapshot;
-        this.studentIds = snapshot.users().stream()
+    StoredLoans(Snapshot stateCopy) {
+        this.stateCopy = stateCopy;
+        this.studentIds = stateCopy.users().stream()
                 .filter(user -> !user.isErased())
                 .collect(Collectors.toMap(User::id, User::studentId));
-        this.loansByPlace = snapshot.loans().stream()
+        this.loansByPlace = stateCopy.loans().stream()
                 .filter(loan -> studentIds.containsKey(loan.user()))
                 .collect(Collectors.groupingBy(Loan::place));
-        this.seats = snapshot.seats().stream().collect(Collectors.toMap(Seat::id, seat -> seat));
+        this.seats = stateCopy.seats().stream().collect(Collectors.toMap(Seat::id, seat -> seat));
     }
 
     /** Returns the place's loans whose holders have an account. */
@@ -91,7 +91,7 @@ final class StoredLoans {
     ImportLoans.Row toRow(LoanPlace place, Loan loan) {
         Loan.Term term = loan.term();
         LocalDate last = term.ended()
-                .map(end -> snapshot.localDate(place, end).minusDays(1))
+                .map(end -> stateCopy.localDate(place, end).minusDays(1))
                 .orElse(term.days().last());
         var days = new RuleTerms.Days(Collections.min(List.of(term.days().first(), last)), last);
         int extensionDays = term.canBeExtended() && term.ended().isEmpty() ? term.extensionDays() : 0;
@@ -123,9 +123,9 @@ final class StoredLoans {
     List<List<String>> toExportRows() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(LoanColumns.EXPORT_COLUMNS.stream().map(Column::name).toList());
-        for (LoanPlace place : snapshot.places()) {
+        for (LoanPlace place : stateCopy.places()) {
             List<Loan> openLoans = loansAt(place).stream()
-                    .filter(loan -> loan.isOpen(snapshot.now()))
+                    .filter(loan -> loan.isOpen(stateCopy.now()))
                     .toList();
             openLoans.forEach(loan -> rows.add(cells(place, Optional.of(toRow(place, loan)))));
             if (openLoans.isEmpty()) {

@@ -221,8 +221,8 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     /**
-     * Reports "0" as an invalid group, because a spreadsheet's failed lookup produces it. The value is accepted if the
-     * library uses numbered groups.
+     * Reports the group "0" as invalid, because a failed lookup formula in a spreadsheet yields 0. The value is
+     * accepted if an existing user is in group "0" or the column has other numbered groups.
      */
     private static void checkZeroGroups(List<SheetFile.Line> lines, List<User> existing, CellReader reader) {
         for (Column column : List.of(GROUP, STATUS)) {

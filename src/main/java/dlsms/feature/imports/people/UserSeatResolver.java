@@ -39,7 +39,10 @@ public final class UserSeatResolver {
         this.cells = cells;
     }
 
-    /** Returns the user with exactly this student ID, or else all users with another spelling of it. */
+    /**
+     * Returns the user with exactly this student ID. If there is none, returns all users whose ID has the same
+     * {@link TypedText#comparisonKey}.
+     */
     List<User> findByStudentId(String id) {
         List<User> candidates = users.getOrDefault(TypedText.comparisonKey(id), List.of());
         return candidates.stream()
@@ -49,7 +52,10 @@ public final class UserSeatResolver {
                 .orElse(candidates);
     }
 
-    /** Returns how a spreadsheet has damaged an unknown ID, or empty if it looks intact. */
+    /**
+     * Checks whether an ID that matches no account was corrupted by a spreadsheet program. Returns a description of the
+     * damage, or empty if the ID looks intact.
+     */
     Optional<String> findIdCorruption(String id) {
         return mangledIds.findProblem(id, false);
     }

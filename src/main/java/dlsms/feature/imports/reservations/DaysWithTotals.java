@@ -38,8 +38,8 @@ final class DaysWithTotals {
     private boolean hasTotals(AreaDay areaDay) {
         List<DayTotals> all = new ArrayList<>();
         history.forEachTotal(areaDay.area().branch(), areaDay.day(), areaDay.day(), all::add);
-        // Only totals that include a number of reservations qualify. A day can also have totals with minutes alone,
-        // left by an overnight stay that began on the previous day.
+        // Ignore totals that have no reservation count. Such totals hold only the minutes of overnight stays that began
+        // on the previous day.
         return all.stream()
                 .anyMatch(each ->
                         each.area().equals(areaDay.area()) && each.figures().containsKey(Figure.RESERVATIONS));

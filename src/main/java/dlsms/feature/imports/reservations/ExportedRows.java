@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 final class ExportedRows {
 
     /** A prime number that limits the suffix of an id to four characters. */
-    private static final int SUFFIX_MODULUS = 1_000_003;
+    private static final int ID_SUFFIX_MODULUS = 1_000_003;
 
     private static final Pattern EXPORTED_ID = Pattern.compile("r[0-9]+-[0-9a-z]{1,4}");
 
@@ -64,9 +64,12 @@ final class ExportedRows {
         return EXPORTED_ID.matcher(id).matches();
     }
 
-    /** Returns the reservation's number with a suffix that distinguishes it from the same number in other clusters. */
+    /**
+     * Returns the reservation's id for an export: its number plus a suffix derived from its creation time. The suffix
+     * is needed because other clusters use the same reservation numbers.
+     */
     private static String generateId(Reservation reservation) {
-        int suffix = Math.floorMod(Micros.of(reservation.created()), SUFFIX_MODULUS);
+        int suffix = Math.floorMod(Micros.of(reservation.created()), ID_SUFFIX_MODULUS);
         return "r" + reservation.number() + "-" + Integer.toString(suffix, Character.MAX_RADIX);
     }
 }

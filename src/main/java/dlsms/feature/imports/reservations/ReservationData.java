@@ -43,7 +43,10 @@ record ReservationData(
                 && !now.isBefore(retention.expiryOf(entry.toCommandRow().toReservation(0)));
     }
 
-    /** Passes on each reservation that ends after {@code from}, and possibly earlier ones. Reads the disk. */
+    /**
+     * Calls {@code receiver} once for each reservation that ends after {@code from}. Reservations that end earlier may
+     * be included too. Reads from disk.
+     */
     void scan(LibraryMachine machine, Instant from, Consumer<Reservation> receiver) {
         // Skip duplicates: a reservation that was archived after the state was read is in both the timetable and the
         // history on disk.

@@ -353,9 +353,9 @@ public final class ReservationImports {
     }
 
     /**
-     * The reservations whose numbers are above a given number.
+     * The reservations that were added since the rows were last compared with the state.
      *
-     * @param past the ids of those that are no longer in memory
+     * @param past the ids of the new reservations that are already in the history on disk, and no longer in memory
      */
     private record NewerReservations(List<Reservation> live, List<ReservationId> past, int last) {
 

@@ -32,7 +32,7 @@ final class ReservationMatcher {
     private final Optional<ExportedRows> exportConverter;
     private final Map<Integer, List<ReservationRow>> rowsBySeat = new HashMap<>(); // each ordered by start
     private final Map<String, ReservationRow> rowsBySourceId = new HashMap<>();
-    private final Set<String> sharedIds = new HashSet<>(); // a series, or one booking of several rooms
+    private final Set<String> duplicateSourceIds = new HashSet<>(); // a series, or one booking of several rooms
     private final List<StoredReservation> unmatchedReservations = new ArrayList<>();
 
     // The fields below are keyed by row number.
@@ -76,11 +76,14 @@ final class ReservationMatcher {
                 .computeIfAbsent(entry.seat().number(), seat -> new ArrayList<>())
                 .add(entry);
         if (!entry.id().isEmpty() && rowsBySourceId.put(entry.id(), entry) != null) {
-            sharedIds.add(entry.id());
+            duplicateSourceIds.add(entry.id());
         }
     }
 
-    /** Returns the seat's undecided rows that start in a period, both bounds included. */
+    /**
+     * Returns the seat's rows that start between {@code from} and {@code until}, inclusive. Skips rows that are already
+     * marked as unchanged or left out.
+     */
     private Stream<ReservationRow> rowsStartingBetween(int seat, long from, long until) {
         ImportJob.checkCancelled();
         List<ReservationRow> seatRows = rowsBySeat.getOrDefault(seat, List.of());
@@ -132,7 +135,10 @@ final class ReservationMatcher {
         }
     }
 
-    /** Compares a reservation that was added after {@link #match}, and returns whether it has taken a row's seat. */
+    /**
+     * Compares the rows with a reservation that was added after {@link #match}. Returns whether the reservation
+     * occupies the seat of a row that has not been submitted yet.
+     */
     boolean collidesWithNewer(Reservation newReservation) {
         Row row = toRow(newReservation);
         var stored = StoredReservation.of(newReservation, row);
@@ -150,7 +156,10 @@ final class ReservationMatcher {
         return identicalRow.isPresent();
     }
 
-    /** Returns whether an optional cell differs from the reservation. Empty cells change nothing. */
+    /**
+     * Returns whether any of the row's optional cells, such as the party size, differs from the stored reservation. An
+     * empty cell doesn't count as a difference.
+     */
     private static boolean differsFrom(ReservationRow entry, Row stored) {
         Row row = entry.toCommandRow();
         return !entry.id().isEmpty() && !row.sourceId().equals(stored.sourceId())
@@ -187,19 +196,21 @@ final class ReservationMatcher {
         unmatchedReservations.stream()
                 .map(StoredReservation::id)
                 .filter(id -> !seenIds.add(id))
-                .forEach(sharedIds::add);
+                .forEach(duplicateSourceIds::add);
         pair(stored -> rowsAtSeatAndStart(stored)
                 .filter(entry -> !entry.id().isEmpty() && entry.id().equals(stored.id())));
-        // Pair by the booking id from the source system. The user or the branch must match too, because the systems of
-        // two branches may use the same ids. In a DL-SMS export, trust only the ids that the export generated. Any
-        // other id may be shared by a whole imported series, of which the export contains only a part.
+        // Pair rows with reservations by the source system's booking id. The user or the branch must match too, because
+        // the systems of two branches may use the same ids. If the file is a DL-SMS export, use only ids that the
+        // export generated. Its other ids come from earlier imports and may not be unique: a whole series can share one
+        // id, even if the export contains only one of its reservations.
         pair(stored -> Stream.ofNullable(rowsBySourceId.get(stored.id()))
                 .filter(entry -> exportConverter.isEmpty() || ExportedRows.isExportedId(entry.id()))
-                .filter(entry -> !sharedIds.contains(entry.id()))
+                .filter(entry -> !duplicateSourceIds.contains(entry.id()))
                 .filter(entry -> stored.hasSameNamedUser(entry)
                         || branchOf.apply(stored).equals(entry.seat().branch())));
         pair(stored -> rowsAtSeatAndStart(stored).filter(entry -> stored.hasSameNamedUser(entry)));
-        // Don't pair a cancellation with another person's stay, because these are separate reservations.
+        // Finally, pair by seat and start time even if the users differ, but then only if the outcomes match. One
+        // person's cancelled reservation and another person's stay are separate reservations.
         pair(stored -> rowsAtSeatAndStart(stored)
                 .filter(entry -> mayChangePerson
                         && stored.isReplaceable()

@@ -25,8 +25,8 @@ final class ReservationReview {
     private static final int LISTED_MAX = 5_000;
 
     /**
-     * Limits both the number of rows that one read of the state checks, and the number of the same user's earlier rows
-     * that each row is checked against. The limit avoids blocking the main loop.
+     * The maximum number of rows checked in one read of the state. Also, each row is checked against at most this many
+     * earlier rows of the same user. Both limits avoid blocking the main loop.
      */
     private static final int CHECKED_ROWS_MAX = 100;
 

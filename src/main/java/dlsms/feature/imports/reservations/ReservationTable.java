@@ -49,7 +49,7 @@ import java.util.stream.Stream;
 /** Parses the rows of a reservations table. Not thread-safe. */
 final class ReservationTable {
 
-    private static final int SAMPLED_ROWS = 1_000;
+    private static final int SAMPLED_ROWS_MAX = 1_000;
     private static final Optional<String> NO_ID = Optional.of("");
     private static final Pattern PARTY_SIZE_PATTERN = Pattern.compile("[1-9][0-9]{0,2}|1000");
     private static final Duration DURATION_MAX = Policy.DEFAULT.reservationMax();
@@ -84,12 +84,13 @@ final class ReservationTable {
     }
 
     /**
-     * Creates a date parser that uses the table's order of day and month. The order is inferred from the dates
-     * themselves. If they fit both orders, the weekday names in start dates without a year decide.
+     * Creates a date parser that uses the table's order of day and month, as inferred from its dates. If the dates fit
+     * both orders, start dates that have a weekday name but no year are examined. The order in which those dates fall
+     * on the named weekdays is chosen.
      */
     private static DateTimeCells createDateParser(SheetFile.Table table) {
         List<SheetFile.Line> linesWithoutYear = table.lines().stream()
-                .limit(SAMPLED_ROWS)
+                .limit(SAMPLED_ROWS_MAX)
                 .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
                 .toList();
         Stream<String> dates = table.lines().stream()

@@ -8,10 +8,10 @@ import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 
 /**
- * An existing reservation in compact form. An import may keep one in memory for each of its rows.
+ * An existing reservation in compact form, because an import may keep as many in memory as its file has rows.
  *
  * @param id the booking's id in the other system, or an empty string
- * @param wasOpen whether it was imported before its end
+ * @param wasOpen whether the reservation was imported while it was current or upcoming
  */
 record StoredReservation(
         int number,

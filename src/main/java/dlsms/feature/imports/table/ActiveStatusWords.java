@@ -14,13 +14,13 @@ public final class ActiveStatusWords {
     private static final Pattern FEMININE_ENDING = Pattern.compile("(?<=\\p{L}{3})(?:\\(\\p{L}{1,3}\\)|/[ae])$");
 
     /** Matches the word for "active" in most European languages: a shared stem, followed by each language's endings. */
-    private static final String STEM =
+    private static final String ACTIVE_WORD_REGEX =
             "(?:a(?:[ck]t|tt?)(?:i[fv]|ie[fv]|iiv|yw|yv)|актив)(?:\\p{L}{0,3}|ad[oa]|at[oa]|ated|iert|eerd|inen)";
 
-    private static final Pattern ACTIVE = Pattern.compile(STEM + "|etkin|ενεργ(?:ος|η|ο)|启用|啟用|有効");
+    private static final Pattern ACTIVE = Pattern.compile(ACTIVE_WORD_REGEX + "|etkin|ενεργ(?:ος|η|ο)|启用|啟用|有効");
 
     private static final Pattern INACTIVE =
-            Pattern.compile("(?:in|ne|nie|non|not?|nicht|niet|nao|ikke|ej|ei|epa|des?|dis" + "|gede|не)" + STEM
+            Pattern.compile("(?:in|ne|nie|non|not?|nicht|niet|nao|ikke|ej|ei|epa|des?|dis" + "|gede|не)" + ACTIVE_WORD_REGEX
                     + "|pas+i+[fv]\\p{L}{0,4}|(?:αν|μη)ενεργ(?:ος|η|ο)|停用|無効");
 
     private ActiveStatusWords() {}

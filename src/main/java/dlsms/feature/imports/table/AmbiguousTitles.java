@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 /** Infers the meaning of an ambiguous column title from the column's values, unless the user has mapped it. */
 final class AmbiguousTitles {
 
-    /** What a row's "Seat number" matches among the seats of its branch and area. */
+    /**
+     * How the value in a "Seat number" column matches the seats of the row's branch and area. It can match nothing, a
+     * seat's id, a seat's label, the id and label of the same seat, or one seat's id and another seat's label.
+     */
     private enum Match {
         NOTHING,
         ID,

@@ -91,8 +91,8 @@ public final class CellReader {
     }
 
     /**
-     * @param skippedRows receives all problems. Rows that it has recorded as shifted (with cells in the wrong columns)
-     *     are reported as problems immediately
+     * @param skippedRows receives all problems. It also supplies the rows that have more cells than there are column
+     *     titles, for which this constructor reports a problem
      */
     CellReader(Calendars calendars, SkippedRows skippedRows) {
         this.calendars = calendars;

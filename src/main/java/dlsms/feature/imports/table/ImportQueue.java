@@ -33,7 +33,10 @@ public final class ImportQueue {
     /** The maximum number of jobs that are running or waiting. */
     static final int JOBS_MAX = 16;
 
-    /** The number of imports that are remembered, counting small and large files separately. */
+    /**
+     * The maximum number of imports whose results are kept. Up to this many small imports and this many large imports
+     * are kept.
+     */
     private static final int RETAINED_IMPORTS_MAX = 20;
 
     private static final Duration RETENTION_MAX = Duration.ofDays(1);
@@ -77,7 +80,8 @@ public final class ImportQueue {
 
     /**
      * Runs a read-only job. If the job fails, the failure is kept so that the caller can get it from {@link #progress}.
-     * The HTTP response of a slow job has already begun by then, and can no longer report the failure.
+     * This is needed for slow jobs, whose HTTP response begins before the job ends and therefore can't report a
+     * failure.
      */
     public synchronized <T> CompletableFuture<Result<T>> preview(
             Call call, Upload upload, Function<ImportJob, T> work) {

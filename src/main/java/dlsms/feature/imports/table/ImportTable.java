@@ -47,7 +47,10 @@ public interface ImportTable<W, R extends StateRecord> {
         return line;
     }
 
-    /** Returns the file with its cells adjusted to the existing records. */
+    /**
+     * Returns the file with any changes that depend on the existing records. For example, the seat table clears
+     * exported seat numbers that don't exist in this cluster.
+     */
     default SheetFile.Table prepare(SheetFile.Table file, List<R> existing) {
         return file;
     }

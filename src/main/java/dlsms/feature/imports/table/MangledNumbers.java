@@ -16,18 +16,21 @@ public final class MangledNumbers {
     /** Matches an ID that a program stored as a decimal number, such as 1234567.0. */
     private static final Pattern TRAILING_DECIMAL_ZEROS = Pattern.compile("([0-9]{4,})[.,]0+");
 
-    /** Matches digits after the apostrophe that keeps a spreadsheet from converting them. */
-    private static final Pattern MARKED_AS_TEXT = Pattern.compile("'[0-9]+");
+    /**
+     * Matches digits with a leading apostrophe, such as '00123. In a spreadsheet, the apostrophe marks the cell as
+     * text.
+     */
+    private static final Pattern DIGITS_AFTER_APOSTROPHE = Pattern.compile("'[0-9]+");
 
     /** Matches scientific notation. No digit is lost if the number of decimals equals the exponent. */
-    private static final Pattern EXPONENT =
+    private static final Pattern SCIENTIFIC_NOTATION =
             Pattern.compile("([1-9])[.,]([0-9]+)E\\+?0*([0-9]{1,2})", Pattern.CASE_INSENSITIVE);
 
     /** Matches a small whole number, such as 6.0 or 6E+00. */
     private static final Pattern SMALL_WHOLE_NUMBER = Pattern.compile("[0-9]{1,3}(?:[.,]0+)?(?:E\\+?0+)?");
 
-    private static final Pattern THOUSANDS_GROUPED = Pattern.compile("[1-9][0-9]{0,2}(?:[,'’ ][0-9]{3})+");
-    private static final Pattern THOUSANDS_DOTTED = Pattern.compile("[1-9][0-9]{0,2}(?:\\.[0-9]{3})+");
+    private static final Pattern GROUPED_NUMBER = Pattern.compile("[1-9][0-9]{0,2}(?:[,'’ ][0-9]{3})+");
+    private static final Pattern DOT_GROUPED_NUMBER = Pattern.compile("[1-9][0-9]{0,2}(?:\\.[0-9]{3})+");
     private static final Pattern NON_DIGIT = Pattern.compile("[^0-9]");
 
     /** Matches a number rounded to scientific notation, but not an ID such as 21E1841. */
@@ -68,18 +71,18 @@ public final class MangledNumbers {
 
     /** Removes formatting that was clearly added by a spreadsheet or program, such as the ".0" in 1234567.0. */
     public static String repairId(String id) {
-        if (id.startsWith("'") && MARKED_AS_TEXT.matcher(id).matches()) {
+        if (id.startsWith("'") && DIGITS_AFTER_APOSTROPHE.matcher(id).matches()) {
             return id.substring(1);
         }
         var fraction = TRAILING_DECIMAL_ZEROS.matcher(id);
         if (fraction.matches()) {
             return fraction.group(1);
         }
-        var exponent = EXPONENT.matcher(id);
+        var exponent = SCIENTIFIC_NOTATION.matcher(id);
         if (exponent.matches() && exponent.group(2).length() == Integer.parseInt(exponent.group(3))) {
             return exponent.group(1) + exponent.group(2);
         }
-        return THOUSANDS_GROUPED.matcher(id).matches() ? NON_DIGIT.matcher(id).replaceAll("") : id;
+        return GROUPED_NUMBER.matcher(id).matches() ? NON_DIGIT.matcher(id).replaceAll("") : id;
     }
 
     /**
@@ -122,7 +125,7 @@ public final class MangledNumbers {
         if (areTruncated && LONG_NUMBER.matcher(id).matches()) {
             return Optional.of(ROUNDED_ERROR);
         }
-        return THOUSANDS_DOTTED.matcher(id).matches()
+        return DOT_GROUPED_NUMBER.matcher(id).matches()
                 ? Optional.of("has dots between its thousands: make the column a text in the spreadsheet")
                 : findProblem(id);
     }

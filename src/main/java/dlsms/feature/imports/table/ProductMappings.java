@@ -63,8 +63,9 @@ final class ProductMappings {
     }
 
     /**
-     * Returns the value replacements of all products combined. Used for a manually mapped file, which may be any
-     * product's export in another language.
+     * Returns a mapping that combines the cell value replacements of all known products. It is used for files whose
+     * columns were mapped by hand. Such a file may still come from a known product, with its column titles in another
+     * language.
      */
     static ProductMapping forUnknownProduct(String kind) {
         return new ProductMapping(

@@ -72,7 +72,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
      * The column in which LibCal gives the type of a space. A space of the type "container" holds seats and is never
      * booked as a whole, so its row is skipped.
      */
-    private static final Column CONTAINER =
+    private static final Column LIBCAL_SPACE_TYPE =
             Column.withTitlesOnly("container", "Type (B/C)").ignoredIfAmbiguous();
 
     /** The number of people, as other systems list it: more than one implies a group room, and 0 means unknown. */
@@ -117,7 +117,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                             featureColumns(Behaviour.SEAT_DETAILS).values().stream(),
                             TEXT_COLUMNS.values().stream(),
                             featureColumns(Behaviour.GROUP_ROOMS).values().stream(),
-                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, CONTAINER))
+                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, LIBCAL_SPACE_TYPE))
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
@@ -134,7 +134,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     /** Matches seat labels such as "Row 3", which would otherwise be mistaken for remarks. */
     private static final Pattern ROW_LABEL = Pattern.compile("(?:row|stand) [^:.]+", Pattern.CASE_INSENSITIVE);
 
-    /** LibreBooking's last title lacks its closing quotation mark, so spreadsheets append the next row to it. */
+    /**
+     * Matches a damaged column title in an export from the LibreBooking system. The export's last title lacks its
+     * closing quotation mark, so spreadsheet programs read the next row as part of that title.
+     */
     private static final Pattern MERGED_TITLE =
             Pattern.compile("Maximum Concurrent Reservations .+", Pattern.CASE_INSENSITIVE);
 
@@ -145,8 +148,8 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     private static SheetFile.Table withoutContainers(SheetFile.Table table) {
         return table.withoutRows(
-                line -> line.cell(CONTAINER).equalsIgnoreCase("C")
-                        || CellReader.parseBoolean(line.cell(CONTAINER)).orElse(false),
+                line -> line.cell(LIBCAL_SPACE_TYPE).equalsIgnoreCase("C")
+                        || CellReader.parseBoolean(line.cell(LIBCAL_SPACE_TYPE)).orElse(false),
                 line -> " (the container '" + ImportReport.abbreviate(line.cell(LABEL)) + "')");
     }
 

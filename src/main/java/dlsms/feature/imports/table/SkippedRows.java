@@ -19,8 +19,8 @@ public final class SkippedRows {
     private static final int ROUNDS_MAX = 20;
 
     /**
-     * The maximum total number of row-to-group assignments in one validation round. Only a table of opening hours can
-     * reach the limit, and only if its invalid rows cover date ranges.
+     * The maximum number of {@link #addToGroup} calls in one validation round. Only a table of opening hours can reach
+     * the limit: an invalid row with a date range is added to one group for each date.
      */
     static final int GROUP_MEMBERSHIPS_MAX = 500_000;
 
@@ -127,7 +127,10 @@ public final class SkippedRows {
         return !hasFileProblem && !roundProblems.isEmpty();
     }
 
-    /** Returns whether the round must find every problem, because its invalid rows can still be skipped. */
+    /**
+     * Returns whether validation must go on until every problem is found. This is necessary as long as the import can
+     * still succeed by skipping the invalid rows.
+     */
     boolean needsAllProblems() {
         return canSkipMore() && reasonsByRow.size() + roundProblems.size() <= ROWS_MAX;
     }

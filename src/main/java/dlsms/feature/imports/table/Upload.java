@@ -27,7 +27,7 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
     /** The maximum size of a file. 200,000 reservations with all columns take about 22 MiB as CSV. */
     public static final int FILE_BYTES_MAX = 32 << 20;
 
-    private static final int SMALL_BYTES_MAX = 64 << 10;
+    private static final int SMALL_FILE_BYTES_MAX = 64 << 10;
 
     public Upload(ByteString file, String encoding) {
         this(file, encoding, Mapping.NONE);
@@ -42,7 +42,7 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
      * because it may be much larger when unpacked.
      */
     boolean isSmall() {
-        return file.size() <= SMALL_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
+        return file.size() <= SMALL_FILE_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
     }
 
     /** Returns a failure if the file or the mapping is too large, or the encoding is unknown. */

@@ -39,7 +39,10 @@ record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
         };
     }
 
-    /** Returns the current application, or empty if it has left the allocation or the allocation was cancelled. */
+    /**
+     * Returns the user's application, or empty if it no longer takes part in the allocation. If the allocation was
+     * cancelled, only an accepted application is returned.
+     */
     private Optional<Application> activeApplication() {
         boolean isCancelled = book.allocation(update.allocation())
                 .flatMap(Allocation::cancelled)

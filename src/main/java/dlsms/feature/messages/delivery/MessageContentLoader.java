@@ -118,8 +118,8 @@ final class MessageContentLoader {
 
     /**
      * Returns the host's answer to the room's booking question, for an email to an approver. The answer is read from
-     * the reservation rather than stored in the queued message, because queued messages must not contain personal data
-     * that erasing the host's account would have to remove.
+     * the reservation. It is personal data, so a copy in the queued message would have to be removed when the host's
+     * account is erased.
      */
     private String roomAnswer(QueuedMessage message, User reader, Seat room) {
         PersonalNotice notice = message.notice();
@@ -135,8 +135,8 @@ final class MessageContentLoader {
     }
 
     /**
-     * For a notice without a branch, returns the branch of the user's waitlist entry that starts at the same time as
-     * the notice's period.
+     * If the notice names no branch, finds the branch through the user's waitlist entries. Uses the entry whose desired
+     * start time equals the start of the notice's period.
      */
     private Optional<Scope> waitlistBranch(PersonalNotice notice) {
         if (!notice.branch().isEmpty()) {

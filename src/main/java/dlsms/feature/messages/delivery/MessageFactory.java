@@ -45,9 +45,9 @@ public final class MessageFactory {
     private static final Duration FREE_SEAT_LIFETIME = Duration.ofHours(1);
 
     /**
-     * The queue limit for webhook messages, shared equally among the webhooks. Once it is reached, new messages are
-     * skipped for each webhook that has used up its share. This keeps an unreachable receiver from delaying other
-     * messages. Operators can replay the skipped messages.
+     * The limit on the total number of queued webhook messages. Each webhook has an equal share of this limit. While
+     * the total is at the limit, no new messages are queued for a webhook that has used up its share. This keeps an
+     * unreachable receiver from delaying other messages. Operators can replay the skipped messages.
      */
     static final int WEBHOOK_MESSAGES_MAX = 20_000;
 
@@ -147,7 +147,8 @@ public final class MessageFactory {
     }
 
     /**
-     * Creates a webhook message. It always gets the default lifetime, because receiving systems also want past events.
+     * Creates a webhook message. Unlike a message to a person, it always gets the default lifetime, because the
+     * receiving system needs the notice even if the event is already over.
      */
     public static QueuedMessage createWebhookMessage(String name, PersonalNotice notice, String id, Instant now) {
         // In a notice for staff, set the user field to the reservation's owner before sending the notice to the

@@ -51,7 +51,10 @@ public final class MessageProducer implements AutoCloseable {
     private static final long ROUND_DELAY_MILLIS = 1; // short, because each round already lasts ROUND_MILLIS
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
-    /** The maximum number of notice batches per round. A load of 20,000 reservations per second needs two. */
+    /**
+     * The maximum number of notice batches processed in one iteration of the producer's loop. For comparison, two
+     * batches are enough for 20,000 reservations per second.
+     */
     private static final int BATCHES_PER_ROUND_MAX = 100;
 
     /** The read position is stored after at most this many entries, so that a new leader has little to reread. */
@@ -278,7 +281,8 @@ public final class MessageProducer implements AutoCloseable {
     }
 
     /**
-     * Returns the later of the stored and the local read position. A local position from before a restore is ignored.
+     * Returns the later of the stored read position and this node's in-memory position, {@code scanned}. An in-memory
+     * position beyond the applied log entries is ignored, because it dates from before a backup was restored.
      */
     private static NoticeId laterPosition(NoticeId stored, NoticeId scanned, long appliedIndex) {
         return scanned.compareTo(stored) > 0 && scanned.index() <= appliedIndex + 1 ? scanned : stored;

@@ -6,8 +6,8 @@ import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Converts email addresses to ASCII. Without this, only the low byte of each character would be sent, and the email
- * would go to a different address.
+ * Converts email addresses to ASCII. An unconverted address would be sent with only the low byte of each character, so
+ * the email would go to a different address.
  */
 final class AsciiAddress {
 

@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Creates and verifies signed tokens that identify an email's recipient. Mail servers return the original headers with
- * a delivery report, so a valid token proves that the reporter had the email. Without a token, anybody could forge a
- * report. Thread-safe.
+ * Creates and verifies signed tokens that identify an email's recipient. The token is sent in a header, which mail
+ * servers quote in their delivery reports. A valid token therefore proves that the report's sender has seen the email.
+ * Without a token, anybody could forge a report. Thread-safe.
  */
 public final class BounceTokens {
 

@@ -124,8 +124,8 @@ record DeliveryReport(String token, List<String> failures) {
     }
 
     /**
-     * Lists the failures in the report's status part. If that part lacks details, uses the human-readable explanation,
-     * because the Exim mail server describes the errors that it detects itself only there.
+     * Lists the failures in the report's status part. If that part lacks details, the human-readable explanation is
+     * used. This is needed for the Exim mail server, which describes locally detected errors only in the explanation.
      */
     private static List<String> parseFailures(String status, String explanation) throws MessagingException {
         String fallback = explanation.substring(0, Math.min(explanation.length(), EXPLANATION_CHARS_MAX));

@@ -15,31 +15,31 @@ final class HourlyLimit {
 
     private final LongSupplier nanoClock;
     // A ring buffer of the most recent send times. The oldest is at index {@code sentCount % length}.
-    private final long[] sendTimes;
+    private final long[] sendTimesNanos;
     private long sentCount;
 
     HourlyLimit(int perHour, LongSupplier nanoClock) {
-        this.sendTimes = new long[perHour];
+        this.sendTimesNanos = new long[perHour];
         this.nanoClock = nanoClock;
     }
 
     /** Acquires a permit for one email and returns zero, or returns how long to wait for a permit. */
     synchronized Duration tryAcquire(MessagePriority priority) {
         long now = nanoClock.getAsLong();
-        int reservedPermits = sendTimes.length
+        int reservedPermits = sendTimesNanos.length
                 / 10
                 * switch (priority) {
                     case URGENT -> 0;
                     case DEADLINE, USUAL -> 1;
                     case BULK -> 3;
                 };
-        if (sentCount >= sendTimes.length - reservedPermits) {
-            long waitNanos = sendTimes[(int) ((sentCount + reservedPermits) % sendTimes.length)] + HOUR_NANOS - now;
+        if (sentCount >= sendTimesNanos.length - reservedPermits) {
+            long waitNanos = sendTimesNanos[(int) ((sentCount + reservedPermits) % sendTimesNanos.length)] + HOUR_NANOS - now;
             if (waitNanos > 0) {
                 return Duration.ofNanos(waitNanos);
             }
         }
-        sendTimes[(int) (sentCount % sendTimes.length)] = now;
+        sendTimesNanos[(int) (sentCount % sendTimesNanos.length)] = now;
         sentCount++;
         return Duration.ZERO;
     }

@@ -64,7 +64,8 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private final Optional<BounceTokens> bounceTokens;
     private final HourlyLimit hourlyLimit;
     private final MailCircuitBreaker circuitBreaker;
-    // Tracks refusals of the sender for reporting only. It never delays emails.
+    // Records that the mail server has refused the sender address, so that the problem can be reported. Unlike
+    // circuitBreaker, it never delays emails.
     private final MailCircuitBreaker senderRefusals;
     private final Duration sendTimeout;
     private final Semaphore connectionPermits = new Semaphore(CONNECTIONS_MAX);
@@ -206,15 +207,15 @@ public final class MailSender implements MessageSender, AutoCloseable {
         return mail;
     }
 
-    private interface Draft {
+    private interface MailSupplier {
         MimeMessage write() throws MessagingException;
     }
 
     private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<DeliveryResult> task) {}
 
-    private DeliveryResult startAndAwaitAttempt(String id, String target, Draft draft) {
+    private DeliveryResult startAndAwaitAttempt(String id, String target, MailSupplier mailSupplier) {
         var hasConnected = new AtomicBoolean();
-        var task = new FutureTask<>(() -> attemptDelivery(draft, target, () -> hasConnected.set(true)));
+        var task = new FutureTask<>(() -> attemptDelivery(mailSupplier, target, () -> hasConnected.set(true)));
         Threads.named("sender").start(task);
         return await(id, new Attempt(target, hasConnected, task));
     }
@@ -246,13 +247,13 @@ public final class MailSender implements MessageSender, AutoCloseable {
         }
     }
 
-    private DeliveryResult attemptDelivery(Draft draft, String target, Runnable onConnected)
+    private DeliveryResult attemptDelivery(MailSupplier mailSupplier, String target, Runnable onConnected)
             throws InterruptedException {
         if (!connectionPermits.tryAcquire(sendTimeout.toMillis() / 2, TimeUnit.MILLISECONDS)) {
             return new TemporaryFailure("All connections with " + settings.server() + " are in use", BUSY_RETRY_DELAY);
         }
         try {
-            connections.send(draft.write(), onConnected);
+            connections.send(mailSupplier.write(), onConnected);
             hasSentMail = true;
             senderRefusals.recordSuccess();
             if (circuitBreaker.recordSuccess()) {

@@ -120,7 +120,10 @@ final class MailWriter {
         return Stream.concat(name, settingsLink).toList();
     }
 
-    /** Returns whether the email links to the message settings. Emails about loans cannot be turned off. */
+    /**
+     * Returns whether the email gets a link to the message settings. Emails about loans get none, because users can't
+     * turn them off.
+     */
     private static boolean hasSettingsLink(MessageContent content) {
         return !content.library().siteUrl().isEmpty() && content.loan().isEmpty();
     }

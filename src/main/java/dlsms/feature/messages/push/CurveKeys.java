@@ -25,7 +25,7 @@ final class CurveKeys {
     private static final String CURVE_NAME = "secp256r1";
     private static final int COORDINATE_BYTES = 32;
     private static final int PUBLIC_KEY_BYTES = 1 + 2 * COORDINATE_BYTES;
-    private static final byte UNCOMPRESSED = 4;
+    private static final byte UNCOMPRESSED_POINT_PREFIX = 4;
 
     private CurveKeys() {}
 
@@ -48,7 +48,7 @@ final class CurveKeys {
     static byte[] encode(PublicKey key) {
         ECPoint point = ((ECPublicKey) key).getW();
         return ByteBuffer.allocate(PUBLIC_KEY_BYTES)
-                .put(UNCOMPRESSED)
+                .put(UNCOMPRESSED_POINT_PREFIX)
                 .put(toFixedLength(point.getAffineX()))
                 .put(toFixedLength(point.getAffineY()))
                 .array();
@@ -64,7 +64,7 @@ final class CurveKeys {
 
     /** @throws GeneralSecurityException if the bytes are not a public key */
     static PublicKey decodePublic(byte[] bytes) throws GeneralSecurityException {
-        if (bytes.length != PUBLIC_KEY_BYTES || bytes[0] != UNCOMPRESSED) {
+        if (bytes.length != PUBLIC_KEY_BYTES || bytes[0] != UNCOMPRESSED_POINT_PREFIX) {
             throw new GeneralSecurityException("a public key has " + PUBLIC_KEY_BYTES + " bytes and begins with 4");
         }
         return publicKey(new ECPoint(

@@ -30,7 +30,8 @@ public record PushNotification(
     record Text(Language language, String title, String body) {}
 
     /**
-     * The length limit for both title and body. Together they fit in a push message even with multi-byte characters.
+     * The maximum length of the title and, separately, of the body. Two texts of this length fit in one push message,
+     * even with multi-byte characters.
      */
     private static final int CHARS_MAX = 300;
 

@@ -51,9 +51,9 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
      */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-    private static final int NOT_FOUND = 404;
-    private static final int GONE = 410;
-    private static final int SERVER_ERROR = 500;
+    private static final int HTTP_NOT_FOUND = 404;
+    private static final int HTTP_GONE = 410;
+    private static final int HTTP_SERVER_ERROR = 500;
 
     /**
      * The 4xx statuses that are retried: 406 (throttling by Windows), 407 (proxy authentication), 408 (timeout) and 429
@@ -215,11 +215,11 @@ public final class PushSender implements MessageSender, NotificationSender, Auto
         if (status / 100 == 2) {
             return new DeliveryResult.Sent();
         }
-        if (status == NOT_FOUND || status == GONE) {
+        if (status == HTTP_NOT_FOUND || status == HTTP_GONE) {
             unsubscribe(user, subscription);
             return new DeliveryResult.PermanentFailure(problem + ": the browser wants no notifications any more");
         }
-        return RETRYABLE_STATUSES.contains(status) || status >= SERVER_ERROR
+        return RETRYABLE_STATUSES.contains(status) || status >= HTTP_SERVER_ERROR
                 ? new DeliveryResult.TemporaryFailure(problem, RetryAfter.of(response, gateway.now(), RETRY_DELAY))
                 : new DeliveryResult.PermanentFailure(problem);
     }

@@ -58,7 +58,9 @@ public record MessageText(Language language, String subject, String advice, List
                 .toList();
     }
 
-    /** Returns the text for a room that still awaits guests or approval. */
+    /**
+     * Returns this text adapted to a room reservation that still awaits its guests' confirmations or staff approval.
+     */
     private MessageText forPendingRoom(
             PersonalNotice.Kind kind, Party party, MessageFormatter formatter, Map<String, String> values) {
         String awaited =
@@ -194,7 +196,10 @@ public record MessageText(Language language, String subject, String advice, List
         return slot.end().isAfter(slot.start()) ? start + " – " + formatter.formatTime(slot.end(), zone) : start;
     }
 
-    /** Shows a midnight deadline as 23:59 of the previous day, because 00:00 could be misread as a day later. */
+    /**
+     * Shows a midnight deadline as 23:59 of the previous day, because readers could take "Tuesday 00:00" to mean the
+     * end of Tuesday.
+     */
     static Instant displayDeadline(Instant moment, ZoneId zone) {
         Instant midnight = LocalDate.ofInstant(moment, zone).atStartOfDay(zone).toInstant();
         return Duration.between(midnight, moment).toMinutes() == 0 ? midnight.minusSeconds(60) : moment;

@@ -17,8 +17,8 @@ public final class SingleLine {
     private static final Pattern RIGHT_TO_LEFT =
             Pattern.compile("[\\p{IsHebrew}\\p{IsArabic}\\p{IsSyriac}\\p{IsThaana}\\p{IsNko}]");
 
-    private static final char ISOLATE = '\u2068';
-    private static final char END_OF_ISOLATE = '\u2069';
+    private static final char BIDI_ISOLATE_START = '\u2068';
+    private static final char BIDI_ISOLATE_END = '\u2069';
 
     private SingleLine() {}
 
@@ -31,6 +31,6 @@ public final class SingleLine {
                 .replaceAll(" ")
                 .strip();
         String truncated = line.length() <= CHARS_MAX ? line : line.substring(0, CHARS_MAX) + "…";
-        return RIGHT_TO_LEFT.matcher(truncated).find() ? ISOLATE + truncated + END_OF_ISOLATE : truncated;
+        return RIGHT_TO_LEFT.matcher(truncated).find() ? BIDI_ISOLATE_START + truncated + BIDI_ISOLATE_END : truncated;
     }
 }

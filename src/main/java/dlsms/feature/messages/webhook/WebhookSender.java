@@ -41,7 +41,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
     private static final int FIRST_SUCCESS_STATUS = 200;
     private static final int FIRST_REDIRECT_STATUS = 300;
-    private static final int GONE = 410;
+    private static final int HTTP_GONE = 410;
 
     private final Set<String> allowedHosts;
     private final Function<String, Optional<Webhook>> webhookLookup;
@@ -123,7 +123,7 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
             if (status >= FIRST_SUCCESS_STATUS && status < FIRST_REDIRECT_STATUS) {
                 return new DeliveryResult.Sent();
             }
-            return status == GONE
+            return status == HTTP_GONE
                     ? new DeliveryResult.PermanentFailure("the receiver answered 410: it wants no messages any more")
                     : new DeliveryResult.TemporaryFailure(
                             receiver + " answered " + status, RetryAfter.of(response, clock.instant(), RETRY_DELAY));

@@ -44,7 +44,7 @@ export const accountEnds = {
       <div class="ends">${unusedAccountsCard(
         capacity.known,
       )}${missingAccountsCard()}${capacityCard(capacity.known)}</div>
-      ${endingList(capacity.known)}`
+      ${expiringAccountList(capacity.known)}`
         : nothing,
     )}`,
 };
@@ -99,7 +99,7 @@ const truncationNote = (total) =>
   total > visibleRowsMax ? html`<p class="small">${say('ends.first-shown', { count: visibleRowsMax })}</p>` : nothing;
 
 /** @param {AccountEnds} known */
-const endingList = ({ ending_count: total = 0 }) =>
+const expiringAccountList = ({ ending_count: total = 0 }) =>
   state.ending.length
     ? html`
   <div class="title ending"><h2 class="grow">${count('ends.ending', total)}</h2>

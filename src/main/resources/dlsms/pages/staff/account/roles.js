@@ -87,7 +87,7 @@ export function roleFields(user = {}) {
       role: libraryRoles.includes(role) ? 'STUDENT' : role,
       staff_of: {
         branches: branchIds.filter((_, at) => values[`branch-${at}`]),
-        // Older nodes don't know these fields, so they are sent only if they matter.
+        // Older nodes don't know these two fields, so omit them unless the change requires them.
         role: libraryRoles.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
         all_branches: Boolean(values['all-branches']) || undefined,
       },

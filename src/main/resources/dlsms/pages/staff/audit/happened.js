@@ -20,8 +20,8 @@ import { weekdayName, weekdays } from '../weekdays.js';
  */
 
 /**
- * Maps each record type to a field by which it is recognized. The order matters: a record has the first type whose
- * field it contains.
+ * Maps each record type to a field that identifies records of that type. The entries are tried in order, and the first
+ * one whose field is present in a record determines the record's type.
  */
 export const kinds = {
   DrawEntry: 'preferences',
@@ -76,10 +76,11 @@ const opaqueFields = ['plan', 'plan_x', 'messages'];
 const namePlaceholders = ['actor', 'person', 'seat', 'from', 'lent'];
 
 /**
- * The events that occur when applicants move up because another user's ticket has changed. The audit entry's reason
- * concerns that other user, so it is not shown with these events.
+ * The events that occur when an allocation's places are reassigned because one applicant's ticket has changed. The
+ * audit entry's reason is about that applicant, not about those who get a better place, so these events are shown
+ * without the reason.
  */
-const movingUpEvents = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
+const reassignmentEvents = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**
  * Maps each event with several sentence variants to a function that picks the variant from the changed record.
@@ -369,7 +370,7 @@ export function tell(entry, placeName) {
     || optionalText(`did.some-${kind}`)
     || say('did.something');
   const fullSentence =
-    entry.reason && !movingUpEvents.includes(event) ? say('did.because', { what: sentence }) : sentence;
+    entry.reason && !reassignmentEvents.includes(event) ? say('did.because', { what: sentence }) : sentence;
   const parts = fullSentence
     .split(/\{\{(\w+)\}\}/)
     .map((text, at) =>

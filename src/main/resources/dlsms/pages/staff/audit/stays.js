@@ -38,7 +38,8 @@ const stayPeriod = (stay) =>
 /** @param {import('../desk.js').Seat} seat */
 export function whoSatHere(seat) {
   const selection = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
-  // Bind the fields only to their initial values, because a browser discards a half-typed date when a script sets it.
+  // Render the fields from this unchanging copy, because setting a date field from a script would discard a half-typed
+  // date.
   const initialSelection = { ...selection };
   /** @type {{day: string, stays: Stay[], incomplete: boolean} | undefined} */
   let loadedDay;

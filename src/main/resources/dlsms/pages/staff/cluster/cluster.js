@@ -15,8 +15,8 @@ import { isLoaded, load, loaded } from '../view-state.js';
 const pollMillis = 5_000;
 
 /**
- * In a strict installation, asks for the password before the download. Otherwise the browser could save an error
- * response as the backup file.
+ * In a strict installation, downloading a backup requires a recent sign-in, so this handler first asks for the password
+ * if necessary. Otherwise the browser could save the server's error response as the backup file.
  * @param {MouseEvent} event
  */
 function onBackupClick(event) {

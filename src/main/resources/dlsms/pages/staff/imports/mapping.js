@@ -208,7 +208,7 @@ export const mappingChoices = (kind, report, mapping, change) =>
     <summary>${say('staff.which-column')}</summary>
     <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
     <div class="mapping">${columnChoices(report, mapping, change)}</div>
-    <div class="mapping">${wordChoices(kind, report, mapping, change)}</div>
+    <div class="mapping">${valueMappingControls(kind, report, mapping, change)}</div>
   </details>`
     : nothing;
 
@@ -273,7 +273,7 @@ function fixedValues(kind, { columns: fileColumns = [], known_columns: knownColu
  * Renders the mapping controls for the values of status columns, and of other columns with unrecognised values.
  * @param {string} kind @param {ImportReport} report @param {Mapping} mapping @param {Change} change
  */
-function wordChoices(kind, { words: fileWords = [], problems = [] }, mapping, change) {
+function valueMappingControls(kind, { words: fileWords = [], problems = [] }, mapping, change) {
   const mappableColumns = ['status', 'active', ...[...problems, ...mapping.words].map((each) => each.column)];
   return fileWords.map(({ column = '', word = '', meaning = '' }) => {
     const choices = allowedValues(kind, column);

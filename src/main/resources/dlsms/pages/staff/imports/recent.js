@@ -25,7 +25,7 @@ import { isRunning, pause, progressBar, progressOf } from './upload.js';
 const storedImportsMax = 3;
 
 /** The timeout for fetching an import's sign-in codes. The server has to recompute them, for up to 100,000 accounts. */
-const codesMillisMax = 12_000;
+const codesTimeoutMillis = 12_000;
 
 /** @param {string} kind */
 const storageKey = (kind) => `dlsms.imports.${desk.user?.id}.${kind}`;
@@ -73,7 +73,7 @@ export function recentImports(kind, showCodes) {
   unpolledImports.forEach((each) => pollProgress(kind, each, () => unpolledImports.delete(each)));
   const fetchCodes = (/** @type {Recent} */ { id }) =>
     attempt(async () => {
-      const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesMillisMax });
+      const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesTimeoutMillis });
       if (accounts.length) {
         showCodes(accounts);
       } else {

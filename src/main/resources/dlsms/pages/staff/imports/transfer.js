@@ -21,8 +21,8 @@ const steps = [
 ];
 
 /**
- * Returns the first required step after the last step that has a finished import. Earlier steps without an import are
- * ignored, because staff may have entered that data by hand.
+ * Returns the step to suggest next. Finds the last step whose import has finished, and returns the next step that is
+ * not optional. Steps that were skipped earlier are not suggested, because staff may have entered that data by hand.
  */
 function nextStep() {
   const lastDoneIndex = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;

@@ -50,7 +50,8 @@ const state = {
   values: {},
   weightRows: 0,
   /**
-   * The suggested times. Each tracks the application deadline until staff edit it.
+   * The suggested publication times of the public number and the fallback number. Each time moves with the application
+   * deadline until staff edit that time.
    * @type {Record<string, Date | undefined>}
    */
   proposed: {},
@@ -102,8 +103,9 @@ function syncForm() {
 }
 
 /**
- * Suggests the publication time of a public number that comes from drand. No time is suggested for a lottery, because
- * if the lottery were drawn before the suggested time, people would learn the number too early.
+ * Suggests the publication time of a public number if its source is drand. For a lottery, staff must enter the real
+ * time: a suggested time could be later than the lottery's draw, so people would know the number earlier than
+ * announced.
  * @param {string} name
  * @param {string} previousTime the value of the preceding time field
  * @param {number} days

@@ -42,8 +42,8 @@ export const lendFreePlace = () =>
   });
 
 /**
- * Renders either the "cancel reservations" checkbox or the reason field. With both, the loan's reason would be shown to
- * the users whose reservations are cancelled.
+ * Renders either the "cancel reservations" checkbox or the reason field, never both. A reason entered for the loan
+ * would otherwise also be shown to the users whose reservations are cancelled.
  */
 const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reasonField());
 

@@ -156,7 +156,7 @@ function openHandOverDialog(loan) {
         text: say('lending.hand-over-now'),
         send: async (values) => {
           const updatedLoan = await post(loan, 'handOver', { key: values.key, is_code: isCode });
-          // The holder may have moved up to another place since the list was loaded.
+          // An allocation may have given the borrower a better place since the list was loaded.
           if (updatedLoan.place.id === loan.place.id) {
             desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan));
           } else {

@@ -11,7 +11,10 @@ import { placeInArea, placeName, termName } from './loan-parts.js';
 /** @typedef {import('./application.js').Application & {title: string}} Application */
 /** @typedef {{loans: Loan[], applications: Application[]}} Lent */
 
-/** Finished loans beyond this position in the list are hidden. */
+/**
+ * The number of loans at the top of the list that are always shown. Further loans are hidden if they have ended and
+ * their key is not overdue.
+ */
 const loansShownMax = 3;
 
 /** @param {import('../desk.js').User} user @returns {Promise<Lent>} */

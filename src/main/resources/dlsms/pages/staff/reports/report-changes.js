@@ -15,10 +15,10 @@ import { hours, minutesBeyond, minutesWith, number, percent, seatHours, fraction
 const seatsMax = 20_000;
 
 /** The area and the number of seats for the what-if calculation. Both are unset until staff change them. */
-let trialInput = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
+let whatIfInput = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
 
 export function forgetTrial() {
-  trialInput = {};
+  whatIfInput = {};
 }
 
 /** @param {Report} report */
@@ -56,25 +56,25 @@ export function whatIfSection(report) {
       <p class="small">${say('report.limit-method')}</p>`
         : nothing
     }
-    ${seatCountTrial(rankedAreas(report).filter((each) => each.seats))}
+    ${seatCountWhatIf(rankedAreas(report).filter((each) => each.seats))}
     <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`,
   );
 }
 
 /** @param {Area[]} areas the fullest first */
-function seatCountTrial(areas) {
+function seatCountWhatIf(areas) {
   if (!areas.length) {
     return nothing;
   }
-  const area = areas.find((each) => each.area === trialInput.area) ?? areas[0];
-  const seatCountText = trialInput.seats ?? String(Math.floor(area.seats * 0.8));
-  const isValid = !trialInput.isNoNumber && /^\d+$/.test(seatCountText) && Number(seatCountText) <= seatsMax;
+  const area = areas.find((each) => each.area === whatIfInput.area) ?? areas[0];
+  const seatCountText = whatIfInput.seats ?? String(Math.floor(area.seats * 0.8));
+  const isValid = !whatIfInput.isNoNumber && /^\d+$/.test(seatCountText) && Number(seatCountText) <= seatsMax;
   const choices = areas.map((each) => ({ id: each.area, text: areaName(each.area) }));
   return html`
     <h3>${say('report.seats')}</h3>
     <div class="trial">
       ${select(say('staff.area'), 'area', choices, area.area, (event) => {
-        trialInput = { area: value(event) };
+        whatIfInput = { area: value(event) };
         show();
       })}
       <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
@@ -105,8 +105,8 @@ function seatCountTrial(areas) {
  * @param {Event} event
  */
 function onSeatCountInput(event) {
-  trialInput.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
-  trialInput.seats = trialInput.isNoNumber ? trialInput.seats : value(event);
+  whatIfInput.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
+  whatIfInput.seats = whatIfInput.isNoNumber ? whatIfInput.seats : value(event);
   show();
 }
 

@@ -220,14 +220,14 @@ const summary = (areas) => html`
     )}</tbody></table></div>`;
 
 /** @param {Schemas['AreaReport']} each */
-const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
+const provenCheckInCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
 
 /**
  * Shows the counts per proof-of-presence method, if there are any.
  * @param {Schemas['AreaReport'][]} areas
  */
 const proofCounts = (areas) =>
-  areas.some(provenCount)
+  areas.some(provenCheckInCount)
     ? html`
   <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
     <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
@@ -236,7 +236,7 @@ const proofCounts = (areas) =>
       )}</tr></thead>
     <tbody>${areas.map(
       (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
-      <td class="number">${provenCount(each)}</td>
+      <td class="number">${provenCheckInCount(each)}</td>
       ${proofMethods.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`,
     )}</tbody>
   </table></div>`

@@ -39,7 +39,7 @@ const shownPeriod = { from: 0, until: 1, date: '' };
 /** Auto-scrolling keeps at least this much of the past visible. */
 const lookBackMillis = 30 * minute;
 
-/** The grid's last auto-scroll position, and the date and hour that it applied to. */
+/** The grid's position after the last automatic scroll, with the date and hour for which that position was computed. */
 let lastAutoScroll = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
 
 /** @typedef {{reservation: Reservation, seat: number, until: number}} Move */

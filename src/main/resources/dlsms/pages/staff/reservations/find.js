@@ -17,10 +17,10 @@ const debounceMillis = 120;
 const seatsMax = 6;
 
 /**
- * How long a reservation can still be found after it has ended. A user may come to the desk with an offline phone that
- * still shows a reservation that has since been released or moved.
+ * How long the search still finds a reservation after its end. This lets staff help a user whose phone is offline and
+ * still shows a released or moved reservation.
  */
-const searchableMillis = 12 * 3_600_000;
+const searchableAfterEndMillis = 12 * 3_600_000;
 
 const state = {
   text: '',
@@ -115,7 +115,7 @@ async function findReservationHolder(text) {
     && (await ask(`/v1/reservations/${text}`).catch((error) =>
       [400, 403, 404].includes(error.status) ? undefined : Promise.reject(error),
     ));
-  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - searchableMillis
+  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - searchableAfterEndMillis
     ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id)
     : undefined;
 }
@@ -174,8 +174,8 @@ function onInput(event) {
   desk.problem = '';
   state.at = -1;
   show();
-  // Search in the background rather than through `attempt`, which would ignore an Enter during the search as a repeated
-  // press.
+  // Search in the background. If the search ran through `attempt`, pressing Enter before it finishes would be ignored
+  // as a repeated press.
   state.next = setTimeout(() => refreshInBackground(search), debounceMillis);
 }
 

@@ -98,9 +98,9 @@ const endReport = (seat, shouldCloseSeat) =>
   );
 
 /**
- * Returns a list item for each checked-in user who has reported a problem with their seat, unless the seat is already
- * listed in `reportedSeats`. Below cluster level 4, reports are recorded only on reservations, so `reportedSeats` is
- * empty.
+ * Returns a list item for each checked-in user who has reported a problem with their seat. Seats in `reportedSeats` are
+ * skipped, because they are listed separately. Below cluster level 4, `reportedSeats` is always empty, because reports
+ * are recorded only on reservations.
  * @param {Seat[]} reportedSeats
  * @param {Reservation[]} reservations
  */

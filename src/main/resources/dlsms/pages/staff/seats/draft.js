@@ -29,7 +29,7 @@ import { labelAfter } from './labels.js';
 
 /** @typedef {import('../../plan-picture.js').Picture} Picture */
 
-const undoMax = 200;
+const undoStepsMax = 200;
 
 const byNumber = new Intl.Collator(undefined, { numeric: true });
 
@@ -113,8 +113,8 @@ export class Draft {
   }
 
   /**
-   * Transforms the items, including the saved version and the undo history, without recording an undo step. Seats are
-   * resized to the current seat size around their centres.
+   * Applies `transform` to the items in every version of the plan: the current one, the saved one and those in the undo
+   * history. Records no undo step. Each seat is then set to the current seat size, keeping its centre in place.
    * @param {(item: Item) => Item} transform
    */
   convert(transform) {
@@ -242,7 +242,7 @@ export class Draft {
    * @param {Item[]} items
    */
   change(items) {
-    this.before = [...this.before, this.items].slice(-undoMax);
+    this.before = [...this.before, this.items].slice(-undoStepsMax);
     this.after = [];
     this.items = items;
   }
@@ -296,7 +296,10 @@ export class Draft {
     };
   }
 
-  /** The distance by which items move. It is finer on a picture, whose desks follow no grid. */
+  /**
+   * The distance by which an item moves in one step. Steps are smaller on a plan with a background picture, because the
+   * desks in a picture follow no grid.
+   */
   get step() {
     return this.cell / (this.picture ? 8 : 2);
   }

@@ -7,10 +7,10 @@ import { inBase64 } from '../parts.js';
 /** The server's limit. */
 const uploadBytesMax = 700_000;
 
-/** A larger file could exhaust the browser's memory. */
+/** The maximum file size. A larger file could exhaust the browser's memory. */
 export const fileMegabytesMax = 60;
 
-/** Some phones can't draw a canvas with a longer side. */
+/** The maximum length of a picture's side. Some phones can't draw a larger canvas. */
 const sidePixelsMax = 4_096;
 
 /** The size limits by kind of picture. Plans get more, because users zoom in to read their labels. */

@@ -23,7 +23,7 @@ import { change, featureBoxes, features } from './seat-forms.js';
 const drafts = new Map();
 
 /** The factor by which one press changes the size of the seats. */
-const sizeStep = 1.25;
+const seatScaleFactor = 1.25;
 
 let area = '';
 
@@ -232,8 +232,8 @@ export function planEditor() {
       ${toolButton('staff.remove', () => draft.remove(), !selectedItems.some((each) => !each.id))}
       ${
         draft.picture
-          ? html`<i></i>${toolButton('picture.smaller-seats', () => draft.scaleSeats(1 / sizeStep), desk.isBusy)}
-        ${toolButton('picture.larger-seats', () => draft.scaleSeats(sizeStep), desk.isBusy)}`
+          ? html`<i></i>${toolButton('picture.smaller-seats', () => draft.scaleSeats(1 / seatScaleFactor), desk.isBusy)}
+        ${toolButton('picture.larger-seats', () => draft.scaleSeats(seatScaleFactor), desk.isBusy)}`
           : nothing
       }</div>
     <div class="canvas">${planSvg(new Set(overlapping))}</div>

@@ -40,7 +40,7 @@ export const features = /** @type {const} */ ([
   'group_room',
 ]);
 const seatsAtOnceMax = 500;
-const namesMax = 5;
+const listedSeatNamesMax = 5;
 const hour = 3_600_000;
 
 /**
@@ -422,7 +422,7 @@ const periodOf = (closure) =>
 
 /** @param {Seat[]} seatList */
 export const namesOf = (seatList) =>
-  seatList.slice(0, namesMax).map(seatName).join(', ') + (seatList.length > namesMax ? ' …' : '');
+  seatList.slice(0, listedSeatNamesMax).map(seatName).join(', ') + (seatList.length > listedSeatNamesMax ? ' …' : '');
 
 /**
  * Lists the seats' current and planned closures, each with a button that removes it.
@@ -465,8 +465,8 @@ export const reopenSeats = (seatList, onDone) =>
   attempt(async () => {
     for (const seat of seatList.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
-        // Below cluster level 3, `remove_closing_time` is refused. A seat then has only one closure, so clear that
-        // closure instead.
+        // Remove this closure by its start time. A cluster below level 3 refuses that request, but allows only one
+        // closure per seat, so fall back to clearing the seat's `closing` field.
         await change(seat, { remove_closing_time: start }).catch((error) =>
           error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error),
         );

@@ -111,7 +111,8 @@ async function read() {
   };
   const isInUse = detectedSteps.people && recentUsage.reservations.length > 0;
   if (!branch || !detectedSteps.people) {
-    // Record that setup began in this browser, so that a test reservation doesn't dismiss the checklist.
+    // The checklist normally disappears once the library has users and reservations. Record that setup began in this
+    // browser, so that the checklist stays even if staff make a test reservation.
     setInStoredList(checkedStepsKey, 'begun', true);
   }
   if (!nextStep() || (isInUse && !storedList(checkedStepsKey).includes('begun'))) {

@@ -106,7 +106,10 @@ const libraryHours = () => state.all.find((each) => !each.branch && !each.area);
 const inheritedHoursText = () =>
   say(state.area ? 'staff.as-library' : hasWeek(libraryHours()) ? 'staff.as-all' : 'staff.always-open');
 
-/** Returns the time zone to prefill: the configured zone, an empty string if inherited, or else the browser's zone. */
+/**
+ * Returns the initial value of the time zone field. This is the zone set for the selected branch or area, if any.
+ * Otherwise it is empty if a zone is inherited, and the browser's zone if not.
+ */
 const prefilledZone = () => ownHours()?.time_zone || (state.area || libraryHours()?.time_zone ? '' : browserZone());
 
 function weekButton() {

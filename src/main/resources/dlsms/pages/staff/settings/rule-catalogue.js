@@ -204,8 +204,8 @@ export function valueError(name, value) {
 }
 
 /**
- * Returns the rules that match the most words of each comma-separated phrase. Numbers and single letters are ignored,
- * so that staff can type a policy such as "4 hours a day".
+ * Searches the rules. Splits the query at commas and, for each part, returns the rules that match the largest number of
+ * its words. Numbers and single letters are ignored, so that staff can type a policy such as "4 hours a day".
  * @param {string} query
  */
 export function findRules(query) {

@@ -32,7 +32,7 @@ export const draft = {
    */
   all: [],
   /**
-   * When the rules of the selected scope were set.
+   * For each rule in effect in the selected scope, where and when that rule was set.
    * @type {Schemas['RuleSource'][]}
    */
   sources: [],

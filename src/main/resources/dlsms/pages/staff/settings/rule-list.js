@@ -69,7 +69,8 @@ export function ruleList() {
 }
 
 /**
- * Returns the search results, and the rules that are relevant because of their values.
+ * Returns the rules that match the search, followed by related rules from `relevantRules`. A rule is related if it
+ * depends on a matching rule, or if enabling a matching rule suggests a value for it.
  * @param {import('./rule-draft.js').Rules[]} ruleLayers
  */
 function matchingRules(ruleLayers) {

@@ -14,7 +14,7 @@ import { dayFields, checkedWeekdays, weekdayBoxes } from './rule-scopes.js';
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 /** @typedef {{name: string, title: string, parts: Rules[]}} Preset */
 
-/** The text key of a preset's title is this prefix and the name of its file. */
+/** The prefix of the text keys for preset titles. The preset's file name completes the key. */
 const titlePrefix = 'preset.';
 
 const summaryRulesMax = 3;

@@ -182,7 +182,7 @@ function parse(name, rawInput) {
     return rawInput.text.trim() || undefined;
   }
   const text = (kind === 'list' ? rawInput.text.replace(/[，、；،]/g, ',') : rawInput.text.normalize('NFKC')).trim();
-  // Three decimals are not accepted, because "1,000" and "1.000" are ambiguous.
+  // Accept at most two decimal places, because in "1,000" or "1.000" the mark could be a thousands separator.
   if (kind === 'number' && /^\d+([.,]\d{0,2})?$/.test(text)) {
     return Number((Number(text.replace(',', '.')) * unitSize(name, rawInput.unit)).toFixed(2));
   }

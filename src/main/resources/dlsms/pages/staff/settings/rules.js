@@ -157,7 +157,7 @@ function removeAll() {
   focusStatus();
 }
 
-/** Lists the scopes that "Save" will change, unless that is only the selected one. */
+/** Lists the scopes that have unsaved edits. Renders nothing if all edits are in the selected scope. */
 const changedScopes = () =>
   unsaved().every((each) => isSameScope(each.scope, draft.scope))
     ? nothing

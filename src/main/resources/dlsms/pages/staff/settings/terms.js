@@ -109,7 +109,10 @@ async function saveDraft(isCorrection) {
   return save({ text, url, translations: hasTranslations ? allTranslations : undefined, correction: isCorrection });
 }
 
-/** Publishes the draft. Asks first if the terms have changed but a translation hasn't, because it may be outdated. */
+/**
+ * Publishes the draft. If the terms have changed but one of their translations hasn't, asks for confirmation first,
+ * because that translation may be outdated.
+ */
 function publish() {
   const {
     saved = {},

@@ -245,7 +245,8 @@ function remove() {
 }
 
 /**
- * Sends a change. A refusal shows the server's message, which names the keys.
+ * Sends a change to the texts. If the server refuses a value, shows the server's own message, because that message
+ * names the affected text keys.
  * @param {string} requestPath @param {string} verb @param {object} body
  */
 async function change(requestPath, verb, body) {

@@ -91,7 +91,10 @@ async function chooseLanguage(event) {
   speak(newLanguage);
 }
 
-/** How often each section that loads its own data has been closed. Reopening a section reloads it. */
+/**
+ * The number of times that each section has been closed. The count is part of the cache key for the section's data, so
+ * reopening a section loads its data again.
+ */
 const closeCounts = { subscription: 0, 'my-data': 0 };
 
 /**

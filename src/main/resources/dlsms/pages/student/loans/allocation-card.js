@@ -122,7 +122,7 @@ function numberState({ stage, substituted, terms: { number, substitute }, time_z
 }
 
 /**
- * Whether the user can still move up to a place that they ranked higher.
+ * Whether the allocation may still give the user a place that they ranked higher than their current one.
  * @param {Allocation} allocation
  * @param {Application} own
  */

@@ -43,7 +43,8 @@ async function change(body) {
 export const setEmailLanguage = (languageTag) => ask(path, { verb: 'PATCH', body: { language: languageTag } });
 
 /**
- * Makes messages use the page's language. Clusters below level 4 lack `page_language`, so `language` is set instead.
+ * Makes emails and push notifications use the page's language, unless the user has chosen a language for them. Sets
+ * `page_language`, or `language` if the cluster runs below level 4 and lacks that field.
  */
 export const keepLanguage = () =>
   page.user?.language

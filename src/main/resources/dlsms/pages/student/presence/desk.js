@@ -103,8 +103,8 @@ function seatOptions(seat, wish, actions) {
   if (!reservationToMove && sitDownAction?.reason === 'RESERVATION_NEEDED') {
     return reserveFirstButton(seat, seatState, refusalMessage(sitDownAction));
   }
-  // The server decides whether the user can sit down by testing a one-hour stay. Ignore a "taken" refusal, because the
-  // seat may still be free for a shorter stay.
+  // The server checks the SIT_DOWN action by trying a one-hour stay. Ignore a "taken" refusal, because the seat may
+  // still be free for a shorter stay.
   const refusalText = refusalMessage(
     actions.find(
       (each) =>

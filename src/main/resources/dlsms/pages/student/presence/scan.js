@@ -18,7 +18,7 @@ const scanIntervalMillis = 200;
 
 /** @type {MediaStream | undefined} */
 let camera;
-let isRefused = false;
+let isCameraRefused = false;
 
 /** @param {string} path the URL path from the code of a desk or screen */
 function openScanned(path) {
@@ -42,7 +42,7 @@ async function startCamera() {
   try {
     camera = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
   } catch {
-    isRefused = true;
+    isCameraRefused = true;
     show();
     return;
   }
@@ -88,11 +88,11 @@ function openTypedSeat(event) {
 }
 
 export function scanTab() {
-  const canScan = browser.BarcodeDetector && navigator.mediaDevices && !isRefused;
+  const canScan = browser.BarcodeDetector && navigator.mediaDevices && !isCameraRefused;
   return html`
     <main class="reads scan">
       <h1>${say('scan.title')}</h1>
-      <p>${canScan ? say('scan.how') : isRefused ? say('scan.refused') : say('scan.by-phone')}</p>
+      <p>${canScan ? say('scan.how') : isCameraRefused ? say('scan.refused') : say('scan.by-phone')}</p>
       ${
         camera
           ? html`<video autoplay muted playsinline aria-label=${say('scan.camera')}></video>`

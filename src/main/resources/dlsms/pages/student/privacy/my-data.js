@@ -141,11 +141,11 @@ function retentionText({
 }
 
 /** Loans and tickets are deleted after this many days. */
-const loanDaysMax = 400;
+const loanRetentionDaysMax = 400;
 
 /** @param {PersonalData['keeping']} periods */
 const loanRetentionText = ({ keep_names_days: keepNamesDays = 0 }) =>
-  dataText('kept-loans', { time: amount(Math.min(keepNamesDays || Infinity, loanDaysMax), 'day') });
+  dataText('kept-loans', { time: amount(Math.min(keepNamesDays || Infinity, loanRetentionDaysMax), 'day') });
 
 /** @param {number} number @param {string} unit */
 const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });

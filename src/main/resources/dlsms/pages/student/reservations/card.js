@@ -268,7 +268,8 @@ export const disabledOfflineNote = () =>
   page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
 
 /**
- * Whether a reservation is a later date of a series. Such dates are listed on the card of an earlier date.
+ * Whether a reservation is listed on the card of an earlier reservation in its series, rather than on a card of its
+ * own. Once check-in is possible, the reservation gets its own card.
  * @param {Reservation} reservation
  */
 const isLaterDate = (reservation) =>
@@ -318,7 +319,8 @@ export function card(reservation, restOfSeries = []) {
   const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
   const checkOut = otherActions.find((each) => each.isCheckOut);
   const isOpen = optionsMenu.id === reservation.id && !page.asOf;
-  // For a group of seats whose reservation has not begun, the button that shows the plan is under "Options" instead.
+  // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
+  // under "Options" rather than on the card itself.
   const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const elapsedMillis = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(elapsedMillis / (end.getTime() - start.getTime()), 0), 1);

@@ -101,9 +101,9 @@ async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservati
 }
 
 /**
- * Whether the server would accept changing `oldReservation` to `requestedStay`, which ends earlier than the refused
- * request. The API can validate only new reservations, so quotas are checked by validating the added time as if it were
- * a separate reservation.
+ * Predicts whether the server would accept changing `oldReservation` to `requestedStay`, a shortened version of the
+ * change that was just refused. The API can validate new reservations but not changes. To check a quota, this function
+ * therefore validates only the added time, as if it were a new reservation.
  * @param {import('../page.js').Reservation} oldReservation @param {Wanted} requestedStay @param {Problem} refusal
  */
 function mayChange(oldReservation, requestedStay, { reason, details }) {
@@ -116,8 +116,9 @@ function mayChange(oldReservation, requestedStay, { reason, details }) {
         : start + elapsedMillisMax(rulesFrom(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
     );
   }
-  // Estimate whether the old reservation already counts towards this quota. The refusal says only when the quota's
-  // period ends, so look back from that end: one day for a daily quota, and seven days for any other.
+  // Estimate whether the old reservation starts within the quota's period, and so already counts towards the quota. The
+  // refusal gives only the period's end, so assume that the period lasts one day for a daily quota and seven days for
+  // any other.
   const millisUntilRenewal = +time(details.possible_from_time) - +time(oldReservation.start_time);
   const isCounted = millisUntilRenewal > 0 && millisUntilRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
   const addedMillis = end - start - (isCounted ? +time(oldReservation.end_time) - +time(oldReservation.start_time) : 0);

@@ -14,7 +14,7 @@ import { laterDates } from './card.js';
 /** @typedef {import('../page.js').Reservation} Reservation */
 
 /** The check-in button appears this long before the start. The server refuses a check-in that is still too early. */
-const checkInMillis = 15 * 60_000;
+const checkInAheadMillis = 15 * 60_000;
 
 /** @param {Reservation} invitation @param {boolean} accept */
 const sendAnswer = (invitation, accept, wholeSeries = false) =>
@@ -71,7 +71,7 @@ function card(/** @type {Reservation[]} */ series) {
     ownAnswer === 'CONFIRMED'
     && !isPresent
     && !isPending(invitation)
-    && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInMillis;
+    && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInAheadMillis;
   return html`
     <section class="card invitation" aria-label=${`${hostText}: ${title}`}>
       <div class="grow"><h2>${title}</h2>

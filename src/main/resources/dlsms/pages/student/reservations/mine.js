@@ -25,9 +25,9 @@ const statusTextKeys = /** @type {const} */ ({
 });
 
 /**
- * The text keys that explain why a reservation ended without user action, by notice kind. Only recent notices are
- * loaded, so older reservations fall back to `statusTextKeys`. Those texts therefore must not say who ended the
- * reservation.
+ * Maps a notice kind to the key of a text that explains why a reservation ended without the user's action. Only recent
+ * notices are loaded, so the cause is unknown for older reservations. These use the texts in `statusTextKeys`, which
+ * therefore must not say who ended a reservation.
  * @type {Record<string, import('../../words.js').Text>}
  */
 const causeTextKeys = {
@@ -38,10 +38,13 @@ const causeTextKeys = {
   STAYED_AWAY: 'mine.was-released',
 };
 
-/** The read marker at the time the page was opened. Newer notices stay at the top until the user leaves the page. */
+/**
+ * The time up to which the user had read the notices when this page was opened. Newer notices stay at the top until the
+ * user leaves the page.
+ */
 let initialReadMarker = { visit: '', until: 0 };
 
-const readPast = reader(async () => {
+const readPastReservations = reader(async () => {
   const pastFilter = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   /** @type {{reservations: Reservation[]}} */
   const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${pastFilter}`);
@@ -50,14 +53,17 @@ const readPast = reader(async () => {
   return reservations;
 });
 
-/** The past reservations are reloaded with each visit, and when the open ones change. */
-const pastRead = () => readPast({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
+/**
+ * Returns the request for the past reservations. They are reloaded on each visit to the page, and whenever the list of
+ * current and future reservations changes.
+ */
+const pastReservationsRequest = () => readPastReservations({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
   const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
-  const pastReservations = (pastRead().value ?? []).filter(isLinked);
+  const pastReservations = (pastReservationsRequest().value ?? []).filter(isLinked);
   return cards.length || pastReservations.length
     ? html`
     <main class="reads">
@@ -82,7 +88,7 @@ function allStaysView() {
   const relevantNotices = currentNotices();
   const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
   const closureNoticeIds = noticeIdsWhileClosed(relevantNotices.slice(0, noticesMax));
-  const pastReservations = (pastRead().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
+  const pastReservations = (pastReservationsRequest().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
@@ -118,7 +124,7 @@ function allStaysView() {
           ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${pastReservations.map(pastReservation)}</ul>`
           : nothing
       }
-      ${stateOf(pastRead(), loansRead())}
+      ${stateOf(pastReservationsRequest(), loansRead())}
     </main>`;
 }
 

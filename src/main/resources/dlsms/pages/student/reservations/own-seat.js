@@ -32,10 +32,10 @@ const canMoveToKind = (ownReservation, seat) =>
     : peopleMin(rulesAtRequestedStart()) === 1 && (ownReservation.group_room || !isRoom(seat));
 
 /**
- * Resolves overlaps between a new reservation and the user's existing ones. Returns the end time as `until`, and as
- * `old` any existing reservation that must be moved to this seat instead. If the user wants a seat now, their current
- * stay is moved. Other reservations conflict only if the rules allow no additional seat at that time; the new
- * reservation is then shortened to avoid the conflict, if possible.
+ * Decides what to do if a new reservation overlaps the user's existing ones. If the user wants a seat now, their
+ * current stay moves to `seat`. Otherwise an overlap matters only if the rules allow no additional seat at that time.
+ * The new reservation is then shortened or, if that is impossible, the conflicting reservation moves to `seat`. The
+ * result has the end time in `until`, and the reservation to move, if any, in `old`.
  * @param {Seat} seat @param {Date} from @param {Date} until
  * @returns {{until: Date, old?: Reservation}}
  */

@@ -22,7 +22,7 @@ export const daysAfter = (day, days) =>
   new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
 
 /**
- * Returns the first date from `day` on that is one of the weekdays.
+ * Returns the first date on or after `day` that falls on one of the given weekdays.
  * @param {string} day @param {readonly string[]} [weekdays] empty for all
  * @returns {string}
  */

@@ -15,8 +15,8 @@ const stepMinutesMin = 15;
 export const daysMax = 13;
 
 /**
- * Start times within this many minutes of closing are not offered. If the interval between start times is shorter, that
- * interval is used instead.
+ * The last start time offered is at least this many minutes before closing. If start times are less far apart, for
+ * example 15 minutes, the last start may be that close to closing.
  */
 const beforeClosingMinutesMin = 60;
 

@@ -7,7 +7,7 @@ import { say } from '../../words.js';
 import { page, show } from '../page.js';
 
 /** @param {import('../page.js').Reservation} freed */
-const isOffered = ({ seat_id: seat, start_time: start, end_time: end }) =>
+const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }) =>
   page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, time(start), time(end)));
 
 export function undoBar() {
@@ -15,7 +15,7 @@ export function undoBar() {
   if (!undo || undo.freed.some((each) => time(each.end_time) <= libraryNow())) {
     return nothing;
   }
-  const isSeatOffered = undo.freed.some(isOffered);
+  const isSeatOffered = undo.freed.some(isOfferedToWaitlist);
   return html`
     <section class="undo row" aria-label=${say('undo.title')}>
       <p class="grow" id="undone">${undo.text}${isSeatOffered ? html`<br>${say('undo.offered')}` : nothing}</p>

@@ -17,7 +17,7 @@ import { canReserve, endAt, laterStart, rulesAtRequestedStart } from './wish.js'
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** @param {Shown[]} seats */
-const kindOf = (seats) => ({ context: contextOf(seats.every(({ seat }) => isRoom(seat))) });
+const textContextOf = (seats) => ({ context: contextOf(seats.every(({ seat }) => isRoom(seat))) });
 
 /** @param {Shown} shown */
 function choose({ seat }) {
@@ -95,7 +95,7 @@ function sameAreaSuggestion(wish, matchingSeats) {
   }
   const firstFreeTime = Math.min(...matchingSeats.filter((each) => each.now.kind === 'taken').map(end));
   return firstFreeTime < wish.closing.getTime()
-    ? html`<p>${say('out.first-free', { ...kindOf(matchingSeats), time: clock(new Date(firstFreeTime)) })}</p>
+    ? html`<p>${say('out.first-free', { ...textContextOf(matchingSeats), time: clock(new Date(firstFreeTime)) })}</p>
       ${laterStartButton(new Date(firstFreeTime))}`
     : laterStartButton(wish.closing);
 }
@@ -144,7 +144,7 @@ export const noneFree = (wish, seats, offersAreas) => html`
         ? nothing
         : html`
       <button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>
-        ${say('seats.wait', kindOf(seats))}</button>`
+        ${say('seats.wait', textContextOf(seats))}</button>`
     }`
   }
   </div>`;

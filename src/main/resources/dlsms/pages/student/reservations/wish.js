@@ -20,7 +20,8 @@ const durationMinutesMin = 15;
 const longStayMillis = 16 * 60 * minute;
 
 /**
- * Returns the area's booking rules for a date. Two weeks are loaded; beyond that, weekday rules repeat weekly.
+ * Returns the area's booking rules for a date. Rules are loaded for only two weeks. If they vary by weekday, a later
+ * date gets the rules of the last loaded date with the same weekday.
  * @param {string} day
  */
 export function rulesOn(day) {
@@ -226,8 +227,9 @@ export function fromNow(start) {
 }
 
 /**
- * Returns the end of the reservable window. If tomorrow is not reservable yet, that is the later of midnight and
- * closing time.
+ * Returns the latest end that the limit on reserving ahead allows. This is the midnight that ends the last reservable
+ * day, or closing time if the area stays open past that midnight. Returns Infinity if there is no limit, or if that
+ * midnight is more than a day after `from`.
  * @param {Date} from
  */
 function reservableUntil(from) {
@@ -304,8 +306,8 @@ export function suggestedDurations({ from, closing }, count) {
 }
 
 /**
- * Returns the duration up to `end`. For a stay that starts now, a duration close to whole hours is rounded to them,
- * because the end was rounded to a quarter hour.
+ * Returns the duration from `from` to `end`. A stay that starts now has its end rounded to a quarter hour, which gives
+ * odd durations such as 1 h 56 min. A duration this close to a whole number of hours is rounded to that number.
  * @returns {Length}
  */
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {

@@ -6,7 +6,9 @@ const zoomMax = 3;
 const zoomStep = 1.25;
 const sharpenDelayMillis = 200;
 
-/** The minimum zoom at which a plan is fitted. Seats are then 30 pixels apart; WCAG 2.2 requires 24. */
+/**
+ * The smallest zoom that is used to fit a plan into its viewport. Seats are then 30 pixels apart; WCAG 2.2 requires 24.
+ */
 const fitZoomMin = 0.6;
 
 /** The initial zoom of a plan that is too wide to fit. Seats are then 44 pixels wide. */
@@ -30,8 +32,8 @@ export class Moves {
     viewport.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
     viewport.addEventListener('pointerdown', (event) => this.drag(event));
     viewport.addEventListener('keydown', (event) => this.key(event));
-    // Refit the plan when its viewport is resized, unless a sheet is open and only the height has changed. Otherwise
-    // tapping a seat, which opens a sheet, would move the seats under the user's finger.
+    // Refit the plan when its viewport is resized. Ignore a change of height alone while a sheet is open: tapping a
+    // seat opens a sheet, and refitting would then move the seats under the user's finger.
     new ResizeObserver(
       () => viewport.isConnected && (viewport.offsetWidth !== this.width || !isSheetOpen()) && this.fit(),
     ).observe(viewport, { box: 'border-box' });

@@ -31,8 +31,9 @@ import { requestedDayDrawTime, fitStart, rulesAtRequestedStart, requestedPeriod 
 const unchangedReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
- * Removes the reservation that is being changed from its seat's taken periods, so that it can't conflict with itself.
- * Also clears `more_taken_from`, because the reservation may start after the listed periods.
+ * Returns the seat without the reservation that is being changed, so that the reservation can't conflict with itself.
+ * Also clears `more_taken_from`, the time from which the seat's list of taken periods is incomplete, because the
+ * reservation may be in the unlisted part.
  * @param {import('../page.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
@@ -98,7 +99,7 @@ function proposeSeats(wish, area, freeSeats) {
     chosenSeat
     ?? (currentSeat
       ? (freeSeats.find((each) => each === currentSeat) ?? nearestTo(currentSeat.seat, freeSeats))
-      : hasSeatOrClaim(wish) && !page.changing
+      : hasSeatOfferOrDrawEntry(wish) && !page.changing
         ? undefined
         : bestSeat(freeSeats));
   return proposedSeat ? [proposedSeat] : [];
@@ -109,7 +110,7 @@ const hasOverlappingReservation = (wish) =>
   unchangedReservations().some((each) => overlaps(each, wish.from, wish.until));
 
 /** @param {Wish} wish */
-const hasSeatOrClaim = (wish) =>
+const hasSeatOfferOrDrawEntry = (wish) =>
   hasOverlappingReservation(wish)
   || page.waiting.some((each) => each.held)
   || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
@@ -141,7 +142,7 @@ function anySeatCandidates(wish, area, proposedSeats) {
       && !each.seat_id
       && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until),
   );
-  const mayLookElsewhere = !hasSeatOrClaim(wish) && !isWaiting && page.together === 1;
+  const mayLookElsewhere = !hasSeatOfferOrDrawEntry(wish) && !isWaiting && page.together === 1;
   const seatElsewhere =
     mayLookElsewhere
     && [...(page.live?.seats.values() ?? [])].find(
@@ -206,7 +207,7 @@ function seatsPage(wish, seats, isStale) {
   const group = candidates.length ? [] : (proposal ?? []);
   seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   const restriction = page.changing ? undefined : reasonCannotReserve(rulesAtRequestedStart());
-  const shownRestriction = hasSeatOrClaim(wish) || page.chosen ? undefined : restriction;
+  const shownRestriction = hasSeatOfferOrDrawEntry(wish) || page.chosen ? undefined : restriction;
   const alternatives =
     isStale || shownRestriction || group.length
       ? nothing

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps one count of failed password attempts for the whole cluster, on the leader. Giving each node its own share of
- * the limit would not work, because LDAP directories lock an account after as few as five failures.
+ * Counts each account's failed password attempts on the leader, so that one limit applies to the whole cluster. The
+ * limit is too low to divide among the nodes, because LDAP directories lock an account after as few as five failures.
  */
-record ClusterWrongPasswords(Node node, PeerLinks links) implements WrongPasswordCounter {
+record ClusterWrongPasswordCounter(Node node, PeerLinks links) implements WrongPasswordCounter {
 
     @Override
     public CompletableFuture<Duration> countAttempt(String account, int attemptsMax, Duration resetAfter) {
