@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param waitlistEntriesMax the maximum number of waitlist entries of all users together
  * @param waitlistEntriesPerUserMax the maximum number of waitlist entries per user. At the limit, a new entry replaces
  *     the oldest entry for which the user has already been notified
- * @param duePerTickMax how many reservations one {@code LibraryCommand.Tick} releases or completes
+ * @param duePerTickMax how many reservations one {@code LibraryCommand.Tick} releases or completes, and how many a
+ *     seat change, loan or erasure may affect
  * @param forgottenPerEntryMax how many completed reservations one log entry evicts from memory
  * @param droppedPerEntryMax how many reservation numbers one {@code LibraryCommand.DropHistory} examines
  * @param retentionDaysMax the longest retention period other than "forever"

@@ -21,7 +21,10 @@ public enum SeatFeature implements VersionedField {
 
     @Override
     public Behaviour behaviour() {
-        return this == GROUP_ROOM ? Behaviour.GROUP_ROOMS : Behaviour.SEAT_DETAILS;
+        return switch (this) {
+            case WINDOW, QUIET, ACCESSIBLE, STANDING -> Behaviour.SEAT_DETAILS;
+            case GROUP_ROOM -> Behaviour.GROUP_ROOMS;
+        };
     }
 
     @Override

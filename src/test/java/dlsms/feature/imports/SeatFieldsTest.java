@@ -19,6 +19,7 @@ import dlsms.wire.v1.UpdateSeatRequest;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reports each place that lacks a newly added seat field. The projection tests check the field's SQL column. */
@@ -45,6 +46,15 @@ class SeatFieldsTest {
                 .forEach(message -> assertThat(message.findFieldByName(field))
                         .as("%s.%s", message.getName(), field)
                         .isNotNull());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void apiAndCommandLineCanChangeEveryFeature(SeatFeature feature) {
+        assertThat(UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName()))
+                .as("UpdateSeatRequest.%s", feature.fieldName())
+                .isNotNull();
+        assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java")).content().contains('"' + feature.fieldName() + '"');
     }
 
     @ParameterizedTest
