@@ -43,7 +43,7 @@ final class AccountsCommand {
             name = "unused",
             description = "Sets the months of inactivity after which users are notified that their"
                     + " account expires in 30 days.")
-    int unused(
+    int setUnusedMonths(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now") String text) {
@@ -66,7 +66,7 @@ final class AccountsCommand {
                 defaultValue = "0",
                 description = "end the accounts if the list still has exactly this many; without this"
                         + " option they are only listed")
-        private int count;
+        private int expectedAccountCount;
 
         @Option(
                 names = "--days",
@@ -92,7 +92,7 @@ final class AccountsCommand {
     @Command(
             name = "missing",
             description = "Lists or ends the accounts that are missing from a spreadsheet of people.")
-    int missing(
+    int findMissing(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin MissingOptions options,
@@ -108,15 +108,15 @@ final class AccountsCommand {
             List<User> users = userList.getUsersList().stream()
                     .filter(user -> !options.groups.contains(user.getGroup()))
                     .toList();
-            if (options.count == 0) {
+            if (options.expectedAccountCount == 0) {
                 String nextStepHint = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
                 return print(
                         output, users, users.isEmpty() ? "Nobody is missing." : nextStepHint + omittedNote(userList));
             }
-            if (options.count != users.size()) {
+            if (options.expectedAccountCount != users.size()) {
                 throw new FatalCondition(
                         ExitCode.USAGE,
-                        "the list has " + users.size() + " accounts, not " + options.count + ": look at it again");
+                        "the list has " + users.size() + " accounts, not " + options.expectedAccountCount + ": look at it again");
             }
             var endRequest = EndUsersRequest.newBuilder()
                     .addAllUserIds(users.stream().map(User::getId).toList())
@@ -126,7 +126,7 @@ final class AccountsCommand {
     }
 
     @Command(name = "ending", description = "Lists the accounts that are scheduled to end.")
-    int ending(@Mixin ClusterOptions cluster, @Mixin Output output) {
+    int listExpiring(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             UserList userList = client.call(
                     AccountEndServiceGrpc.getListEndingUsersMethod(), ListEndingUsersRequest.getDefaultInstance());

@@ -15,7 +15,7 @@ final class AuditFilter {
             paramLabel = "WORDS",
             arity = "0..*",
             description = "search words, such as Cancelled; an entry must contain all of them")
-    private final List<String> words = new ArrayList<>();
+    private final List<String> searchWords = new ArrayList<>();
 
     @Option(
             names = "--user",
@@ -38,7 +38,7 @@ final class AuditFilter {
     private Timestamp until;
 
     ListAuditEntriesRequest.Builder toRequest() {
-        var request = ListAuditEntriesRequest.newBuilder().setQuery(String.join(" ", words));
+        var request = ListAuditEntriesRequest.newBuilder().setQuery(String.join(" ", searchWords));
         Optional.ofNullable(user).map(ReservationCommand::userReference).ifPresent(request::setUser);
         Optional.ofNullable(from).ifPresent(request::setStartTime);
         Optional.ofNullable(until).ifPresent(request::setEndTime);

@@ -82,16 +82,16 @@ final class BranchCommand {
                 names = "--name-in",
                 paramLabel = "TAG=TEXT",
                 description = "the name in a language, such as cy=Llyfrgell; 'cy=' for the default name")
-        private Map<String, String> names = new TreeMap<>();
+        private Map<String, String> translatedNames = new TreeMap<>();
 
         @Option(names = "--name-en", paramLabel = "TEXT", description = "the English name; '' for the default name")
-        private String english;
+        private String englishName;
 
         @Option(names = "--name-de", paramLabel = "TEXT", description = "the German name; '' for the default name")
-        private String german;
+        private String germanName;
 
         @Option(names = "--name-zh", paramLabel = "TEXT", description = "the Chinese name; '' for the default name")
-        private String chinese;
+        private String chineseName;
 
         @Option(names = "--contact", paramLabel = "TEXT", description = "contact details")
         private String contact;
@@ -125,10 +125,10 @@ final class BranchCommand {
         var request = UpdateBranchRequest.newBuilder().setBranch(branch);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
-        request.putAllNames(details.names);
-        Optional.ofNullable(details.english).ifPresent(request::setNameEn);
-        Optional.ofNullable(details.german).ifPresent(request::setNameDe);
-        Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);
+        request.putAllNames(details.translatedNames);
+        Optional.ofNullable(details.englishName).ifPresent(request::setNameEn);
+        Optional.ofNullable(details.germanName).ifPresent(request::setNameDe);
+        Optional.ofNullable(details.chineseName).ifPresent(request::setNameZh);
         return client.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
     }
 
@@ -137,10 +137,10 @@ final class BranchCommand {
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
         Optional.ofNullable(details.floor).ifPresent(request::setFloor);
-        request.putAllNames(details.names);
-        Optional.ofNullable(details.english).ifPresent(request::setNameEn);
-        Optional.ofNullable(details.german).ifPresent(request::setNameDe);
-        Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);
+        request.putAllNames(details.translatedNames);
+        Optional.ofNullable(details.englishName).ifPresent(request::setNameEn);
+        Optional.ofNullable(details.germanName).ifPresent(request::setNameDe);
+        Optional.ofNullable(details.chineseName).ifPresent(request::setNameZh);
         return client.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
     }
 }

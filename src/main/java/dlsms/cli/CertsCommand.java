@@ -38,7 +38,7 @@ final class CertsCommand implements Callable<Integer> {
             defaultValue = "",
             description = "additional host names and addresses under which clients reach the nodes,"
                     + " such as seats.example.org")
-    private String names = "";
+    private String extraHostNames = "";
 
     @Option(
             names = "--to",
@@ -59,7 +59,7 @@ final class CertsCommand implements Callable<Integer> {
             var authority = CertificateAuthority.openOrCreate(folder, now);
             authority.outdatedCopiesWarning(now).ifPresent(output::printNote);
             for (var node : ServerConfig.parsePeerHosts(peers).entrySet()) {
-                var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((names + "," + LOCAL_HOSTS).split(",")))
+                var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((extraHostNames + "," + LOCAL_HOSTS).split(",")))
                         .map(String::strip)
                         .filter(host -> !host.isEmpty())
                         .toList();

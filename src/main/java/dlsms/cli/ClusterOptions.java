@@ -39,7 +39,7 @@ final class ClusterOptions {
             paramLabel = "DIR",
             defaultValue = "",
             description = "data folder of a local node whose operator-token is used")
-    private String data = "";
+    private String dataDir = "";
 
     @Option(
             names = "--ca",
@@ -47,7 +47,7 @@ final class ClusterOptions {
             defaultValue = "${env:DLSMS_CA}",
             description = "use TLS and trust this ca.crt, of the authority that signs the nodes' certificates"
                     + " (DLSMS_CA; not needed on a node's own server)")
-    private String authority = "";
+    private String caCertificateFile = "";
 
     @Option(
             names = "--timeout",
@@ -91,7 +91,7 @@ final class ClusterOptions {
         return ClientSettings.of(addresses())
                 .withToken(this::token)
                 .withTimeout(timeout)
-                .withAuthority(Optional.ofNullable(authority)
+                .withAuthority(Optional.ofNullable(caCertificateFile)
                         .filter(ClusterOptions::isGiven)
                         .map(Path::of));
     }
@@ -135,8 +135,8 @@ final class ClusterOptions {
         if (isGiven(tokenFile)) {
             return Optional.of(LocalNodes.readToken(Path.of(tokenFile)));
         }
-        if (isGiven(data)) {
-            return LocalNodes.findToken(Path.of(data));
+        if (isGiven(dataDir)) {
+            return LocalNodes.findToken(Path.of(dataDir));
         }
         return localNodes.newestToken();
     }

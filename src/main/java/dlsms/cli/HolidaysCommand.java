@@ -41,16 +41,16 @@ final class HolidaysCommand implements Callable<Integer> {
             names = "--cancel-reservations",
             description = "cancel the reservations on these days; without this option, such reservations"
                     + " prevent the change")
-    private boolean cancel;
+    private boolean cancelReservations;
 
     @Option(names = "--list", description = "only list the days, and show on which of them the library would close")
-    private boolean list;
+    private boolean listOnly;
 
     @Option(names = "--date", paramLabel = "DATE", description = "close on this date of the calendar; can be repeated")
     private List<String> dates = List.of();
 
     @Option(names = "--yes", description = "don't ask for confirmation")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Parameters(paramLabel = "FILE", description = "the calendar file")
     private Path file;
@@ -59,14 +59,14 @@ final class HolidaysCommand implements Callable<Integer> {
     public Integer call() {
         ByteString calendar = TableFiles.read(file);
         try (LibraryClient client = cluster.open()) {
-            if (list) {
+            if (listOnly) {
                 printHolidays(client, calendar);
             } else if (!needsConfirmation() || isConfirmed(printHolidays(client, calendar))) {
                 var request = ImportHolidaysRequest.newBuilder()
                         .setBranch(branch)
                         .setFile(calendar)
                         .addAllDates(dates)
-                        .setCancelReservations(cancel);
+                        .setCancelReservations(cancelReservations);
                 HoursCommand.print(
                         output, client.callLong(OpeningHoursServiceGrpc.getImportHolidaysMethod(), request.build()));
             }
@@ -84,7 +84,7 @@ final class HolidaysCommand implements Callable<Integer> {
 
     /** Returns whether to prompt. Scripts get no prompt, for compatibility with earlier releases. */
     private boolean needsConfirmation() {
-        return !yes && dates.isEmpty() && !output.isJson() && Confirmation.hasTerminal();
+        return !skipConfirmation && dates.isEmpty() && !output.isJson() && Confirmation.hasTerminal();
     }
 
     /**

@@ -58,19 +58,19 @@ final class HoursCommand {
                 "Imports opening hours and closures from a spreadsheet. Shows only a preview unless --yes is given.",
                 "Columns: branch, area, day (Monday, Mo-Fr, a date or a period), opens, closes, reason."
             })
-    int take(
+    int importHours(
             @Mixin TableFiles table,
             @Mixin TableFiles.ImportOptions options,
-            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancel) {
+            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancelReservations) {
         return table.importTable(
                 ImportServiceGrpc.getImportOpeningHoursMethod(),
                 options,
                 Optional.empty(),
-                TableFiles.newDryRunRequest().setCancelReservations(cancel));
+                TableFiles.newDryRunRequest().setCancelReservations(cancelReservations));
     }
 
     @Command(name = "export", description = "Exports all opening hours to a new file that can be imported again.")
-    int save(@Mixin TableFiles table) {
+    int exportHours(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportOpeningHoursMethod(), request));
     }
@@ -117,7 +117,7 @@ final class HoursCommand {
     int set(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancel,
+            @Option(names = "--cancel-reservations", description = CANCEL_HELP) boolean cancelReservations,
             @Option(
                             names = "--reason",
                             paramLabel = "TEXT",
@@ -127,7 +127,7 @@ final class HoursCommand {
             @Parameters(paramLabel = "FILE", description = "JSON file with the opening hours") Path file) {
         var hours = OpeningHours.newBuilder();
         JsonFile.read(file, hours, "opening hours");
-        hours.setCancelReservations(cancel || hours.getCancelReservations());
+        hours.setCancelReservations(cancelReservations || hours.getCancelReservations());
         if (!reason.isEmpty()) {
             hours.setReason(reason);
         }

@@ -37,20 +37,20 @@ final class ImportStatusCommand implements Callable<Integer> {
             names = "--codes",
             paramLabel = "FILE",
             description = "a new file for the unused codes of the accounts that the import has created")
-    private Optional<Path> codes = Optional.empty();
+    private Optional<Path> codesFile = Optional.empty();
 
     @Override
     public Integer call() {
         try (LibraryClient client = cluster.openWithLongTimeout()) {
             Optional<Import> importStatus = find(client, id);
-            if (importStatus.isEmpty() && codes.isEmpty()) {
+            if (importStatus.isEmpty() && codesFile.isEmpty()) {
                 throw new FatalCondition(
                         ExitCode.USAGE,
                         "no reachable node knows an import " + id
                                 + " of yours. Nodes forget imports after a day or a restart, but --codes still works");
             }
             importStatus.map(ImportStatusCommand::formatStatus).ifPresent(output::printLine);
-            codes.ifPresent(file -> saveCodes(client, file));
+            codesFile.ifPresent(file -> saveCodes(client, file));
             output.end();
             return ExitCode.OK.number();
         }

@@ -64,13 +64,13 @@ final class LibraryDetailsCommand {
         private String logo;
 
         @Option(names = "--imprint", paramLabel = "URL", description = "URL of the imprint")
-        private String imprint;
+        private String imprintUrl;
 
         @Option(names = "--privacy", paramLabel = "URL", description = "URL of the privacy notice")
-        private String privacy;
+        private String privacyUrl;
 
         @Option(names = "--accessibility", paramLabel = "URL", description = "URL of the accessibility statement")
-        private String accessibility;
+        private String accessibilityUrl;
 
         @Option(
                 names = "--default-language",
@@ -84,9 +84,9 @@ final class LibraryDetailsCommand {
             Optional.ofNullable(contact).ifPresent(request::setContact);
             Optional.ofNullable(colour).ifPresent(request::setColour);
             Optional.ofNullable(logo).map(LibraryDetailsCommand::readAsDataUrl).ifPresent(request::setLogo);
-            Optional.ofNullable(imprint).ifPresent(request::setImprintUrl);
-            Optional.ofNullable(privacy).ifPresent(request::setPrivacyUrl);
-            Optional.ofNullable(accessibility).ifPresent(request::setAccessibilityUrl);
+            Optional.ofNullable(imprintUrl).ifPresent(request::setImprintUrl);
+            Optional.ofNullable(privacyUrl).ifPresent(request::setPrivacyUrl);
+            Optional.ofNullable(accessibilityUrl).ifPresent(request::setAccessibilityUrl);
             Optional.ofNullable(defaultLanguage).ifPresent(request::setDefaultLanguage);
             return request.build();
         }

@@ -17,7 +17,7 @@ final class LoansCommand {
                 "Columns of a place: branch, area, label, kind, out_of_order.",
                 "Columns of a loan: student_id, email, card, first_day, last_day, extension_days, key, key_status."
             })
-    int take(
+    int importLoans(
             @Mixin TableFiles table,
             @Mixin TableFiles.ImportOptions options,
             @Option(names = "--remove-missing", description = "delete the loans that are listed as missing")
@@ -30,7 +30,7 @@ final class LoansCommand {
     }
 
     @Command(name = "export", description = "Exports places and open loans to a new file that can be imported again.")
-    int save(@Mixin TableFiles table) {
+    int exportLoans(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportLoansMethod(), request));
     }

@@ -18,7 +18,7 @@ final class NodeVariables {
             paramLabel = "FILE",
             description = "file with the node's environment variables (/etc/dlsms/dlsms.conf, if it exists and no"
                     + " option is given)")
-    private Path variables;
+    private Path variablesFile;
 
     /**
      * Returns the node's environment variables.
@@ -27,8 +27,8 @@ final class NodeVariables {
      */
     Map<String, String> read(Map<NodeOption, String> options) {
         Map<String, String> environment = new HashMap<>();
-        if (variables != null || options.isEmpty() && Files.exists(PACKAGE_CONFIG)) {
-            environment.putAll(SignInSettings.readVariables(variables == null ? PACKAGE_CONFIG : variables));
+        if (variablesFile != null || options.isEmpty() && Files.exists(PACKAGE_CONFIG)) {
+            environment.putAll(SignInSettings.readVariables(variablesFile == null ? PACKAGE_CONFIG : variablesFile));
         }
         environment.putAll(System.getenv());
         return environment;

@@ -25,7 +25,7 @@ final class RebuildCommand implements Callable<Integer> {
     private Output output;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "the node's data folder")
-    private Path data;
+    private Path dataDir;
 
     @Option(
             names = "--peers",
@@ -37,7 +37,7 @@ final class RebuildCommand implements Callable<Integer> {
             names = "--tls",
             paramLabel = "DIR",
             description = "folder with the node's keys, if the data folder doesn't name it")
-    private Path tls;
+    private Path tlsKeysDir;
 
     @Option(
             names = "--force",
@@ -45,11 +45,11 @@ final class RebuildCommand implements Callable<Integer> {
     private boolean force;
 
     @Option(names = "--yes", description = "don't ask for confirmation")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Override
     public Integer call() {
-        var tool = new RebuildTool(data, Optional.ofNullable(peers), Optional.ofNullable(tls));
+        var tool = new RebuildTool(dataDir, Optional.ofNullable(peers), Optional.ofNullable(tlsKeysDir));
         if (!force) {
             tool.findUnsafeReason().ifPresent(reason -> {
                 throw new FatalCondition(
@@ -57,13 +57,13 @@ final class RebuildCommand implements Callable<Integer> {
                         "nothing was deleted: " + reason + " (--force deletes the data anyway)");
             });
         }
-        if (!yes && !Confirmation.ask(output, "Delete log and state in " + data + "? Type yes: ")) {
+        if (!skipConfirmation && !Confirmation.ask(output, "Delete log and state in " + dataDir + "? Type yes: ")) {
             throw new FatalCondition(ExitCode.USAGE, "nothing was done");
         }
         tool.wipe();
         var json = new JsonObject();
-        json.addProperty("emptied", data.toString());
-        output.print(() -> data + " is empty: start the node with --peers", () -> json);
+        json.addProperty("emptied", dataDir.toString());
+        output.print(() -> dataDir + " is empty: start the node with --peers", () -> json);
         return ExitCode.OK.number();
     }
 }

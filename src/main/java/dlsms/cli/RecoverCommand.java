@@ -20,7 +20,7 @@ final class RecoverCommand implements Callable<Integer> {
     private Output output;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "the node's data folder")
-    private Path data;
+    private Path dataDir;
 
     @Option(
             names = "--survivors",
@@ -29,11 +29,11 @@ final class RecoverCommand implements Callable<Integer> {
     private String survivors;
 
     @Option(names = "--yes", description = "don't ask for confirmation")
-    private boolean yes;
+    private boolean skipConfirmation;
 
     @Override
     public Integer call() {
-        var tool = new RecoveryTool(data);
+        var tool = new RecoveryTool(dataDir);
         if (survivors == null) {
             output.printLine(tool.formatSurvivorEntry());
             tool.describeCluster().forEach(output::printLine);
@@ -49,7 +49,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
 
     private void confirmAndExecute(RecoveryTool tool, RecoveryTool.Plan plan) {
-        if (!yes && !Confirmation.ask(output, "Go on without them? Type yes: ")) {
+        if (!skipConfirmation && !Confirmation.ask(output, "Go on without them? Type yes: ")) {
             throw new FatalCondition(ExitCode.USAGE, "nothing was done");
         }
         tool.execute(plan).lines().forEach(output::printLine);

@@ -52,10 +52,10 @@ final class ReportCommand implements Callable<Integer> {
     private String branch;
 
     @Option(names = "--from", paramLabel = "DATE", defaultValue = "", description = "the first day")
-    private String first;
+    private String firstDay;
 
     @Option(names = "--until", paramLabel = "DATE", defaultValue = "", description = "the last day; today by default")
-    private String last;
+    private String lastDay;
 
     @Option(
             names = "--year",
@@ -69,8 +69,8 @@ final class ReportCommand implements Callable<Integer> {
     public Integer call() {
         var request = GetBranchReportRequest.newBuilder()
                 .setBranch(branch)
-                .setFirstDay(first)
-                .setLastDay(last);
+                .setFirstDay(firstDay)
+                .setLastDay(lastDay);
         if (!year.isEmpty()) {
             LocalDate begin = startOfYear();
             request.setFirstDay(begin.toString())
@@ -85,7 +85,7 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private LocalDate startOfYear() {
-        if (!year.matches("[0-9]{4}(-(0[1-9]|1[0-2]))?") || !(first + last).isEmpty()) {
+        if (!year.matches("[0-9]{4}(-(0[1-9]|1[0-2]))?") || !(firstDay + lastDay).isEmpty()) {
             throw new FatalCondition(
                     ExitCode.USAGE,
                     "--year is a year such as 2026 or its first month such as 2026-10, without --from and --until");

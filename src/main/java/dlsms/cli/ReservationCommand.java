@@ -99,7 +99,7 @@ final class ReservationCommand {
     }
 
     @Command(name = "make", description = "Reserves one or more seats for a user. Either all are reserved or none.")
-    int make(
+    int makeReservation(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "USER", description = USER_HELP) String user,
@@ -187,7 +187,7 @@ final class ReservationCommand {
     }
 
     @Command(name = "sit", description = "Reserves a free seat from now on and checks the user in.")
-    int sit(
+    int sitDown(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "USER", description = USER_HELP) String user,
@@ -204,7 +204,7 @@ final class ReservationCommand {
     @Command(
             name = "away",
             description = "Starts a break, during which the user keeps the seat. A check-in ends the break.")
-    int away(
+    int startBreak(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "the reservation's number") int id) {
@@ -254,7 +254,7 @@ final class ReservationCommand {
                         + " source_id, status (confirmed, completed, no-show or cancelled), date, created, checked_in."
                         + " Times are the library's local times."
             })
-    int take(
+    int importReservations(
             @Mixin TableFiles table,
             @Mixin TableFiles.ImportOptions options,
             @Option(names = "--skip-conflicts", description = "leave out future reservations that break a rule")
@@ -279,15 +279,15 @@ final class ReservationCommand {
     @Command(
             name = "export",
             description = "Exports past and future reservations to a new file that can be imported again.")
-    int save(
+    int exportReservations(
             @Mixin TableFiles table,
             @Option(names = "--from", paramLabel = "DATE", defaultValue = "", description = "the first local day")
-                    String first,
+                    String firstDay,
             @Option(names = "--to", paramLabel = "DATE", defaultValue = "", description = "the last local day")
-                    String last) {
+                    String lastDay) {
         return table.exportTable((client, request) -> client.callLong(
                 ImportServiceGrpc.getExportReservationsMethod(),
-                request.toBuilder().setFirstDay(first).setLastDay(last).build()));
+                request.toBuilder().setFirstDay(firstDay).setLastDay(lastDay).build()));
     }
 
     static int print(Output output, List<Reservation> reservations) {
@@ -318,8 +318,8 @@ final class ReservationCommand {
                         append(header, "ROOM ANSWER"), all, each -> append(row.apply(each), each.getRoomAnswer()));
     }
 
-    private static List<String> append(List<String> cells, String last) {
-        return Stream.concat(cells.stream(), Stream.of(last)).toList();
+    private static List<String> append(List<String> cells, String lastDay) {
+        return Stream.concat(cells.stream(), Stream.of(lastDay)).toList();
     }
 
     private static List<String> detailedRow(Reservation reservation) {

@@ -23,7 +23,7 @@ final class RestoreCommand implements Callable<Integer> {
     private Path file;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "the new node's data folder")
-    private Path data;
+    private Path dataDir;
 
     @Option(
             names = "--id",
@@ -45,7 +45,7 @@ final class RestoreCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "newer data folder of a stopped node; users who were erased there are erased again,"
                     + " and keys that were withdrawn there stay withdrawn")
-    private Path erasuresFrom;
+    private Path erasuresSourceDir;
 
     @Option(
             names = "--renew-secrets",
@@ -56,8 +56,8 @@ final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var options = new DataTools.RestoreOptions(
-                file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
-        String report = DataTools.restore(options, Optional.ofNullable(erasuresFrom), renewSecrets);
+                file, dataDir, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
+        String report = DataTools.restore(options, Optional.ofNullable(erasuresSourceDir), renewSecrets);
         report.lines().forEach(output::printLine);
         output.end();
         return ExitCode.OK.number();

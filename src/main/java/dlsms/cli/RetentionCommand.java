@@ -42,7 +42,7 @@ final class RetentionCommand implements Callable<Integer> {
             defaultValue = "",
             description = "days after which only anonymous totals remain of who sat where, also in logs"
                     + " and in PostgreSQL")
-    private String keepNames;
+    private String nameRetentionDays;
 
     @Override
     public Integer call() {
@@ -51,7 +51,7 @@ final class RetentionCommand implements Callable<Integer> {
             change.getSettingsBuilder().setRetentionDays(days);
             change.getUpdateMaskBuilder().addPaths("retention_days");
         });
-        parseDays(keepNames).ifPresent(days -> {
+        parseDays(nameRetentionDays).ifPresent(days -> {
             change.getSettingsBuilder().setKeepNamesDays(days);
             change.getUpdateMaskBuilder().addPaths("keep_names_days");
         });
@@ -72,7 +72,7 @@ final class RetentionCommand implements Callable<Integer> {
     // Returns whether to print the retention period for names. It is printed only if it is set or being changed. For
     // libraries that don't use this setting, the output thus stays as existing scripts expect it.
     private boolean showsNameRetention(Settings settings) {
-        return settings.getKeepNamesDays() > 0 || !keepNames.isEmpty();
+        return settings.getKeepNamesDays() > 0 || !nameRetentionDays.isEmpty();
     }
 
     private String format(Settings settings) {

@@ -71,7 +71,7 @@ final class RulesCommand {
     @Command(
             name = "try",
             description = "Shows what effect a rules file would have had in the past weeks. Changes nothing.")
-    int tryOut(
+    int runTrial(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)")
@@ -98,12 +98,12 @@ final class RulesCommand {
                 "Imports booking rules from a spreadsheet with one rule in each row.",
                 "Columns: branch, area, group, first_day, last_day, rule, value, explanation, weekdays."
             })
-    int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
+    int importRules(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
         return table.importTable(ImportServiceGrpc.getImportBookingRulesMethod(), options, Optional.empty());
     }
 
     @Command(name = "export", description = "Exports all booking rules to a new file that can be imported again.")
-    int save(@Mixin TableFiles table) {
+    int exportRules(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportBookingRulesMethod(), request));
     }

@@ -26,10 +26,10 @@ final class SeatChanges {
     private String area;
 
     @Option(names = "--with", paramLabel = "FEATURE", split = ",", description = "add features, such as quiet,window")
-    private List<String> with = new ArrayList<>();
+    private List<String> featuresToAdd = new ArrayList<>();
 
     @Option(names = "--without", paramLabel = "FEATURE", split = ",", description = "remove features")
-    private List<String> without = new ArrayList<>();
+    private List<String> featuresToRemove = new ArrayList<>();
 
     @Option(names = "--people", paramLabel = "N", description = "number of people that the seat is for")
     private Integer people;
@@ -85,25 +85,25 @@ final class SeatChanges {
             description =
                     "shorten or cancel the reservations during the closure; without this option, a seat that has any"
                             + " stays open")
-    private boolean cancel;
+    private boolean cancelReservations;
 
     @Option(
             names = "--move-reservations",
             description = "move the reservations to similar seats, and cancel those that can't be moved")
-    private boolean move;
+    private boolean moveReservations;
 
     UpdateSeatRequest toRequest(int seat) {
         var request = UpdateSeatRequest.newBuilder()
                 .setSeatId(seat)
-                .setCancelReservations(cancel)
-                .setMoveReservations(move)
+                .setCancelReservations(cancelReservations)
+                .setMoveReservations(moveReservations)
                 .setReason(reason);
         Optional.ofNullable(label).ifPresent(request::setLabel);
         Optional.ofNullable(people).ifPresent(request::setPeople);
         Optional.ofNullable(area).ifPresent(request::setArea);
         Optional.ofNullable(note).ifPresent(request::setNote);
-        with.forEach(feature -> setFeature(request, feature, true));
-        without.forEach(feature -> setFeature(request, feature, false));
+        featuresToAdd.forEach(feature -> setFeature(request, feature, true));
+        featuresToRemove.forEach(feature -> setFeature(request, feature, false));
         if (!position.isEmpty()) {
             if (position.size() != 2) {
                 throw new FatalCondition(ExitCode.USAGE, "--position is two numbers, such as 2500,4000");

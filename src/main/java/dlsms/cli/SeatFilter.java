@@ -29,7 +29,7 @@ final class SeatFilter {
             paramLabel = "FEATURE",
             split = ",",
             description = "only seats with these features, such as quiet,window")
-    private List<String> with = List.of();
+    private List<String> requiredFeatures = List.of();
 
     @Option(names = "--free", description = "only seats that can be reserved now, or for the given period")
     private boolean free;
@@ -54,7 +54,7 @@ final class SeatFilter {
     ListSeatsRequest.Builder toRequest() {
         var request =
                 ListSeatsRequest.newBuilder().setBranch(branch).setArea(area).setAvailableOnly(free);
-        request.addAllFeatures(with).setRetired(retired);
+        request.addAllFeatures(requiredFeatures).setRetired(retired);
         if (power) {
             request.addFeatures("power");
         }

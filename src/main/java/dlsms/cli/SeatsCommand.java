@@ -68,12 +68,12 @@ final class SeatsCommand {
                 "Columns: branch, area, label, number, power, monitor, closed, people, window, quiet, accessible,"
                         + " standing, group_room, plan_x, plan_y, retired."
             })
-    int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
+    int importSeats(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
         return table.importTable(ImportServiceGrpc.getImportSeatsMethod(), options, Optional.empty());
     }
 
     @Command(name = "export", description = "Exports all seats to a new file that can be imported again.")
-    int save(@Mixin TableFiles table) {
+    int exportSeats(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportSeatsMethod(), request));
     }

@@ -41,13 +41,13 @@ final class SpecialDayCommand implements Callable<Integer> {
     private String reason;
 
     @Option(names = "--usual", description = "restore the regular hours of that day")
-    private boolean usual;
+    private boolean restoreWeeklyHours;
 
     @Option(
             names = "--cancel-reservations",
             description = "shorten or cancel the reservations that fall into closed times; without this option,"
                     + " they prevent the change")
-    private boolean cancel;
+    private boolean cancelReservations;
 
     @Parameters(paramLabel = "DATE", index = "0", description = "the date, such as 2026-12-25")
     private String date;
@@ -64,8 +64,8 @@ final class SpecialDayCommand implements Callable<Integer> {
         var request = SetSpecialDaysRequest.newBuilder()
                 .setBranch(branch)
                 .setArea(area)
-                .setCancelReservations(cancel);
-        if (usual) {
+                .setCancelReservations(cancelReservations);
+        if (restoreWeeklyHours) {
             request.addUsualDates(date);
         } else {
             request.addSpecialDays(SpecialDay.newBuilder()

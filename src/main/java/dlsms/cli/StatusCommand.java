@@ -44,7 +44,7 @@ final class StatusCommand implements Callable<Integer> {
     @Option(
             names = "--hash",
             description = "also show the hash of each node's state, and the index at which it was computed")
-    private boolean hash;
+    private boolean includeStateHash;
 
     @Mixin
     private Output output;
@@ -62,7 +62,7 @@ final class StatusCommand implements Callable<Integer> {
                 statuses.add(answer.get());
             }
         }
-        output.print(() -> StatusTable.of(statuses, hash), () -> StatusJson.of(statuses));
+        output.print(() -> StatusTable.of(statuses, includeStateHash), () -> StatusJson.of(statuses));
         lostMajorityWarning(statuses).ifPresent(this::warn);
         differingSecretsWarning(statuses).ifPresent(this::warn);
         if (successfulResponses(statuses).stream()
@@ -96,7 +96,7 @@ final class StatusCommand implements Callable<Integer> {
 
     private StatusResult queryStatus(LibraryClient client, NodeAddress node) {
         try {
-            return new StatusResult.Answered(node, client.status(node, hash));
+            return new StatusResult.Answered(node, client.status(node, includeStateHash));
         } catch (ClusterError e) {
             return StatusResult.Failed.of(node, e);
         }

@@ -88,26 +88,26 @@ final class TableFiles {
                 names = "--set",
                 paramLabel = "NAME=VALUE",
                 description = "use a fixed value for all rows, such as branch=Main")
-        private Map<String, String> fixed = new LinkedHashMap<>();
+        private Map<String, String> fixedValues = new LinkedHashMap<>();
 
         @Option(
                 names = "--word",
                 paramLabel = "NAME:WORD=MEANING",
                 description = "replace a word in the column NAME, such as status:Denied=cancelled")
-        private Map<String, String> words = new LinkedHashMap<>();
+        private Map<String, String> valueMappings = new LinkedHashMap<>();
 
         @Option(
                 names = "--skip-invalid",
                 paramLabel = "FILE",
                 description = "import the valid rows, and save the others with their reasons in this new file")
-        private Optional<Path> skipped = Optional.empty();
+        private Optional<Path> skippedRowsFile = Optional.empty();
 
         private void addTo(ImportRequest.Builder request) {
-            skipped.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(formatOf(path)));
-            request.setEncoding(encoding).putAllFixedValues(fixed);
+            skippedRowsFile.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(formatOf(path)));
+            request.setEncoding(encoding).putAllFixedValues(fixedValues);
             columns.forEach((title, name) ->
                     request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
-            words.forEach((word, meaning) -> {
+            valueMappings.forEach((word, meaning) -> {
                 String[] parts = word.split(":", 2);
                 if (parts.length < 2) {
                     throw new FatalCondition(
@@ -139,14 +139,14 @@ final class TableFiles {
             ImportOptions options,
             Optional<Path> codesFile,
             ImportRequest.Builder request) {
-        if (codesFile.isPresent() && codesFile.equals(options.skipped)) {
+        if (codesFile.isPresent() && codesFile.equals(options.skippedRowsFile)) {
             throw new FatalCondition(ExitCode.USAGE, "--codes and --skip-invalid need different files");
         }
         options.addTo(request.setFile(read(file)));
         try (LibraryClient client = cluster.openForImport()) {
             ImportReport report = send(client, method, request.build());
             if (options.yes && report.getProblemCount() == 0) {
-                options.skipped.ifPresent(
+                options.skippedRowsFile.ifPresent(
                         path -> createPrivateFile(output, path, report.getSkippedCount(), "the skipped rows"));
                 codesFile.ifPresent(path -> createCodesFile(output, path, report.getAdded()));
                 ImportReport finalReport =
@@ -155,7 +155,7 @@ final class TableFiles {
                 // The response to a retried import lacks the file of skipped rows, so use the file from the dry run.
                 ImportReport withFile = finalReport.getSkippedRowsFile().isEmpty() ? report : finalReport;
                 if (finalReport.getSkippedCount() > 0) {
-                    options.skipped.ifPresent(path -> writeSkipped(path, withFile));
+                    options.skippedRowsFile.ifPresent(path -> writeSkipped(path, withFile));
                 }
                 return print(combinedReport(report, finalReport), options);
             }
@@ -274,7 +274,7 @@ final class TableFiles {
         output.print(
                 () -> formatReport(report),
                 () -> Json.of(report.toBuilder().clearSkippedRowsFile().build()));
-        if (options.skipped.isEmpty()
+        if (options.skippedRowsFile.isEmpty()
                 && report.getProblemCount() > 0
                 && report.getProblemsList().stream().allMatch(each -> each.getRow() > 0)) {
             output.printNote("To import only the valid rows, use --skip-invalid FILE.");

@@ -35,13 +35,13 @@ final class ToolTrainingCommand implements Callable<Integer> {
     private String nodes = "";
 
     @Parameters(index = "1", paramLabel = "FOLDER", description = "the data folder of one of the nodes")
-    private String data = "";
+    private String dataDir = "";
 
     @Override
     public Integer call() {
         for (String command : COMMANDS) {
             var words = new ArrayList<>(List.of(command.split(" ")));
-            words.addAll(List.of("--nodes", nodes, "--data", data));
+            words.addAll(List.of("--nodes", nodes, "--data", dataDir));
             execute(words.toArray(String[]::new));
         }
         execute("--help");

@@ -23,12 +23,12 @@ final class TransferCommand implements Callable<Integer> {
             paramLabel = "ID",
             defaultValue = "",
             description = "the new leader; by default the most up-to-date other node")
-    private String to;
+    private String newLeaderId;
 
     @Override
     public Integer call() {
         try (LibraryClient client = cluster.open()) {
-            String leader = client.transfer(to).getLeaderId();
+            String leader = client.transfer(newLeaderId).getLeaderId();
             var json = new JsonObject();
             json.addProperty("leader", leader);
             output.print(() -> "leader " + leader, () -> json);

@@ -95,7 +95,7 @@ final class UserCommand {
                 paramLabel = "CHOICES",
                 description = "channels for each kind of message, such as 'offers:mail+phone reminders:none';"
                         + " '' for the defaults")
-        private String messages;
+        private String messageChoices;
 
         @Option(
                 names = "--blocked",
@@ -107,7 +107,7 @@ final class UserCommand {
         private StaffRoleOptions staffRole;
 
         @Option(names = "--forgive", description = "forgive the user's no-shows")
-        private boolean forgive;
+        private boolean forgiveNoShows;
 
         @Option(
                 names = "--student-id",
@@ -126,7 +126,7 @@ final class UserCommand {
         UpdateUserRequest toRequest(String user) {
             var request = UpdateUserRequest.newBuilder()
                     .setUser(user)
-                    .setForgiveNoShows(forgive)
+                    .setForgiveNoShows(forgiveNoShows)
                     .setUnlink(unlink)
                     .setReason(reason);
             Optional.ofNullable(studentId).ifPresent(request::setStudentId);
@@ -136,7 +136,7 @@ final class UserCommand {
             Optional.ofNullable(card).ifPresent(request::setCard);
             Optional.ofNullable(email).ifPresent(request::setEmail);
             Optional.ofNullable(language).ifPresent(request::setLanguage);
-            Optional.ofNullable(messages).ifPresent(request::setMessages);
+            Optional.ofNullable(messageChoices).ifPresent(request::setMessages);
             staffRole.toBranches().ifPresent(request::setStaffOf);
             Optional.ofNullable(blocked)
                     .map(text -> parseChoice(text, Map.of("yes", true, "no", false)))
@@ -170,7 +170,7 @@ final class UserCommand {
                         + " only a preview unless --yes is given.",
                 "Columns: student_id, name (or first_name and last_name), group, card, blocked."
             })
-    int take(
+    int importUsers(
             @Mixin TableFiles table,
             @Mixin TableFiles.ImportOptions options,
             @Option(
@@ -183,7 +183,7 @@ final class UserCommand {
     }
 
     @Command(name = "export", description = "Exports all accounts to a new file that can be imported again.")
-    int save(@Mixin TableFiles table) {
+    int exportUsers(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportUsersMethod(), request));
     }
@@ -214,7 +214,7 @@ final class UserCommand {
     }
 
     @Command(name = "data", description = "Exports all data stored about a user to a new JSON file.")
-    int data(
+    int exportPersonalData(
             @Mixin PersonalDataCommand command,
             @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.USER_HELP) String user,
             @Parameters(
@@ -226,7 +226,7 @@ final class UserCommand {
     }
 
     @Command(name = "code", description = "Creates a code with which a user can set a new password.")
-    int code(
+    int createSignInCode(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "STUDENT_ID", description = "the user who gets the code") String studentId) {
@@ -258,7 +258,7 @@ final class UserCommand {
                 "Creates an API key, a long-lived token for a program. The key is shown only once.",
                 "'user sign-out api:NAME' revokes all keys of the program."
             })
-    int key(
+    int createApiKey(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin KeyRoleOptions rights,
@@ -286,7 +286,7 @@ final class UserCommand {
     }
 
     @Command(name = "keys", description = "Lists the valid keys of programs and devices that a person has created.")
-    int keys(
+    int listKeys(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,

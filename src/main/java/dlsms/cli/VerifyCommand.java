@@ -18,13 +18,13 @@ final class VerifyCommand implements Callable<Integer> {
     private Output output;
 
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "the node's data folder")
-    private Path data;
+    private Path dataDir;
 
     @Override
     public Integer call() {
-        DataTools.VerificationResult result = DataTools.verify(data);
+        DataTools.VerificationResult result = DataTools.verify(dataDir);
         result.lines().forEach(output::printLine);
-        output.printLine(result.isValid() ? "nothing is damaged in " + data : "DAMAGED: " + data);
+        output.printLine(result.isValid() ? "nothing is damaged in " + dataDir : "DAMAGED: " + dataDir);
         output.end();
         return (result.isValid() ? ExitCode.OK : ExitCode.PROBLEMS_FOUND).number();
     }

@@ -158,8 +158,8 @@ public final class OldClients {
     }
 
     // Removes everything from a JSON object that the old client's schema doesn't allow. A field with an unknown enum
-    // value is removed, because any other value would be wrong. @return empty if a required field had to be removed.
-    // The whole object is then removed from its parent, which may in turn lose a required field
+    // value is removed, because any other value would be wrong. Returns empty if a required field had to be removed.
+    // The whole object is then removed from its parent, which may in turn lose a required field.
     private Optional<JsonElement> restrictObject(String schema, JsonObject object) {
         Map<String, Field> fields = schemas.get().get(schema);
         var restrictedJson = new JsonObject();

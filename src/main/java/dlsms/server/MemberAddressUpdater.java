@@ -86,8 +86,10 @@ final class MemberAddressUpdater {
 
     // Returns whether a member's address may be recorded in the log. Returns false only if the cluster has several
     // members and none has a recorded address. Such a cluster omits the addresses on purpose, because its nodes use
-    // different addresses for the same peer, for example through relays. <p>If other members have an address and this
-    // member has none, this member started as a single-node cluster, and its address may be added.
+    // different addresses for the same peer, for example through relays.
+    //
+    // If other members have an address and this member has none, this member started as a single-node cluster, and its
+    // address may be added.
     private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1

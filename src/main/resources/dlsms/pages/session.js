@@ -99,9 +99,9 @@ export const newPasswordOptions = (methods) =>
   methods?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
 
 /**
- * Handles the redirect back from the university's sign-in service, and returns an error message or an empty string. An
- * invalid ID token is not reported if the user is already signed in. That happens when the user has signed in from
- * another tab, or returns here with the back button.
+ * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
+ * already signed in. That happens, for example, when the user has signed in from another tab, or returns here with the
+ * back button.
  * @returns {string} the refusal message, or an empty string if there is none
  */
 export function handleSignInRedirect() {

@@ -217,10 +217,11 @@ final class OfferRules {
     }
 
     /**
-     * Finds the oldest waitlist entry that has priority for the seat. An entry has priority if it requests a specific
-     * period, and its user asks for an accessible desk or has lost the daily draw. Such entries rank before entries
-     * without a period. Otherwise the draw's losers would rank behind users who joined the waitlist before the day
-     * opened for reservations.
+     * Finds the oldest waitlist entry that has priority for the seat. Only entries for a specific period can have
+     * priority. If the seat has a daily draw, these are the entries from the draw or from a request for any seat. For
+     * an accessible desk without a draw, they are the entries that ask for such a desk. Such entries rank before
+     * entries without a period. Otherwise the draw's losers would rank behind users who joined the waitlist before the
+     * day opened for reservations.
      */
     private static Optional<WaitlistEntry> findPriorityEntry(
             RuleContext context, Seat seat, Slot freeSlot, Predicate<WaitlistEntry> isEligible) {

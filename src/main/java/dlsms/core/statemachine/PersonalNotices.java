@@ -71,8 +71,8 @@ public final class PersonalNotices {
     /**
      * Returns the notices of one log entry.
      *
-     * @param messageFilter selects the users who want messages about their own actions; empty to return only the
-     *     notices shown on the website
+     * @param messageFilter if present, matching users also get notices about their own actions. If empty, only the
+     *     notices for the website are returned
      */
     public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> messageFilter) {
         List<PersonalNotice> notices = new ArrayList<>();

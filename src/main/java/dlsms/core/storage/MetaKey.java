@@ -75,7 +75,7 @@ public final class MetaKey {
     /** The prefix of announcements, which record who has been notified of a staff action. */
     static final byte[] ANNOUNCEMENTS = ascii("announcement/");
 
-    /** The prefix of the times at which calendar entries changed. */
+    /** The key prefix of the records that say when each calendar entry changed. */
     static final byte[] CALENDAR_CHANGES = ascii("calendar-change/");
 
     /**

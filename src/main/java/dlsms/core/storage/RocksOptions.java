@@ -31,8 +31,7 @@ public final class RocksOptions implements AutoCloseable {
     static final long WAL_BYTES_MAX = 48L << 20;
     static final int OPEN_FILES_MAX = 256;
 
-    // The number of uncompacted table files at which RocksDB slows down writes. It stops writes at
-    // {@code LEVEL0_STOP_TABLES}.
+    // The number of uncompacted table files at which RocksDB slows down writes. It stops writes at LEVEL0_STOP_TABLES.
     private static final int LEVEL0_SLOWDOWN_TABLES = 24;
     private static final int LEVEL0_STOP_TABLES = 36;
     private static final long BLOCK_BYTES = 16L << 10;

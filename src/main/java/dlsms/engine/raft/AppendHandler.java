@@ -96,10 +96,14 @@ final class AppendHandler {
     }
 
     // Appends the entries and returns how many of them are now in the log. That is all of them, unless the disk is
-    // full. <p>The log is truncated only at an entry that conflicts with the request. If the log is merely longer than
-    // the request, the extra entries are kept: the request may have been delayed, and this node may already have
-    // acknowledged them. <p>A NOOP is accepted even on a full disk, because a new leader needs it before it can commit
-    // or serve reads. NOOPs are small, and there is only one per election.
+    // full.
+    //
+    // The log is truncated only at an entry that conflicts with the request. If the log is merely longer than the
+    // request, the extra entries are kept: the request may have been delayed, and this node may already have
+    // acknowledged them.
+    //
+    // A NOOP is accepted even on a full disk, because a new leader needs it before it can commit or serve reads. NOOPs
+    // are small, and there is only one per election.
     private int storeEntries(List<LogEntry> entries) {
         RaftLog log = state.log();
         int storedCount = 0;

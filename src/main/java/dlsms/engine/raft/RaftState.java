@@ -94,11 +94,14 @@ final class RaftState {
         return health == DiskHealth.GOOD && mayLead();
     }
 
-    // Returns whether this node may become leader. <p>A voter may lead only if its disk id matches the membership. With
-    // a different disk it would wrongly count towards majorities. <p>A non-voter may lead in two cases: its removal
-    // isn't committed yet, or a candidate with an outdated log has asked for its vote. In both cases the non-voter may
-    // have entries that all other nodes lack, so that no other node can be elected (T§4.2.2). A non-voter doesn't count
-    // towards the majority for its own election or for commits.
+    // Returns whether this node may become leader.
+    //
+    // A voter may lead only if its disk id matches the membership. With a different disk it would wrongly count towards
+    // majorities.
+    //
+    // A non-voter may lead in two cases: its removal isn't committed yet, or a candidate with an outdated log has asked
+    // for its vote. In both cases the non-voter may have entries that all other nodes lack, so that no other node can
+    // be elected (T§4.2.2). A non-voter doesn't count towards the majority for its own election or for commits.
     private boolean mayLead() {
         if (membership().isVoter(self())) {
             return isVoter();

@@ -81,9 +81,9 @@ public final class DailyChecks {
         SortedMap<String, Health> peers = cluster.fetchPeerHealth();
         peers.values().forEach(record -> history.merge(record, now));
         if (!cluster.isMember() || !isResponsible(peers) || isWaitingToRetry(now)) {
-            // Another node is responsible now. Forget the last run, so that this node runs the checks at once if it
-            // becomes responsible again. That happens when the other node fails or can't send emails, so there is
-            // probably something to report.
+            // This node is not responsible now, or is waiting to retry a failed email. Forget the last run, so that
+            // this node runs the checks at once when its turn comes again. That happens after another node or an email
+            // has failed, so there is probably something to report.
             hasRun = false;
             unconfirmedFindingKeys = Set.of();
         } else if (isDue(now)) {

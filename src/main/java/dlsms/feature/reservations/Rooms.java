@@ -42,7 +42,7 @@ public final class Rooms {
     static final String UNKNOWN_GUESTS_LIMIT_NAME = "unknownGuestsMax";
 
     private static final int BURST_UNKNOWN_GUESTS_MAX = 20;
-    private static final Duration UNKNOWN_GUEST_REFILL_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration FAILED_LOOKUP_REFILL_INTERVAL = Duration.ofSeconds(30);
     private static final int TRACKED_ACCOUNTS_MAX = 100_000;
     private static final int PARTY_SIZE_MAX = 1_000;
     private static final int INVITATIONS_SHOWN_MAX = 100;
@@ -52,7 +52,7 @@ public final class Rooms {
 
     // Limits attempts with unknown guests, so that users cannot probe who has an account.
     private final RateLimiter<UserId> unknownGuestLimiter = new RateLimiter<>(
-            System::nanoTime, BURST_UNKNOWN_GUESTS_MAX, UNKNOWN_GUEST_REFILL_INTERVAL, TRACKED_ACCOUNTS_MAX);
+            System::nanoTime, BURST_UNKNOWN_GUESTS_MAX, FAILED_LOOKUP_REFILL_INTERVAL, TRACKED_ACCOUNTS_MAX);
 
     private final InvitationLimit invitationLimit;
 

@@ -96,7 +96,7 @@ public final class SeatFeed implements AutoCloseable {
     private final ArrayDeque<RetainedChange> history = new ArrayDeque<>();
     private final ArrayDeque<PendingWatch> pendingWatches = new ArrayDeque<>();
     private int historySeatCount;
-    private Optional<Snapshot> lastStateCopy = Optional.empty();
+    private Optional<StateCopy> lastStateCopy = Optional.empty();
     private long historyStartIndex;
     private long updateCount;
     private long nextWatchNumber;
@@ -135,7 +135,7 @@ public final class SeatFeed implements AutoCloseable {
         void onChange(Change change);
     }
 
-    private record Snapshot(Timetable seats, Calendars calendars, long index) {}
+    private record StateCopy(Timetable seats, Calendars calendars, long index) {}
 
     private record RetainedChange(long index, List<SeatId> seats) {}
 
@@ -252,7 +252,7 @@ public final class SeatFeed implements AutoCloseable {
         return lastStateCopy.isPresent() && lastStateCopy.get().index() >= index;
     }
 
-    private void update(Snapshot current) {
+    private void update(StateCopy current) {
         publishChanges(current);
         while (!pendingWatches.isEmpty() && hasReached(pendingWatches.peek().index())) {
             pendingWatches.remove().begin().run();
@@ -317,17 +317,17 @@ public final class SeatFeed implements AutoCloseable {
     private void readState() {
         gateway.read(
                         Call.bySystem("", UPDATE_INTERVAL_MIN.multipliedBy(10)).withLocalRead(0),
-                        state -> new Snapshot(state.timetable(), state.calendars(), gateway.appliedIndex()))
+                        state -> new StateCopy(state.timetable(), state.calendars(), gateway.appliedIndex()))
                 .thenAccept(result -> {
                     switch (result) {
-                        case Result.Ok<Snapshot>(Snapshot stateCopy, var ignored) -> run(() -> update(stateCopy));
-                        case Result.Failed<Snapshot> busy -> onStateChanged(); // retry: the next read sees all changes
+                        case Result.Ok<StateCopy>(StateCopy stateCopy, var ignored) -> run(() -> update(stateCopy));
+                        case Result.Failed<StateCopy> busy -> onStateChanged(); // retry: the next read sees all changes
                     }
                 });
     }
 
     /** Records the changes since the previous read of the state, and sends them to the watchers. */
-    private void publishChanges(Snapshot current) {
+    private void publishChanges(StateCopy current) {
         if (lastStateCopy.isEmpty()) {
             lastStateCopy = Optional.of(current);
             historyStartIndex = current.index();
@@ -337,7 +337,7 @@ public final class SeatFeed implements AutoCloseable {
         deferredBranches.forEach(branch -> byBranch.put(branch, new ArrayList<>()));
         deferredBranches.clear();
         if (current.index() > lastStateCopy.get().index()) {
-            Snapshot previous = lastStateCopy.get();
+            StateCopy previous = lastStateCopy.get();
             List<SeatSchedule> changedSeats = current.seats().changedSince(previous.seats());
             lastStateCopy = Optional.of(current);
             catchUpCache.clear();
@@ -377,7 +377,7 @@ public final class SeatFeed implements AutoCloseable {
 
     // Returns the watched seats whose change is visible to watchers. This filters out most changes under peak load,
     // when most new reservations are too far in the future to be shown.
-    private List<SeatSchedule> filterVisibleChanges(List<SeatSchedule> changedSeats, Snapshot previous) {
+    private List<SeatSchedule> filterVisibleChanges(List<SeatSchedule> changedSeats, StateCopy previous) {
         var views = new SeatViews(gateway.now(), lastStateCopy.orElseThrow().calendars());
         return changedSeats.stream()
                 .filter(seat -> watchesByBranch.containsKey(seat.seat().branch()))
@@ -413,7 +413,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private Change changesSince(CatchUpKey key) {
-        Snapshot current = lastStateCopy.orElseThrow();
+        StateCopy current = lastStateCopy.orElseThrow();
         boolean complete = key.after() == 0;
         List<SeatSchedule> seats = complete
                 ? current.seats().seats()

@@ -18,7 +18,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Answers queries about many seats, from the cache or from the state. A read first waits until this node's state is as
- * fresh as the caller requires. Then the main loop takes a {@link Snapshot} of the state, and other threads look up or
+ * fresh as the caller requires. Then the main loop takes a {@link StateCopy} of the state, and other threads look up or
  * compute the answer for it. Thread-safe.
  */
 final class SeatLists {
@@ -55,7 +55,7 @@ final class SeatLists {
      *
      * @param cluster the cluster's id; without it, the answer is not cached
      */
-    private record Snapshot(
+    private record StateCopy(
             SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
 
     CompletableFuture<Result<SeatList>> query(Call call, SeatQuery query) {
@@ -91,9 +91,9 @@ final class SeatLists {
     }
 
     /** Captures the state for a query. Runs on the main loop. */
-    private Snapshot copyState(LibraryState state, SeatQuery originalQuery) {
+    private StateCopy copyState(LibraryState state, SeatQuery originalQuery) {
         SeatQuery query = originalQuery.withStoredNames(state.places());
-        return new Snapshot(
+        return new StateCopy(
                 query,
                 state.timetable(),
                 query.version(gateway.machine()),
@@ -101,7 +101,7 @@ final class SeatLists {
                 state.cluster().map(Cluster::id));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(Snapshot stateCopy, SeatQuery originalQuery) {
+    private CompletableFuture<CachedAnswer<SeatList>> getOrCompute(StateCopy stateCopy, SeatQuery originalQuery) {
         SeatQuery query = stateCopy.query();
         if (!query.isCacheable()) {
             return compute(stateCopy, originalQuery);
@@ -113,7 +113,7 @@ final class SeatLists {
                 .orElseGet(() -> compute(stateCopy, originalQuery));
     }
 
-    private CompletableFuture<CachedAnswer<SeatList>> compute(Snapshot stateCopy, SeatQuery originalQuery) {
+    private CompletableFuture<CachedAnswer<SeatList>> compute(StateCopy stateCopy, SeatQuery originalQuery) {
         SeatQuery query = stateCopy.query();
         if (stateCopy.seats().size() <= INLINE_SEATS_MAX) {
             return CompletableFuture.completedFuture(

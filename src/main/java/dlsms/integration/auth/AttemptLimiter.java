@@ -24,8 +24,8 @@ public final class AttemptLimiter {
     private static final int KEYS_MAX = 50_000;
 
     /**
-     * The delay of the response to a wrong password. It applies after many failures, if the account has been used from
-     * the caller's address before.
+     * The delay of the response to a wrong password. It applies after many failures for one account from one address,
+     * if the account has been used from that address before.
      */
     public static final Duration FAILURE_DELAY = Duration.ofSeconds(2);
 

@@ -55,7 +55,7 @@ public sealed interface TokenStatus {
      * @param signInTime the time of the sign-in to the microsecond, which identifies the session
      * @param lastSignOut when the user last signed out on all devices before this sign-in. Doing so again revokes the
      *     token
-     * @param issuer for an API key, the user who created it; otherwise 0
+     * @param issuer the person who created the API key; 0 if no person did, or if this is not an API key
      * @param isIssuedByAdministrator whether this is an API key that was created by an administrator rather than by
      *     full staff
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use

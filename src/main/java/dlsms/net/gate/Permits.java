@@ -40,7 +40,7 @@ public final class Permits {
         /** A call that requires a token. */
         CALL,
         /** A call that requires no token, such as sign-in. */
-        OPEN_CALL,
+        ANONYMOUS_CALL,
         /** A long-lived stream that needs no token. */
         WATCH,
         /** A long-lived stream that needs a token. */
@@ -49,7 +49,7 @@ public final class Permits {
         UPLOAD;
 
         boolean isAnonymous() {
-            return this == OPEN_CALL || this == WATCH;
+            return this == ANONYMOUS_CALL || this == WATCH;
         }
     }
 
@@ -84,7 +84,7 @@ public final class Permits {
 
     /** Takes a permit to which only the byte limits apply. */
     Permit acquireRead(CallerAddress address) {
-        return acquire(retainUsage(address), List.of(), Kind.OPEN_CALL, Optional.empty());
+        return acquire(retainUsage(address), List.of(), Kind.ANONYMOUS_CALL, Optional.empty());
     }
 
     /** Takes a permit to which only the limit on uploaded bytes applies. */
@@ -115,7 +115,7 @@ public final class Permits {
         return switch (kind) {
             case CALL, UPLOAD -> List.of(usage.calls, calls);
             case LIVE -> List.of(usage.liveStreams, liveStreams);
-            case OPEN_CALL -> List.of(usage.anonymousCalls, anonymousCalls, usage.calls, calls);
+            case ANONYMOUS_CALL -> List.of(usage.anonymousCalls, anonymousCalls, usage.calls, calls);
             case WATCH -> {
                 var counters = new ArrayList<BoundedCount>(3);
                 connectionWatches.ifPresent(counters::add);

@@ -67,7 +67,7 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
         boolean isAnonymous = method.callers() == MethodRule.Callers.ANYBODY;
         return switch (method.time()) {
             case ENDLESS -> isAnonymous ? Permits.Kind.WATCH : Permits.Kind.LIVE;
-            case USUAL, HOUR -> isAnonymous ? Permits.Kind.OPEN_CALL : Permits.Kind.CALL;
+            case USUAL, HOUR -> isAnonymous ? Permits.Kind.ANONYMOUS_CALL : Permits.Kind.CALL;
             case UPLOAD -> Permits.Kind.UPLOAD;
         };
     }

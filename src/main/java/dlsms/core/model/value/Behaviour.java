@@ -124,7 +124,7 @@ public enum Behaviour {
     RIGHTS_FOLLOW_ACCOUNT(Level.THREE),
     /** Blocking a staff account withholds its rights. */
     BLOCK_WITHHOLDS_RIGHTS(Level.THREE),
-    /** The branch names in a staff assignment are replaced by their stored spelling. */
+    /** Branch names in a staff assignment are normalized to the spelling of the existing branches. */
     STORED_SPELLING_IN_ASSIGNMENTS(Level.THREE),
     /**
      * A card number can belong to only one account. An import that assigns a card to an account removes the card from

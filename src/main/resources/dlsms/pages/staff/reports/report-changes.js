@@ -11,7 +11,7 @@ import { hours, minutesBeyond, minutesWith, number, percent, seatHours, fraction
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Area} Area */
 
-/** The maximum number of seats in a cluster. */
+/** The server's limit on the total number of seats. */
 const seatsMax = 20_000;
 
 /** The area and the number of seats for the what-if calculation. Both are unset until staff change them. */
