@@ -28,7 +28,7 @@ import java.util.Set;
 /** Reads the loan in a spreadsheet row. If the row updates a stored loan, also finds that loan. Not thread-safe. */
 final class LoanCells {
 
-    private final StoredLoans.Snapshot stateCopy;
+    private final StoredLoans.StateCopy stateCopy;
     private final StoredLoans storedLoans;
     private final CellReader cells;
     private final RowUserResolver userResolver;
@@ -37,7 +37,7 @@ final class LoanCells {
 
     record ParsedLoan(Optional<Loan> before, ImportLoans.Row after) {}
 
-    LoanCells(SheetFile.Table table, StoredLoans.Snapshot stateCopy, StoredLoans storedLoans, CellReader cells) {
+    LoanCells(SheetFile.Table table, StoredLoans.StateCopy stateCopy, StoredLoans storedLoans, CellReader cells) {
         this.stateCopy = stateCopy;
         this.storedLoans = storedLoans;
         this.cells = cells;

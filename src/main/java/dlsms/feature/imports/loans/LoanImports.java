@@ -54,7 +54,7 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         if (file.lines().size() > ROWS_MAX) {
             return ImportReport.ofUnreadableFile("a table of loans has at most " + ROWS_MAX + " rows");
         }
-        StoredLoans.Snapshot snapshot = job.read(this::copyState);
+        StoredLoans.StateCopy snapshot = job.read(this::copyState);
         var cells = job.newCellReader(snapshot.calendars());
         var table = new LoanTable(job, file, snapshot, cells);
         List<PlaceChange> changes = table.compare().stream()
@@ -79,7 +79,7 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         return report.asImported(List.of());
     }
 
-    private static void checkLimits(StoredLoans.Snapshot snapshot, List<PlaceChange> changes, CellReader cells) {
+    private static void checkLimits(StoredLoans.StateCopy snapshot, List<PlaceChange> changes, CellReader cells) {
         long newPlaceCount =
                 changes.stream().filter(each -> each.after().number() == 0).count();
         if (snapshot.places().size() + newPlaceCount > LoanLimits.LOAN_PLACES_MAX) {
@@ -148,7 +148,7 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
                 .thenCompose(file -> Exports.audit(gateway, call, "loans", file));
     }
 
-    private StoredLoans.Snapshot copyState(LibraryState state) {
-        return StoredLoans.Snapshot.of(state, gateway.now());
+    private StoredLoans.StateCopy copyState(LibraryState state) {
+        return StoredLoans.StateCopy.of(state, gateway.now());
     }
 }

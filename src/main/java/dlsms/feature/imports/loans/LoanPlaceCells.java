@@ -35,7 +35,7 @@ final class LoanPlaceCells {
     /** @param before the stored place; for a new place, the place as described by the first row that mentions it */
     record ParsedPlace(LoanPlace before, LoanPlace after) {}
 
-    LoanPlaceCells(ImportJob job, StoredLoans.Snapshot snapshot, StoredLoans storedLoans, CellReader cells) {
+    LoanPlaceCells(ImportJob job, StoredLoans.StateCopy snapshot, StoredLoans storedLoans, CellReader cells) {
         this.job = job;
         this.storedLoans = storedLoans;
         this.cells = cells;

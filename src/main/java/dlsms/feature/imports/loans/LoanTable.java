@@ -26,7 +26,7 @@ final class LoanTable {
     private static final int LOANS_PER_PLACE_MAX = 100;
 
     private final SheetFile.Table table;
-    private final StoredLoans.Snapshot stateCopy;
+    private final StoredLoans.StateCopy stateCopy;
     private final StoredLoans storedLoans;
     private final CellReader cells;
     private final SkippedRows skippedRows;
@@ -57,7 +57,7 @@ final class LoanTable {
         }
     }
 
-    LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.Snapshot stateCopy, CellReader cells) {
+    LoanTable(ImportJob job, SheetFile.Table table, StoredLoans.StateCopy stateCopy, CellReader cells) {
         this.table = table;
         this.stateCopy = stateCopy;
         this.storedLoans = new StoredLoans(stateCopy);

@@ -28,13 +28,13 @@ import java.util.stream.Collectors;
 /** The existing loan places and loans, as a table shows them. Immutable. */
 final class StoredLoans {
 
-    private final Snapshot stateCopy;
+    private final StateCopy stateCopy;
     private final Map<Integer, List<Loan>> loansByPlace;
     private final Map<UserId, String> studentIds;
     private final Map<SeatId, Seat> seats;
 
     /** A copy of the records, which can be indexed outside the main loop. */
-    record Snapshot(
+    record StateCopy(
             List<LoanPlace> places,
             List<Loan> loans,
             List<User> users,
@@ -42,8 +42,8 @@ final class StoredLoans {
             Calendars calendars,
             Instant now) {
 
-        static Snapshot of(LibraryState state, Instant now) {
-            return new Snapshot(
+        static StateCopy of(LibraryState state, Instant now) {
+            return new StateCopy(
                     List.copyOf(state.loans().places()),
                     List.copyOf(state.loans().loans()),
                     List.copyOf(state.users()),
@@ -57,7 +57,7 @@ final class StoredLoans {
         }
     }
 
-    StoredLoans(Snapshot stateCopy) {
+    StoredLoans(StateCopy stateCopy) {
         this.stateCopy = stateCopy;
         this.studentIds = stateCopy.users().stream()
                 .filter(user -> !user.isErased())
