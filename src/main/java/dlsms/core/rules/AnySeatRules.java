@@ -7,6 +7,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ final class AnySeatRules {
                     .anyMatch(Optional::isEmpty)) {
                 return command.orWait() && command.together() == 1
                         ? waitlistRules.join(context, criteria, preference)
-                        : Decision.of(noSeatRefusal);
+                        : Decision.of(checkAnyAreaSelectable(context, criteria).orElse(noSeatRefusal));
             }
         }
         return Decision.of(criteria.preferences().stream()
@@ -130,5 +131,19 @@ final class AnySeatRules {
                 .findFirst()
                 .flatMap(check)
                 .orElse(noSeatRefusal));
+    }
+
+    /** If {@link #maySelectSeat} excludes every matching area, returns the reason for the first one. */
+    private static Optional<Outcome.Rejected> checkAnyAreaSelectable(RuleContext context, SeatCriteria criteria) {
+        if (!context.actor().isStaff() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return Optional.empty();
+        }
+        List<Optional<Outcome.Rejected>> refusals = criteria.preferences().stream()
+                .flatMap(preference -> SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)
+                        .map(seat -> maySelectSeat(context, criteria, preference, seat)
+                                ? Optional.<Outcome.Rejected>empty()
+                                : LocalDayRules.checkOpeningHours(context.calendar(seat), context.remainingSlot(criteria.slot())).or(() -> BookingRuleChecks.checkGroup(context.rules(seat, criteria.user())))))
+                .toList();
+        return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
     }
 }

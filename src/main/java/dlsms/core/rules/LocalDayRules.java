@@ -46,8 +46,10 @@ final class LocalDayRules {
     }
 
     static Optional<Outcome.Rejected> checkOpeningHours(BookingAttempt attempt) {
-        Calendar calendar = attempt.calendar();
-        Slot slot = attempt.context().remainingSlot(attempt.slot());
+        return checkOpeningHours(attempt.calendar(), attempt.context().remainingSlot(attempt.slot()));
+    }
+
+    static Optional<Outcome.Rejected> checkOpeningHours(Calendar calendar, Slot slot) {
         Instant closesAt = calendar.openUntil(slot.start(), slot.end());
         return closesAt.isBefore(slot.end())
                 ? Optional.of(Refusal.CLOSED.rejected(

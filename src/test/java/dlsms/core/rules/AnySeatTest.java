@@ -12,7 +12,11 @@ import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Offer;
+import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Outcome;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.TreeSet;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PlaceDetails;
@@ -187,6 +191,17 @@ class AnySeatTest {
         assertThat(seats(ann.reservesAny(morning, anyIn("Silent"), anyIn("")))).containsExactly(3);
         assertThat(seats(library.does(new LibraryCommand.ReserveAny(ben.criteria(morning, anyIn("")), 1, false))))
                 .containsExactly(4);
+    }
+
+    @Test
+    void staffAreToldWhyEveryAreaWasSkipped() {
+        var anywhere = new LibraryCommand.ReserveAny(ben.criteria(morning, anyIn("")), 1, false);
+        campus.sets("{groups_only: 'doctoral'}");
+        refused(Refusal.ONLY_FOR_GROUPS, library.does(anywhere));
+
+        var closedToday = new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), new SpecialDay(List.of(), "")));
+        library.does(new LibraryCommand.SetOpeningHours(Scope.ALL, Optional.empty(), closedToday, new TreeSet<>(), false));
+        refused(Refusal.CLOSED, library.does(anywhere));
     }
 
     @Test
