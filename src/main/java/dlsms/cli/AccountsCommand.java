@@ -116,7 +116,8 @@ final class AccountsCommand {
             if (options.expectedAccountCount != users.size()) {
                 throw new FatalCondition(
                         ExitCode.USAGE,
-                        "the list has " + users.size() + " accounts, not " + options.expectedAccountCount + ": look at it again");
+                        "the list has " + users.size() + " accounts, not " + options.expectedAccountCount
+                                + ": look at it again");
             }
             var endRequest = EndUsersRequest.newBuilder()
                     .addAllUserIds(users.stream().map(User::getId).toList())

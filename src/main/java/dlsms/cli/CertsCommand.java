@@ -59,7 +59,8 @@ final class CertsCommand implements Callable<Integer> {
             var authority = CertificateAuthority.openOrCreate(folder, now);
             authority.outdatedCopiesWarning(now).ifPresent(output::printNote);
             for (var node : ServerConfig.parsePeerHosts(peers).entrySet()) {
-                var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((extraHostNames + "," + LOCAL_HOSTS).split(",")))
+                var hosts = Stream.concat(
+                                Stream.of(node.getValue()), Stream.of((extraHostNames + "," + LOCAL_HOSTS).split(",")))
                         .map(String::strip)
                         .filter(host -> !host.isEmpty())
                         .toList();

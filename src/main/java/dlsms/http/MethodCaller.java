@@ -117,7 +117,11 @@ public final class MethodCaller {
                         context, eventLoop, responseCache, encode, status, isNonPersonal(binding.name()));
                 var responder = binding.allowsKeepalivePadding()
                         ? new KeepaliveResponder(
-                                context, eventLoop, unary, writeResponseEncoder, StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
+                                context,
+                                eventLoop,
+                                unary,
+                                writeResponseEncoder,
+                                StreamingResponder.KEEPALIVE_INTERVAL_MILLIS)
                         : unary;
                 DirectCalls.Call call = calls.start(binding.name(), request, caller, responder);
                 // Don't use the response's closeHandler here. Vert.x runs all end handlers from its own close handler,

@@ -62,7 +62,8 @@ final class DayPlan {
             int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
             this.place = place;
             this.dayStart = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
-            this.dayEnd = day.plusDays(1).atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
+            this.dayEnd =
+                    day.plusDays(1).atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
             this.takenUntil = dayStart;
         }
     }

@@ -33,7 +33,8 @@ import java.util.stream.Stream;
  */
 final class KeyWithdrawals {
 
-    private static final String WEBHOOK_DISABLED_REASON = "its secret was withdrawn in a restore: add the webhook again";
+    private static final String WEBHOOK_DISABLED_REASON =
+            "its secret was withdrawn in a restore: add the webhook again";
 
     private final CredentialState backup;
     private final List<CredentialState> newerStates;

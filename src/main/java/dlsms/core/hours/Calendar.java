@@ -141,7 +141,8 @@ public final class Calendar {
         Instant until = moment;
         while (until.isBefore(limit)) {
             Day day = dayOf(until);
-            Instant end = latestClosingTime(day, until, latestClosingTime(dayOfEpochDay(day.number() - 1), until, until));
+            Instant end =
+                    latestClosingTime(day, until, latestClosingTime(dayOfEpochDay(day.number() - 1), until, until));
             if (end.equals(until)) {
                 return until;
             }
@@ -187,7 +188,8 @@ public final class Calendar {
                 ? Optional.empty()
                 : Stream.iterate(day, next -> next.plusDays(1))
                         .limit(SEARCH_DAYS_MAX)
-                        .flatMap(each -> Stream.of(dayOfEpochDay(each.toEpochDay()).spans()))
+                        .flatMap(each ->
+                                Stream.of(dayOfEpochDay(each.toEpochDay()).spans()))
                         .map(Span::from)
                         .filter(from -> from.isAfter(moment))
                         .findFirst();

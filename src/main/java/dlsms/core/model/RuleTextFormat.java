@@ -77,7 +77,9 @@ public enum RuleTextFormat {
             case TIMES -> parseSpan(item).map(OpenSpan::toString);
             case DAYS_OF_YEAR -> parseDayOfYear(item).map(day -> day.toString().substring(2));
             case NUMBERS_OF_DAYS ->
-                Optional.of(item).filter(text -> text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= SUSPENSION_DAYS_MAX);
+                Optional.of(item)
+                        .filter(text ->
+                                text.matches("[1-9][0-9]{0,2}") && Integer.parseInt(text) <= SUSPENSION_DAYS_MAX);
             case GROUPS ->
                 Optional.of(ProfileField.GROUP.normalize(item))
                         .filter(group -> TextRule.GROUP.validateRequired(group).isEmpty());

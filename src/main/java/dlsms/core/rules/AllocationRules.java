@@ -149,7 +149,8 @@ final class AllocationRules {
             new AllocationQueue(draft, allocation.number()).runRound();
         } else {
             List<DrawProgress.Entry> entries = Stream.concat(
-                            entriesByOthers.stream().skip(Math.max(0, entriesByOthers.size() + 1 - UNCONFIRMED_NUMBERS_MAX)),
+                            entriesByOthers.stream()
+                                    .skip(Math.max(0, entriesByOthers.size() + 1 - UNCONFIRMED_NUMBERS_MAX)),
                             Stream.of(new DrawProgress.Entry(enteredBy, number, draft.now())))
                     .toList();
             draft.update(

@@ -142,7 +142,9 @@ final class AnySeatRules {
                 .flatMap(preference -> SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)
                         .map(seat -> maySelectSeat(context, criteria, preference, seat)
                                 ? Optional.<Outcome.Rejected>empty()
-                                : LocalDayRules.checkOpeningHours(context.calendar(seat), context.remainingSlot(criteria.slot())).or(() -> BookingRuleChecks.checkGroup(context.rules(seat, criteria.user())))))
+                                : LocalDayRules.checkOpeningHours(
+                                                context.calendar(seat), context.remainingSlot(criteria.slot()))
+                                        .or(() -> BookingRuleChecks.checkGroup(context.rules(seat, criteria.user())))))
                 .toList();
         return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
     }

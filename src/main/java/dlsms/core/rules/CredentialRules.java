@@ -194,7 +194,8 @@ final class CredentialRules {
         }
         boolean isValid = credentialHash.equals(LibraryCommand.SetPassword.PROOF_BY_EMAIL)
                 ? !user.isPrivileged()
-                : credentialHash.equals(user.passwordHash()) || matchingCode(user, credentialHash).isPresent();
+                : credentialHash.equals(user.passwordHash())
+                        || matchingCode(user, credentialHash).isPresent();
         return isValid ? Optional.empty() : Optional.of(Refusal.NOT_ALLOWED.rejected());
     }
 
@@ -211,7 +212,9 @@ final class CredentialRules {
         }
         // An administrator may know an emailed code, because administrators can change the email address.
         boolean isKnownToAdministrator = isByOwner
-                ? matchingCode(user, credentialHash).filter(OneTimeCode::byFullStaff).isEmpty()
+                ? matchingCode(user, credentialHash)
+                        .filter(OneTimeCode::byFullStaff)
+                        .isEmpty()
                 : isByAdministrator(context);
         return security.withKnownToAdministrator(isKnownToAdministrator);
     }

@@ -53,9 +53,10 @@ final class PartyPresence {
 
     /** Returns the event for a check-in at a room that is already in use, or empty if nothing changes. */
     static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
-        Reservation attendedRoom = isCheckedInWithoutArrival(room) && context.seatOf(room).isShared()
-                ? Stays.withArrival(context, room, context.now())
-                : room;
+        Reservation attendedRoom =
+                isCheckedInWithoutArrival(room) && context.seatOf(room).isShared()
+                        ? Stays.withArrival(context, room, context.now())
+                        : room;
         return eventIfChanged(room, withPresence(context, attendedRoom, member, true));
     }
 

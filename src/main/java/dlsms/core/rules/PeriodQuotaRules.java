@@ -255,7 +255,9 @@ final class PeriodQuotaRules {
                             context.calendar(seat).day(completed.slot().start()), rules)
                     .first();
             if (cause == Cause.UNDONE) {
-                return wasInterrupted ? Stream.empty() : usageCorrectionForUndo(context, completed, kind, firstDay).stream();
+                return wasInterrupted
+                        ? Stream.empty()
+                        : usageCorrectionForUndo(context, completed, kind, firstDay).stream();
             }
             PeriodUsage.Amount amount = toAmount(completed.countedSlot());
             boolean isContinued =

@@ -157,14 +157,18 @@ final class QuotaChargeRules {
     }
 
     private void updateCharges(UserId id, UnaryOperator<List<QuotaCharge>> change) {
-        partialDecision.user(context.state(), id).filter(user -> !user.isErased()).ifPresent(before -> {
-            AccountHistory history = before.details().history();
-            User after = before.with(before.details().with(history.withCharges(change.apply(history.charges()))));
-            if (!after.equals(before)) {
-                partialDecision.putUser(after);
-                events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, before, after));
-            }
-        });
+        partialDecision
+                .user(context.state(), id)
+                .filter(user -> !user.isErased())
+                .ifPresent(before -> {
+                    AccountHistory history = before.details().history();
+                    User after =
+                            before.with(before.details().with(history.withCharges(change.apply(history.charges()))));
+                    if (!after.equals(before)) {
+                        partialDecision.putUser(after);
+                        events.add(LibraryEvent.Changed.updated(Cause.USE_COUNTED, before, after));
+                    }
+                });
     }
 
     private static QuotaCharge newCharge(Reservation reservation, Slot slot, boolean asGuest, Instant countsUntil) {

@@ -49,8 +49,10 @@ final class SeatChooser {
             int adjacentSeatCount,
             Predicate<Seat> isUsable,
             Function<Candidate, Optional<T>> attempt) {
-        boolean hasAccessible =
-                !context.state().seatIndex().seatsWithFeature(ACCESSIBLE_FEATURE_NAME).isEmpty();
+        boolean hasAccessible = !context.state()
+                .seatIndex()
+                .seatsWithFeature(ACCESSIBLE_FEATURE_NAME)
+                .isEmpty();
         for (boolean skipsAccessible : hasAccessible ? List.of(true, false) : List.of(false)) {
             for (int i = 0; i < criteria.preferences().size(); i++) {
                 var search =

@@ -213,8 +213,7 @@ final class SeatProblemRules {
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }
 
-    private static Optional<Seat> findLegacyReplacement(
-            RuleContext context, Seat currentSeat, Predicate<Seat> isFree) {
+    private static Optional<Seat> findLegacyReplacement(RuleContext context, Seat currentSeat, Predicate<Seat> isFree) {
         return SeatChangeRules.equivalentSeats(context.state(), currentSeat).stream()
                 .sorted(Comparator.comparing((Seat seat) -> !currentSeat.canReplace(seat))
                         .thenComparingLong(seat -> squaredDistance(currentSeat, seat)))

@@ -49,7 +49,8 @@ public final class AccountTracker {
     void publish(LibraryState state) {
         isUsageTrackingEnabled = state.accounts().expiringCount() > 0
                 || UnusedAccountExpiry.of(state).isPresent();
-        needsReview = isUsageTrackingEnabled || state.accounts().erasedCount() > 0 && state.has(Behaviour.ACCOUNT_REMOVAL);
+        needsReview =
+                isUsageTrackingEnabled || state.accounts().erasedCount() > 0 && state.has(Behaviour.ACCOUNT_REMOVAL);
     }
 
     /** Returns whether an account with this number existed and has been removed. */

@@ -507,6 +507,8 @@ public final class LibraryMachine implements StateMachine {
 
     /** Finds a past reservation for the rules, even if the entry that ended it is not on disk yet. */
     private Optional<Reservation> findPastReservation(ReservationId id) {
-        return id.value() < state.retention().oldestKept() ? Optional.empty() : pendingWrite.findPastReservation(id, records);
+        return id.value() < state.retention().oldestKept()
+                ? Optional.empty()
+                : pendingWrite.findPastReservation(id, records);
     }
 }

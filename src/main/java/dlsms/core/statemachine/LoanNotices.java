@@ -125,7 +125,8 @@ final class LoanNotices {
             case PLACE_OFFERED -> Optional.of(changes.has(Cause.PLACE_LOST) ? Step.PLACE_REPLACED : Step.PLACE_OFFERED);
             case PLACE_KEPT -> changes.has(Cause.PLACE_ACCEPTED) ? Optional.of(Step.PLACE_ACCEPTED) : Optional.empty();
             case APPLICATION_LEFT ->
-                stepForEndedApplication(changes.first(), changes.last().leaving().orElseThrow());
+                stepForEndedApplication(
+                        changes.first(), changes.last().leaving().orElseThrow());
             default -> Optional.empty();
         };
     }

@@ -111,7 +111,8 @@ public final class UserAccessCache {
             } else {
                 blockedOrErasedUsers.remove(user.number());
             }
-            ownActionSubscribers = withUserAddedOrRemoved(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
+            ownActionSubscribers =
+                    withUserAddedOrRemoved(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
             staffUserNumbers = withUserAddedOrRemoved(staffUserNumbers, user, exists && isStaffPerson(user));
             Rights rights = exists ? user.rights() : Rights.NONE;
             if (!rights.equals(rightsOf(user.id()))) {

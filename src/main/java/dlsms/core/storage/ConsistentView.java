@@ -75,7 +75,11 @@ public final class ConsistentView implements AutoCloseable {
                 // A past reservation is stored under its user, with an index entry under its id. Skip the index
                 // entries.
                 forEachChunk(
-                        ColumnFamily.PAST, new byte[] {PastRecords.USER_KEY_PREFIX}, chunkSize, PastRecords::decode, consumer);
+                        ColumnFamily.PAST,
+                        new byte[] {PastRecords.USER_KEY_PREFIX},
+                        chunkSize,
+                        PastRecords::decode,
+                        consumer);
             }
         }
     }

@@ -64,8 +64,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         staging = new RocksStaging(dataDir, folders);
         try {
             open();
-            staging.deleteIfOutdated(
-                    withFolder(AppliedRecords::read).position().index());
+            staging.deleteIfOutdated(withFolder(AppliedRecords::read).position().index());
         } catch (RuntimeException e) {
             close();
             throw FolderOwner.explain(dataDir, e);

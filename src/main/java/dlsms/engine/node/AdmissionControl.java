@@ -115,7 +115,8 @@ final class AdmissionControl {
 
     /**
      * Returns whether to refuse this request to relieve the leader. Refusals are spread evenly without randomness: each
-     * request adds {@code shedFraction} to a running sum, and is refused if the sum reaches {@link #SHED_FRACTION_DENOMINATOR}.
+     * request adds {@code shedFraction} to a running sum, and is refused if the sum reaches {@link
+     * #SHED_FRACTION_DENOMINATOR}.
      */
     private boolean shouldShed() {
         int share = shedFraction;

@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether a majority of the voters is reachable. The majority counts as lost if too few voters were connected,
- * and no leader was known, for {@link #GRACE_ELECTION_TIMEOUTS} consecutive election timeouts. An election or a short network
- * failure therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link #latestMajority}.
+ * and no leader was known, for {@link #GRACE_ELECTION_TIMEOUTS} consecutive election timeouts. An election or a short
+ * network failure therefore doesn't count. The main loop calls {@link #update}; any thread may call {@link
+ * #latestMajority}.
  */
 final class MajorityMonitor {
 

@@ -58,7 +58,8 @@ final class PendingProposals {
             Counters counters,
             Supplier<TurnStatus> turnStatus) {
         this.limits = settings.limits();
-        this.admission = new AdmissionControl(WAIT_LIMIT_NAME, limits.proposalsMax(), settings, counters, ports.clock());
+        this.admission =
+                new AdmissionControl(WAIT_LIMIT_NAME, limits.proposalsMax(), settings, counters, ports.clock());
         this.ports = ports;
         this.inbox = mailboxes.in();
         this.answers = mailboxes.out();
@@ -73,7 +74,8 @@ final class PendingProposals {
         }
         // Only forwarded proposals are checked here. This node's own callers passed admission control earlier.
         if (scope == Proposal.Routing.ONLY_HERE && admission.shouldRefuse(proposalsByTicket.size())) {
-            return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_LIMIT_NAME, admission.retryMillis()));
+            return CompletableFuture.completedFuture(
+                    new ProposalOutcome.Busy(WAIT_LIMIT_NAME, admission.retryMillis()));
         }
         return start(new Proposal(ticketCounter.incrementAndGet(), command, deadline, scope));
     }

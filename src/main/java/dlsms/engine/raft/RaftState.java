@@ -303,7 +303,8 @@ final class RaftState {
         if (!mayLead()) {
             throw new IllegalStateException(self() + " was elected, but is no voter on its disk: " + membership());
         }
-        hasSeenOutdatedCandidate = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
+        hasSeenOutdatedCandidate =
+                false; // set again if this leader fails to replicate its entries and a candidate needs its vote
         var leader = new Leader(self(), log.lastIndex() + 1);
         leader.applyMembership(membership(), log.lastIndex() + 1, nowTick);
         shortTimeoutsUntilTick = 0;

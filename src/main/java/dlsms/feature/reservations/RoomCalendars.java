@@ -54,7 +54,9 @@ public final class RoomCalendars {
 
     /** @param language the language of the texts, such as {@code de}; the default language if it is not available */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
-        String key = address.endsWith(FILE_EXTENSION) ? address.substring(0, address.length() - FILE_EXTENSION.length()) : "";
+        String key = address.endsWith(FILE_EXTENSION)
+                ? address.substring(0, address.length() - FILE_EXTENSION.length())
+                : "";
         Language texts = gateway.translations().choose(language);
         return gateway.read(call, state -> findFeed(state, key, texts))
                 .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))

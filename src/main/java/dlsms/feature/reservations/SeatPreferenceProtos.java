@@ -38,7 +38,8 @@ final class SeatPreferenceProtos {
 
     private static Result<List<SeatPreference>> parsePreferences(List<dlsms.wire.v1.SeatPreference> input) {
         return input.isEmpty() || input.size() > SeatCriteria.PREFERENCES_MAX
-                ? Convert.badValue(PREFERENCES_FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
+                ? Convert.badValue(
+                        PREFERENCES_FIELD, "preferences must have 1 to " + SeatCriteria.PREFERENCES_MAX + " items")
                 : Result.mapAll(input, SeatPreferenceProtos::parsePreference);
     }
 
@@ -51,7 +52,10 @@ final class SeatPreferenceProtos {
         }
         var place = new Scope(input.getBranch(), input.getArea());
         return Inputs.check(
-                        Inputs.require(!place.branch().isBlank(), PREFERENCES_FIELD, "each preference needs a seat_id or a branch"),
+                        Inputs.require(
+                                !place.branch().isBlank(),
+                                PREFERENCES_FIELD,
+                                "each preference needs a seat_id or a branch"),
                         Inputs.place(place))
                 .map(valid -> new SeatPreference(
                         Optional.empty(),

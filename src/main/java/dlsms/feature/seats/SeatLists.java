@@ -106,7 +106,8 @@ final class SeatLists {
         if (!query.isCacheable()) {
             return compute(stateCopy, originalQuery);
         }
-        return stateCopy.cluster()
+        return stateCopy
+                .cluster()
                 .map(id -> new CacheKey(id, query.scope(), stateCopy.version(), query.text()))
                 .map(key -> gateway.onIoThread(
                         cache.get(key, stateCopy.views().now(), () -> compute(stateCopy, originalQuery))))

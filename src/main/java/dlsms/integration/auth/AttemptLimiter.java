@@ -37,7 +37,8 @@ public final class AttemptLimiter {
     private final RateLimiter<CallerAddress> registrationsByAddress;
     private final RateLimiter<CallerAddress> resetsByAddress;
     private final RateLimiter<String> resetsByAccount;
-    private final RateLimiter.LruMap<AccountAddress, Boolean> knownAccountAddresses = new RateLimiter.LruMap<>(KEYS_MAX);
+    private final RateLimiter.LruMap<AccountAddress, Boolean> knownAccountAddresses =
+            new RateLimiter.LruMap<>(KEYS_MAX);
     private final Map<Object, Integer> runningCheckCounts = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refusalCounts = new EnumMap<>(Limit.class);
 
@@ -216,7 +217,8 @@ public final class AttemptLimiter {
 
     private AttemptDecision begin(AccountAddress accountAddress, boolean isKnownAddress) {
         int max = Limit.PASSWORDS_PER_ADDRESS.burstMax();
-        int runningCheckCount = runningCheckCounts.merge(concurrencyKey(accountAddress, isKnownAddress), 1, Integer::sum);
+        int runningCheckCount =
+                runningCheckCounts.merge(concurrencyKey(accountAddress, isKnownAddress), 1, Integer::sum);
         var decision = new AllowedAttempt(accountAddress, isKnownAddress);
         if (runningCheckCount > max) {
             decision.close();

@@ -69,6 +69,8 @@ public final class CasSessions {
 
     private static Instant parseExpiry(Matcher parts) {
         long number = Long.parseLong(parts.group(2));
-        return parts.group(2).length() > EPOCH_SECONDS_DIGITS_MAX ? Micros.toInstant(number) : Instant.ofEpochSecond(number);
+        return parts.group(2).length() > EPOCH_SECONDS_DIGITS_MAX
+                ? Micros.toInstant(number)
+                : Instant.ofEpochSecond(number);
     }
 }

@@ -34,7 +34,8 @@ final class SignedAnswerCodec {
      */
     SignedAnswerCodec(byte[] clusterSecret) {
         var from = new SecretKeySpec(clusterSecret, ALGORITHM);
-        this.macKey = new SecretKeySpec(newMac(from).doFinal(KEY_DERIVATION_LABEL.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
+        this.macKey = new SecretKeySpec(
+                newMac(from).doFinal(KEY_DERIVATION_LABEL.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
     }
 
     byte[] encode(CacheKey key, CachedAnswer<byte[]> answer) {

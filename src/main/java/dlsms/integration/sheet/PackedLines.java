@@ -70,8 +70,8 @@ final class PackedLines {
     /**
      * Returns the positions of the cells in unrecognized columns that are needed to tell a data row from a footer.
      * These are the first such cell and any later ones that contain text. The search stops once
-     * {@link #DATA_ROW_TEXT_CELLS_MIN} text cells have been found, counting those in recognized columns, because the row is
-     * then known to be a data row.
+     * {@link #DATA_ROW_TEXT_CELLS_MIN} text cells have been found, counting those in recognized columns, because the
+     * row is then known to be a data row.
      */
     private List<Integer> significantUnknownCells(RawRows.Row row) {
         long textCellCount = columns.keySet().stream()

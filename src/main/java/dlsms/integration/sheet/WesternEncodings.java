@@ -71,7 +71,8 @@ final class WesternEncodings {
             boolean isBetweenLetters = Character.isLetter(previousChar)
                     && Character.isLetter(nextChar)
                     && WORD_PUNCTUATION.indexOf(character) < 0;
-            return isBetweenLetters || Character.isLetter(previousChar) && SYMBOLS_NEVER_AFTER_LETTER.indexOf(character) >= 0
+            return isBetweenLetters
+                            || Character.isLetter(previousChar) && SYMBOLS_NEVER_AFTER_LETTER.indexOf(character) >= 0
                     ? -1
                     : 0;
         }

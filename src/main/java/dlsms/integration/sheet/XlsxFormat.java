@@ -35,7 +35,8 @@ record XlsxFormat(Kind kind, int paddedDigits, String code) {
      * Matches the parts of a number format that don't affect the value: literal text, colours and locales, but not
      * elapsed time such as [h].
      */
-    private static final Pattern LITERAL_COLOUR_OR_LOCALE = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
+    private static final Pattern LITERAL_COLOUR_OR_LOCALE =
+            Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
 
     private static final Pattern DATE_CODE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
     private static final Pattern TIME_CODE = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
@@ -77,7 +78,8 @@ record XlsxFormat(Kind kind, int paddedDigits, String code) {
     /** Interprets the section of a format code that applies to positive numbers. */
     private static XlsxFormat ofCode(String code) {
         String truncatedCode = code.substring(0, Math.min(code.length(), CODE_CHARS_MAX));
-        String section = LITERAL_COLOUR_OR_LOCALE.matcher(truncatedCode).replaceAll("").split(";", 2)[0];
+        String section =
+                LITERAL_COLOUR_OR_LOCALE.matcher(truncatedCode).replaceAll("").split(";", 2)[0];
         if (DATE_CODE.matcher(section).find()) {
             return new XlsxFormat(Kind.DATE, 0, "");
         }

@@ -115,9 +115,10 @@ final class ZipParts {
             return read32(entryOffset + field);
         }
         int skippedBytes = read32(entryOffset + ENTRY_SIZE_OFFSET) == ZIP64_MARKER ? Long.BYTES : 0;
-        skippedBytes += field == ENTRY_LOCAL_HEADER_OFFSET && read32(entryOffset + ENTRY_COMPRESSED_SIZE_OFFSET) == ZIP64_MARKER
-                ? Long.BYTES
-                : 0;
+        skippedBytes +=
+                field == ENTRY_LOCAL_HEADER_OFFSET && read32(entryOffset + ENTRY_COMPRESSED_SIZE_OFFSET) == ZIP64_MARKER
+                        ? Long.BYTES
+                        : 0;
         long extraFieldOffset = entryOffset + ENTRY_BYTES + read16(entryOffset + ENTRY_NAME_LENGTH_OFFSET);
         long end = extraFieldOffset + read16(entryOffset + ENTRY_EXTRA_LENGTH_OFFSET);
         while (extraFieldOffset < end) {

@@ -55,12 +55,13 @@ public final class Permit {
     }
 
     /**
-     * Returns the byte limit that has been reached, if any. A stream that holds at most {@link #GUARANTEED_BYTES_PER_STREAM} is
-     * exempt, and always gets an empty result.
+     * Returns the byte limit that has been reached, if any. A stream that holds at most {@link
+     * #GUARANTEED_BYTES_PER_STREAM} is exempt, and always gets an empty result.
      */
     public synchronized Optional<Limit> exceededByteLimit() {
-        Optional<Limit> reachedLimit =
-                isReleased || bytesHeld <= GUARANTEED_BYTES_PER_STREAM ? Optional.empty() : permits.reachedByteLimit(usage, kind);
+        Optional<Limit> reachedLimit = isReleased || bytesHeld <= GUARANTEED_BYTES_PER_STREAM
+                ? Optional.empty()
+                : permits.reachedByteLimit(usage, kind);
         reachedLimit.ifPresent(permits::recordRefusal);
         return reachedLimit;
     }

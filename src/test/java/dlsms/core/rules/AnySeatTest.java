@@ -11,12 +11,9 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.Offer;
 import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
-import java.time.LocalDate;
-import java.util.Map;
-import java.util.TreeSet;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PlaceDetails;
@@ -32,9 +29,12 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.SeatIndex;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -200,7 +200,8 @@ class AnySeatTest {
         refused(Refusal.ONLY_FOR_GROUPS, library.does(anywhere));
 
         var closedToday = new TreeMap<>(Map.of(LocalDate.parse("2026-03-02"), new SpecialDay(List.of(), "")));
-        library.does(new LibraryCommand.SetOpeningHours(Scope.ALL, Optional.empty(), closedToday, new TreeSet<>(), false));
+        library.does(
+                new LibraryCommand.SetOpeningHours(Scope.ALL, Optional.empty(), closedToday, new TreeSet<>(), false));
         refused(Refusal.CLOSED, library.does(anywhere));
     }
 

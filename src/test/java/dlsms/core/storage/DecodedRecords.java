@@ -97,7 +97,8 @@ public final class DecodedRecords {
                         .getAnswer()));
             case PAST ->
                 switch (key[0]) {
-                    case PastRecords.USER_KEY_PREFIX -> text(Frame.unwrap(family, key, record, ReservationRecord.parser()));
+                    case PastRecords.USER_KEY_PREFIX ->
+                        text(Frame.unwrap(family, key, record, ReservationRecord.parser()));
                     case PastRecords.ID_INDEX_PREFIX ->
                         "user_id: " + PastRecords.userOf(key, record).value();
                     default -> TotalsRecords.decode(key, record).toString();

@@ -102,7 +102,8 @@ class AdmissionControlTest {
         assertThat(asked - refused).isBetween(19_500, 20_500);
         assertThat(longestNanos).isLessThan(Duration.ofMillis(2 * WAIT_MILLIS).toNanos());
         assertThat(most).isLessThan(600);
-        assertThat(counters.refusalCounts().get(PendingProposals.WAIT_LIMIT_NAME)).isGreaterThanOrEqualTo(refused);
+        assertThat(counters.refusalCounts().get(PendingProposals.WAIT_LIMIT_NAME))
+                .isGreaterThanOrEqualTo(refused);
     }
 
     @Test

@@ -54,7 +54,9 @@ class SeatFieldsTest {
         assertThat(UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName()))
                 .as("UpdateSeatRequest.%s", feature.fieldName())
                 .isNotNull();
-        assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java")).content().contains('"' + feature.fieldName() + '"');
+        assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java"))
+                .content()
+                .contains('"' + feature.fieldName() + '"');
     }
 
     @ParameterizedTest

@@ -54,7 +54,8 @@ public final class DrawBook {
             case DrawEntry entry -> {
                 entries.put(entry.number(), entry);
                 byUser.computeIfAbsent(entry.user(), any -> new ArrayList<>(1)).add(entry);
-                entriesByAreaDay.computeIfAbsent(new Pool(entry.area(), entry.day()), any -> {
+                entriesByAreaDay
+                        .computeIfAbsent(new Pool(entry.area(), entry.day()), any -> {
                             invalidateDrawTimes();
                             return new TreeMap<>();
                         })

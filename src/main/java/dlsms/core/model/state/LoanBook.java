@@ -116,7 +116,9 @@ public final class LoanBook {
             }
             case Allocation allocation -> throw new IllegalStateException("an allocation is never removed");
             case Application application -> {
-                applicationsByAllocation.get(application.allocation()).remove(applications.remove(application.number()));
+                applicationsByAllocation
+                        .get(application.allocation())
+                        .remove(applications.remove(application.number()));
                 markChanged(application.allocation());
             }
         }
@@ -169,7 +171,8 @@ public final class LoanBook {
             int number = changedAllocations.removeFirst();
             Optional.ofNullable(allocationTasks.remove(number)).ifPresent(tasks::remove);
             if (applicationsByAllocation.containsKey(number)) {
-                LoanTask next = LoanTask.of(allocations.get(number), applicationsByAllocation.get(number), nameRetention);
+                LoanTask next =
+                        LoanTask.of(allocations.get(number), applicationsByAllocation.get(number), nameRetention);
                 allocationTasks.put(number, next);
                 tasks.add(next);
             }

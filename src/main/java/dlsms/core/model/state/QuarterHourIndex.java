@@ -43,7 +43,9 @@ final class QuarterHourIndex {
         if (reservedSeatsByDay.isEmpty()) {
             return;
         }
-        for (long quarter = Math.ceilDiv(live.start, MICROS_PER_QUARTER_HOUR); quarter * MICROS_PER_QUARTER_HOUR < live.end; quarter++) {
+        for (long quarter = Math.ceilDiv(live.start, MICROS_PER_QUARTER_HOUR);
+                quarter * MICROS_PER_QUARTER_HOUR < live.end;
+                quarter++) {
             BitSet[] day = reservedSeatsByDay.get(Math.floorDiv(quarter, QUARTERS_PER_DAY));
             if (day != null) {
                 day[Math.floorMod(quarter, QUARTERS_PER_DAY)].set(live.seat.value(), isReserved);
@@ -78,7 +80,8 @@ final class QuarterHourIndex {
         if (reservedSeatsByDay.size() == INDEXED_DAYS_MAX) {
             reservedSeatsByDay.pollFirstEntry();
         }
-        reservedSeatsByDay.put(epochDay, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
+        reservedSeatsByDay.put(
+                epochDay, Stream.generate(BitSet::new).limit(QUARTERS_PER_DAY).toArray(BitSet[]::new));
         long end = (epochDay + 1) * DAY_MICROS;
         for (int seat = 1; seat <= lastSeatId; seat++) {
             SeatReservations all = reservations.apply(new SeatId(seat));

@@ -40,7 +40,8 @@ public final class RuleBook {
     private final LibraryState state;
     private final TreeMap<Integer, BookingRules> byNumber = new TreeMap<>();
     private final TreeMap<Scope, List<BookingRules>> byScope = new TreeMap<>();
-    private final TreeSet<LocalDate> dateRangeBoundaries = new TreeSet<>(); // days on which rules begin or cease to apply
+    private final TreeSet<LocalDate> dateRangeBoundaries =
+            new TreeSet<>(); // days on which rules begin or cease to apply
     private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> rulesSetForBranchOrArea = EnumSet.noneOf(BookingRule.class);
     private boolean hasWeekdayRules;

@@ -30,7 +30,9 @@ final class SpellingIndex {
             });
             return names.isEmpty() ? null : names;
         }));
-        seatsByNormalizedName.computeIfAbsent(normalizedNames.computeIfAbsent(name, TypedText::comparisonKey), key -> new TreeMap<>())
+        seatsByNormalizedName
+                .computeIfAbsent(
+                        normalizedNames.computeIfAbsent(name, TypedText::comparisonKey), key -> new TreeMap<>())
                 .computeIfAbsent(name, same -> new TreeSet<>())
                 .add(seat);
     }

@@ -41,8 +41,8 @@ final class LoanCells {
         this.stateCopy = stateCopy;
         this.storedLoans = storedLoans;
         this.cells = cells;
-        this.userResolver =
-                new RowUserResolver(stateCopy.users(), new UserSeatResolver(stateCopy.users(), List.of(), cells), cells);
+        this.userResolver = new RowUserResolver(
+                stateCopy.users(), new UserSeatResolver(stateCopy.users(), List.of(), cells), cells);
         this.dates = new DayRangeCells(table, cells);
     }
 

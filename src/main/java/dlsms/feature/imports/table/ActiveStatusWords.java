@@ -20,8 +20,8 @@ public final class ActiveStatusWords {
     private static final Pattern ACTIVE = Pattern.compile(ACTIVE_WORD_REGEX + "|etkin|ενεργ(?:ος|η|ο)|启用|啟用|有効");
 
     private static final Pattern INACTIVE =
-            Pattern.compile("(?:in|ne|nie|non|not?|nicht|niet|nao|ikke|ej|ei|epa|des?|dis" + "|gede|не)" + ACTIVE_WORD_REGEX
-                    + "|pas+i+[fv]\\p{L}{0,4}|(?:αν|μη)ενεργ(?:ος|η|ο)|停用|無効");
+            Pattern.compile("(?:in|ne|nie|non|not?|nicht|niet|nao|ikke|ej|ei|epa|des?|dis" + "|gede|не)"
+                    + ACTIVE_WORD_REGEX + "|pas+i+[fv]\\p{L}{0,4}|(?:αν|μη)ενεργ(?:ος|η|ο)|停用|無効");
 
     private ActiveStatusWords() {}
 

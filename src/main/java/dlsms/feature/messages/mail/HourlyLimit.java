@@ -34,7 +34,8 @@ final class HourlyLimit {
                     case BULK -> 3;
                 };
         if (sentCount >= sendTimesNanos.length - reservedPermits) {
-            long waitNanos = sendTimesNanos[(int) ((sentCount + reservedPermits) % sendTimesNanos.length)] + HOUR_NANOS - now;
+            long waitNanos =
+                    sendTimesNanos[(int) ((sentCount + reservedPermits) % sendTimesNanos.length)] + HOUR_NANOS - now;
             if (waitNanos > 0) {
                 return Duration.ofNanos(waitNanos);
             }

@@ -57,7 +57,8 @@ const readPastReservations = reader(async () => {
  * Returns the request for the past reservations. They are reloaded on each visit to the page, and whenever the list of
  * current and future reservations changes.
  */
-const pastReservationsRequest = () => readPastReservations({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
+const pastReservationsRequest = () =>
+  readPastReservations({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
@@ -88,7 +89,9 @@ function allStaysView() {
   const relevantNotices = currentNotices();
   const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
   const closureNoticeIds = noticeIdsWhileClosed(relevantNotices.slice(0, noticesMax));
-  const pastReservations = (pastReservationsRequest().value ?? []).filter((each) => !each.continued || each.status === 'COMPLETED');
+  const pastReservations = (pastReservationsRequest().value ?? []).filter(
+    (each) => !each.continued || each.status === 'COMPLETED',
+  );
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>

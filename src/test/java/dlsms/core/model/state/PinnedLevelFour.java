@@ -87,7 +87,15 @@ final class PinnedLevelFour {
     /** Returns the records, ordered so that each refers only to earlier ones and to those of {@link PinnedState}. */
     static List<StateRecord> records() {
         return List.of(
-                cara(), administrator(), room(), reservation(), waiting(), rules(), hours(), place(), allocation(),
+                cara(),
+                administrator(),
+                room(),
+                reservation(),
+                waiting(),
+                rules(),
+                hours(),
+                place(),
+                allocation(),
                 drawEntry());
     }
 
@@ -95,16 +103,28 @@ final class PinnedLevelFour {
         records().forEach(state::restore);
         state.recordOutageEnd(time(1));
         var webhook = new Webhook(
-                "chat", "https://chat.example.org/", "secret", time(2), "gone",
-                List.of(PersonalNotice.Kind.APPROVAL_REQUESTED), true, "token");
+                "chat",
+                "https://chat.example.org/",
+                "secret",
+                time(2),
+                "gone",
+                List.of(PersonalNotice.Kind.APPROVAL_REQUESTED),
+                true,
+                "token");
         state.messages().restore(List.of(webhook));
     }
 
     private static User cara() {
         var access = new AccountAccess(
-                new Assignment(StaffRole.DESK, List.of("Main"), false), true, 1, 2, 3,
+                new Assignment(StaffRole.DESK, List.of("Main"), false),
+                true,
+                1,
+                2,
+                3,
                 new EndedSessions(List.of(time(1))),
-                Optional.of(new TermsOfUse.Acceptance(4, time(2), "de")), true, security());
+                Optional.of(new TermsOfUse.Acceptance(4, time(2), "de")),
+                true,
+                security());
         return user(CARA, "Cara", access, history());
     }
 
@@ -142,9 +162,16 @@ final class PinnedLevelFour {
 
     private static User user(UserId id, String name, AccountAccess access, AccountHistory history) {
         var details = new AccountDetails(
-                Profile.EMPTY.withPageLanguage("cy"), List.of(), List.of(), Optional.empty(),
-                Optional.of(new OneTimeCode("code", time(23), true)), Optional.empty(), access, history,
-                List.of(), List.of());
+                Profile.EMPTY.withPageLanguage("cy"),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.of(new OneTimeCode("code", time(23), true)),
+                Optional.empty(),
+                access,
+                history,
+                List.of(),
+                List.of());
         return new User(id, "S" + id.value(), name, "hash", Role.STUDENT, time(0), details);
     }
 
@@ -169,8 +196,16 @@ final class PinnedLevelFour {
 
     private static Reservation reservation() {
         var party = new Party(
-                4, List.of(new Guest(BEN, true, 3, Optional.of(true))), 1, Optional.empty(), Optional.empty(), false,
-                true, List.of(BEN, CARA), true, Optional.of(new GuestRemoval(time(1), some(2), some(3))));
+                4,
+                List.of(new Guest(BEN, true, 3, Optional.of(true))),
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                true,
+                List.of(BEN, CARA),
+                true,
+                Optional.of(new GuestRemoval(time(1), some(2), some(3))));
         var details = new ReservationDetails(
                 Optional.empty(),
                 Optional.empty(),
@@ -187,14 +222,30 @@ final class PinnedLevelFour {
                 "Seminar",
                 some(11));
         return new Reservation(
-                new ReservationId(10), CARA, ROOM, slot(12), Reservation.Status.CHECKED_IN, time(0), some(13),
-                Optional.empty(), details);
+                new ReservationId(10),
+                CARA,
+                ROOM,
+                slot(12),
+                Reservation.Status.CHECKED_IN,
+                time(0),
+                some(13),
+                Optional.empty(),
+                details);
     }
 
     private static WaitlistEntry waiting() {
         return new WaitlistEntry(
-                new WaitlistId(2), CARA, Optional.empty(), "Main", some(1), some(2), time(0), Optional.empty(),
-                Optional.empty(), "Rooms", Optional.of(new SeatRequirements(List.of("power", "window"), 3, true)));
+                new WaitlistId(2),
+                CARA,
+                Optional.empty(),
+                "Main",
+                some(1),
+                some(2),
+                time(0),
+                Optional.empty(),
+                Optional.empty(),
+                "Rooms",
+                Optional.of(new SeatRequirements(List.of("power", "window"), 3, true)));
     }
 
     private static BookingRules rules() {
@@ -222,7 +273,13 @@ final class PinnedLevelFour {
         var preference = new SeatPreference(Optional.of(ROOM), AREA, List.of(), Optional.empty());
         var party = new PartyRequest(4, List.of(new Guest(BEN, false, 3, Optional.empty())), "Seminar");
         return new DrawEntry(
-                2, new SeatCriteria(CARA, slot(2), List.of(preference), party), AREA, DAY, List.of(), DAY,
-                Optional.empty(), Optional.of(new LocalPeriod(DAY.atTime(7, 0), DAY.atTime(15, 30))));
+                2,
+                new SeatCriteria(CARA, slot(2), List.of(preference), party),
+                AREA,
+                DAY,
+                List.of(),
+                DAY,
+                Optional.empty(),
+                Optional.of(new LocalPeriod(DAY.atTime(7, 0), DAY.atTime(15, 30))));
     }
 }
