@@ -28,9 +28,11 @@ copy_changed() {
 }
 
 run_javac() { # folder for the classes, files
+  local lint=('-Xlint:all,-processing,-classfile,-path' -Werror)
+  [[ $* != *generated-sources/* ]] || lint=(-nowarn) # protoc's code fails the lints; bin/check still lints ours
   # With so few files, the C2 JIT compiler would cost more than it saves.
   "$java_home/bin/javac" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -proc:none \
-    -Xlint:all,-processing,-classfile,-path -Werror -d "$1" \
+    "${lint[@]}" -d "$1" \
     -cp "target/classes:target/test-classes:$(cat "$tests_classpath")" "${@:2}"
 }
 
