@@ -12,16 +12,13 @@ import java.util.Optional;
 public enum Level {
     /** The oldest release, which predates levels. A node that reports no level has this one. */
     ZERO,
-    /**
-     * The level of the first release that supports levels. Released as commit 882d21a, so new features must require a
-     * higher level.
-     */
+    /** The level of release 0.2. */
     ONE,
-    /** Released as commit b6fc068, so new features must require a higher level. */
+    /** The level of release 0.3. */
     TWO,
-    /** Released as commit f5eb84e, so new features must require a higher level. */
+    /** The level of release 0.4. */
     THREE,
-    /** The level under development. New commands, fields and rules must require it. */
+    /** The level of release 1.0.0. A released level never changes, so new behaviours need a higher one. */
     FOUR;
 
     /** The level of a cluster that has never been raised. */
