@@ -7,6 +7,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.process.ReleasedVersion;
 import dlsms.tier.NeedsBrowser;
+import dlsms.tier.Tier;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -128,13 +129,14 @@ class PageVersionsTest {
 
     @ParameterizedTest
     @CsvSource({"/, .to-me, .second-factor", "/staff, a[href='#hours'], .card.week"})
-    void openPageOfTheLastReleaseReloadsWhenItNeedsAnotherModule(String page, String link, String opened) {
+    @Tier.Release
+    void openPageOfTheFourthReleaseReloadsWhenItNeedsAnotherModule(String page, String link, String opened) {
         if (page.equals("/staff")) {
             JsonCalls.staff(alice.node).ok("PATCH /v1/users/1", "{'role':'STAFF'}");
         }
         alice.signIn("/");
         browser.find(".sheet .main");
-        Runnable upgrade = alice.node.servePagesOf(ReleasedVersion.NEWEST);
+        Runnable upgrade = alice.node.servePagesOf(ReleasedVersion.FOURTH);
         browser.open(alice.node.uri(page));
         browser.awaitThat("return !document.querySelector('#texts') && !!document.querySelector(`%s`)".formatted(link));
 

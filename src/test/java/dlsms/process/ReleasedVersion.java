@@ -12,7 +12,8 @@ public enum ReleasedVersion {
     FIRST("9b81a0e41cae72602d5953082d47153a04f16495", 0, ExitCode.DATA_UNREADABLE),
     SECOND("882d21ad7d0b072ec7f89047c45b1d992e79a502", 1, ExitCode.NODE_TOO_OLD),
     THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD),
-    FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD);
+    FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD),
+    FIFTH("4ab72892ee81b175f90d6476ecf8b413458e8701", 4, ExitCode.NODE_TOO_OLD);
 
     /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
     public static final ReleasedVersion NEWEST = values()[values().length - 1];

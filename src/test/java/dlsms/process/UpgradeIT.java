@@ -15,9 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs each released version, built from the git history, in one cluster with current nodes. */
 class UpgradeIT {
@@ -45,8 +46,12 @@ class UpgradeIT {
         }
     }
 
+    static Stream<ReleasedVersion> releasesOfLowerLevels() {
+        return Stream.of(ReleasedVersion.values()).filter(version -> version.level < Level.NEWEST.number());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("releasesOfLowerLevels")
     @Tier.Release
     void eachReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises(ReleasedVersion version) {
         Path released = version.home();

@@ -86,15 +86,13 @@ class ReleasedRulesIT {
 
     @Property(tries = 6)
     void newestReleaseMakesTheSameDailyDraws(@ForAll long seed) {
-        RulesOfRelease then = RulesOfRelease.forLendingIn(load(ReleasedVersion.NEWEST));
-        walkTheSame(new Library(LendingSimulation.POLICY, Level.ZERO), then, new DailyDrawGenerator(new Random(seed)));
+        drawTheSame(ReleasedVersion.NEWEST, seed);
     }
 
     /** The generator also imports reservations, and raises the level of a library that has records. */
     @Property(tries = 10)
     void newestReleaseMakesTheSameDecisionsWhileTheLevelRises(@ForAll long seed) {
-        RulesOfRelease then = RulesOfRelease.in(load(ReleasedVersion.NEWEST));
-        walkTheSame(new Library(StepGenerator.POLICY, Level.ZERO), then, new StepGenerator(seed));
+        raiseTheSame(ReleasedVersion.NEWEST, seed);
     }
 
     @Tier.Release
@@ -119,6 +117,20 @@ class ReleasedRulesIT {
     @Property(tries = 60)
     void thirdReleaseMakesTheSameLoanDecisions(@ForAll long seed) {
         lendTheSame(ReleasedVersion.THIRD, Level.TWO, seed);
+    }
+
+    @Tier.Release
+    @Property(tries = 200)
+    void fourthReleaseMakesTheSameDecisions(@ForAll("newerSteps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.FOURTH, Level.THREE, steps, rules -> rules::decide);
+    }
+
+    @Tier.Release
+    @Property(tries = 12)
+    void fourthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
+        lendTheSame(ReleasedVersion.FOURTH, Level.THREE, seed);
+        drawTheSame(ReleasedVersion.FOURTH, seed);
+        raiseTheSame(ReleasedVersion.FOURTH, seed);
     }
 
     /** Erased accounts stop counting towards the user limit only from level 2. */
@@ -229,17 +241,28 @@ class ReleasedRulesIT {
         assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
     }
 
-    /** Gives a generator's commands to the library and to the newest release. */
-    private static void walkTheSame(Library library, RulesOfRelease then, CommandGenerator generator) {
+    private static void drawTheSame(ReleasedVersion version, long seed) {
+        var library = new Library(LendingSimulation.POLICY, Level.ZERO);
+        var generator = new DailyDrawGenerator(new Random(seed));
+        walkTheSame(levelOf(version), library, RulesOfRelease.forLendingIn(load(version)), generator);
+    }
+
+    private static void raiseTheSame(ReleasedVersion version, long seed) {
+        var library = new Library(StepGenerator.POLICY, Level.ZERO);
+        walkTheSame(levelOf(version), library, RulesOfRelease.in(load(version)), new StepGenerator(seed));
+    }
+
+    /** Gives a generator's commands to the library and to a release. */
+    private static void walkTheSame(Level released, Library library, RulesOfRelease then, CommandGenerator generator) {
         var today = new RulesOfRelease(library);
         for (LibraryCommand command : generator.setup()) {
-            knownAtReleasedLevel(library, command)
+            knownUpTo(released, library, command)
                     .ifPresent(
                             known -> decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, known)));
         }
         for (int step = 0; step < STEPS_MAX; step++) {
             CommandGenerator.GeneratedCommand next = generator.next(library.state, library.now());
-            knownAtReleasedLevel(library, next.command())
+            knownUpTo(released, library, next.command())
                     .ifPresent(known -> decideTheSame(today, then, next.delay(), new Request("", next.actor(), known)));
         }
         assertThat(library.state.seats()).isNotEmpty();
@@ -247,10 +270,10 @@ class ReleasedRulesIT {
     }
 
     /** Returns the command if it can appear in the library's log. The level rises only as far as it is released. */
-    private static Optional<LibraryCommand> knownAtReleasedLevel(Library library, LibraryCommand command) {
+    private static Optional<LibraryCommand> knownUpTo(Level released, Library library, LibraryCommand command) {
         return knownAt(
                 command instanceof LibraryCommand.RaiseLevel raise
-                        ? Collections.min(List.of(raise.level(), NEWEST_RELEASED))
+                        ? Collections.min(List.of(raise.level(), released))
                         : library.state.level(),
                 command);
     }

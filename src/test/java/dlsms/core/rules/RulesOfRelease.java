@@ -143,8 +143,15 @@ final class RulesOfRelease {
         try {
             Object policy = method(loadClass(version, Limits.class, "rules.Limits", "seat.Limits"), limits, types)
                     .invoke(null, arguments);
-            var constructor = loadClass(version, Library.class, "rules.Library", "seat.Library")
-                    .getDeclaredConstructor(policy.getClass());
+            Class<?> library = loadClass(version, Library.class, "rules.Library", "seat.Library");
+            for (var constructor : library.getConstructors()) { // from 1.0.0, the default is the newest level
+                Class<?>[] parameters = constructor.getParameterTypes();
+                if (parameters.length == 2 && parameters[1].isEnum()) {
+                    Object levelZero = parameters[1].getEnumConstants()[0];
+                    return new RulesOfRelease(constructor.newInstance(policy, levelZero));
+                }
+            }
+            var constructor = library.getDeclaredConstructor(policy.getClass());
             constructor.setAccessible(true);
             return new RulesOfRelease(constructor.newInstance(policy));
         } catch (ReflectiveOperationException e) {
