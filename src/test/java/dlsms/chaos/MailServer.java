@@ -38,6 +38,7 @@ final class MailServer implements AutoCloseable {
     private static GreenMail start(String host) {
         var setup = new ServerSetup(0, host, ServerSetup.PROTOCOL_SMTP);
         setup.setServerStartupTimeout(STARTUP_TIMEOUT.toMillis());
+        setup.setStartTlsEnabled(false);
         var server = new GreenMail(setup);
         server.start();
         // With a single mailbox, concurrent deliveries don't race to create one.

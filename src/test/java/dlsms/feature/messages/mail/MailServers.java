@@ -19,6 +19,7 @@ public final class MailServers {
     private static ServerSetup setup(String protocol) {
         var setup = new ServerSetup(0, "127.0.0.1", protocol);
         setup.setServerStartupTimeout(STARTUP_MILLIS_MAX);
+        setup.setStartTlsEnabled(false);
         return setup;
     }
 }
