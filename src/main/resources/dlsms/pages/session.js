@@ -43,11 +43,7 @@ export function sessionBegins() {
   }
 }
 
-/** Whether this tab's session had an idle timeout when it was last checked. */
-let hadIdleTimeout = false;
-
 export function sessionEnds() {
-  hadIdleTimeout = false;
   localStorage.removeItem(signedInKey);
   localStorage.removeItem(lastActivityKey);
   document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
@@ -79,16 +75,20 @@ function reportActivity() {
 export function watchActivity() {
   ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
 
-  // Once the server has ended an idle session, reload the page so that the user's data leaves the screen. If another
-  // tab noticed the timeout first, the cookie that `idleMinutes` reads is already gone, so fall back on
-  // `hadIdleTimeout`.
+  // Once the server has ended an idle session, reload the page so that the user's data leaves the screen.
   setInterval(() => {
-    if (idleMinutes() ? idleMillis() > (idleMinutes() + 2) * minute : hadIdleTimeout) {
+    if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
       localStorage.setItem(lastActivityKey, String(Date.now()));
       location.reload();
     }
-    hadIdleTimeout = idleMinutes() > 0;
   }, minute);
+
+  // Also reload when another tab ends that session. `sessionEnds` removes the key, and only other tabs get the event.
+  addEventListener('storage', ({ key, newValue }) => {
+    if (key === lastActivityKey && !newValue) {
+      location.reload();
+    }
+  });
 }
 
 /**
