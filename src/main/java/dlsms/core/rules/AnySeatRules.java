@@ -65,11 +65,12 @@ final class AnySeatRules {
                         }
                         return Optional.empty();
                     }
-                    return maySelectSeat(
-                                    context,
-                                    criteria,
-                                    criteria.preferences().get(candidate.preferenceIndex()),
-                                    candidate.seats().getFirst())
+                    return checkSelectable(
+                                            context,
+                                            criteria,
+                                            criteria.preferences().get(candidate.preferenceIndex()),
+                                            candidate.seats().getFirst())
+                                    .isEmpty()
                             ? Optional.of(new Choice(decision, OptionalInt.of(candidate.preferenceIndex())))
                             : Optional.empty();
                 });
@@ -91,19 +92,16 @@ final class AnySeatRules {
     }
 
     /**
-     * Returns whether the seat may be chosen automatically. Staff are exempt from the rules, but get a seat in a closed
-     * or restricted area only if they ask for that area explicitly.
+     * Checks that the seat may be chosen automatically. Staff are exempt from the rules, but get a seat in a closed or
+     * restricted area only if they ask for that area explicitly.
      */
-    private static boolean maySelectSeat(
+    private static Optional<Outcome.Rejected> checkSelectable(
             RuleContext context, SeatCriteria criteria, SeatPreference preference, Seat seat) {
-        return !context.actor().isStaff()
-                || preference.place().equals(Scope.of(seat))
-                || context.calendar(seat)
-                                .isOpen(
-                                        context.notBeforeNow(criteria.slot().start()),
-                                        criteria.slot().end())
-                        && BookingRuleChecks.checkGroup(context.rules(seat, criteria.user()))
-                                .isEmpty();
+        if (!context.actor().isStaff() || preference.place().equals(Scope.of(seat))) {
+            return Optional.empty();
+        }
+        return LocalDayRules.checkOpeningHours(context.calendar(seat), context.remainingSlot(criteria.slot()))
+                .or(() -> BookingRuleChecks.checkGroup(context.rules(seat, criteria.user())));
     }
 
     /**
@@ -133,18 +131,14 @@ final class AnySeatRules {
                 .orElse(noSeatRefusal));
     }
 
-    /** If {@link #maySelectSeat} excludes every matching area, returns the reason for the first one. */
+    /** If {@link #checkSelectable} excludes every matching area, returns the reason for the first one. */
     private static Optional<Outcome.Rejected> checkAnyAreaSelectable(RuleContext context, SeatCriteria criteria) {
         if (!context.actor().isStaff() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return Optional.empty();
         }
         List<Optional<Outcome.Rejected>> refusals = criteria.preferences().stream()
                 .flatMap(preference -> SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)
-                        .map(seat -> maySelectSeat(context, criteria, preference, seat)
-                                ? Optional.<Outcome.Rejected>empty()
-                                : LocalDayRules.checkOpeningHours(
-                                                context.calendar(seat), context.remainingSlot(criteria.slot()))
-                                        .or(() -> BookingRuleChecks.checkGroup(context.rules(seat, criteria.user())))))
+                        .map(seat -> checkSelectable(context, criteria, preference, seat)))
                 .toList();
         return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
     }
