@@ -3,16 +3,15 @@ package dlsms.chaos;
 import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import dlsms.feature.messages.mail.MailServers;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** A real SMTP server on a free port that keeps all emails, including repeated ones. */
 final class MailServer implements AutoCloseable {
-    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
 
     /**
      * GreenMail's threads inherit this group. One of them throws when a node is killed in the middle of an email, and
@@ -36,10 +35,7 @@ final class MailServer implements AutoCloseable {
     }
 
     private static GreenMail start(String host) {
-        var setup = new ServerSetup(0, host, ServerSetup.PROTOCOL_SMTP);
-        setup.setServerStartupTimeout(STARTUP_TIMEOUT.toMillis());
-        setup.setStartTlsEnabled(false);
-        var server = new GreenMail(setup);
+        var server = new GreenMail(MailServers.setup(host, ServerSetup.PROTOCOL_SMTP));
         server.start();
         // With a single mailbox, concurrent deliveries don't race to create one.
         GreenMailUser everybody = server.setUser("all@" + ExpectedMails.DOMAIN, "unused");

@@ -13,11 +13,13 @@ public final class MailServers {
     private MailServers() {}
 
     public static GreenMail of(String... protocols) {
-        return new GreenMail(Stream.of(protocols).map(MailServers::setup).toArray(ServerSetup[]::new));
+        return new GreenMail(Stream.of(protocols)
+                .map(protocol -> setup("127.0.0.1", protocol))
+                .toArray(ServerSetup[]::new));
     }
 
-    private static ServerSetup setup(String protocol) {
-        var setup = new ServerSetup(0, "127.0.0.1", protocol);
+    public static ServerSetup setup(String host, String protocol) {
+        var setup = new ServerSetup(0, host, protocol);
         setup.setServerStartupTimeout(STARTUP_MILLIS_MAX);
         setup.setStartTlsEnabled(false);
         return setup;
