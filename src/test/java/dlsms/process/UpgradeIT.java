@@ -37,7 +37,7 @@ class UpgradeIT {
             start(cluster, released, ReleasedVersion.NEWEST);
             try {
                 LevelThreeData data = LevelThreeData.addTo(cluster);
-                upgradeUnderLoad(cluster);
+                upgradeUnderLoad(cluster, released);
                 data.assertKept();
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
@@ -84,9 +84,12 @@ class UpgradeIT {
         awaitLevel(cluster, version.level);
     }
 
-    private static void upgradeUnderLoad(RealCluster cluster) {
+    /** Upgrades one node and rolls it back, and then upgrades all nodes. */
+    private static void upgradeUnderLoad(RealCluster cluster, Path released) {
         try (var load = ReservationLoad.start(cluster, 2)) {
             load.awaitAcknowledged(50);
+            move(cluster, 0, TODAY, load);
+            move(cluster, 0, released, load);
             for (int node = 0; node < cluster.nodes().size(); node++) {
                 move(cluster, node, TODAY, load);
             }
