@@ -43,6 +43,9 @@ start_machine() {
   mount -t overlay overlay -o "lowerdir=$work/base,upperdir=$folder/upper,workdir=$folder/work" "$folder/root"
   echo "$1" >"$folder/root/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s.example.org %s\n' "$1" "$1" >"$folder/root/etc/hosts"
+  # Several nodes on one computer would spend much of their time in the C2 compiler. A single one keeps its defaults.
+  ((${#servers[@]} == 1)) || printf '[Manager]\nDefaultEnvironment=DLSMS_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' \
+    >>"$folder/root/etc/systemd/system.conf"
   switch_on "$@"
 }
 
