@@ -140,3 +140,9 @@ export const toSearchText = (text) =>
     .replace(/[‘’ʻʼ]/g, "'")
     .replace(/[ßıøđðłħþæœ]/g, (letter) => letterReplacements[letter])
     .trim();
+
+/**
+ * Returns a key for comparing names as the server does: case is ignored, but accents are not.
+ * @param {string} name
+ */
+export const comparisonKey = (name) => name.normalize('NFKC').toUpperCase().trim();

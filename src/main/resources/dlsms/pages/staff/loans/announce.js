@@ -5,7 +5,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { signInMethods } from '../../session.js';
 import { date, dayMillis, libraryNow, moment, time, currentZone } from '../../times.js';
-import { toSearchText, say } from '../../words.js';
+import { comparisonKey, say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
 import { close, desk, open, show } from '../desk.js';
@@ -238,7 +238,10 @@ function termsError(terms) {
   const lastAnswerDay = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
   /** @type {[boolean, import('../../words.js').Text][]} */
   const problems = [
-    [new Set(terms.weights.map((each) => toSearchText(each.group))).size < terms.weights.length, 'lending.bad-weights'],
+    [
+      new Set(terms.weights.map((each) => comparisonKey(each.group))).size < terms.weights.length,
+      'lending.bad-weights',
+    ],
     [deadline <= libraryNow().getTime(), 'lending.bad-deadline'],
     [number < deadline + dayMillis, 'lending.bad-number'],
     [substitute < number + dayMillis, 'lending.bad-substitute'],

@@ -2,7 +2,7 @@
 
 import { currentSuspensions } from '../../suspensions.js';
 import { clock, day, libraryNow, time } from '../../times.js';
-import { toSearchText, say } from '../../words.js';
+import { say } from '../../words.js';
 import { page } from '../page.js';
 import { splitList } from '../reservations/slots.js';
 
@@ -27,8 +27,7 @@ export function suspensionTexts(isRelevant = () => true) {
  */
 export function exclusionReason({ groups_only: allowedGroups, groups_excluded: excludedGroups }) {
   const { role, blocked, group = '' } = page.user ?? {};
-  const includesOwnGroup = (/** @type {string | undefined} */ groups) =>
-    splitList(groups).map(toSearchText).includes(toSearchText(group));
+  const includesOwnGroup = (/** @type {string | undefined} */ groups) => splitList(groups).includes(group);
   return role !== 'STUDENT'
     ? undefined
     : blocked

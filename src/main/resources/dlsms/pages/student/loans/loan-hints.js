@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { calendarDay } from '../../times.js';
-import { toSearchText, say } from '../../words.js';
+import { comparisonKey, say } from '../../words.js';
 import { deadlineName, placeName, loanText } from './loan-words.js';
 import { go, page } from '../page.js';
 
@@ -23,7 +23,7 @@ export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
  * @param {{groups: string[]}} terms
  */
 export const isForMyGroup = ({ groups }) =>
-  !groups.length || groups.some((group) => toSearchText(group) === toSearchText(page.user?.group ?? ''));
+  !groups.length || groups.some((group) => comparisonKey(group) === comparisonKey(page.user?.group ?? ''));
 
 /**
  * Returns the hints, most urgent first.

@@ -5,7 +5,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { labelCharsMax, nameOf } from '../../standing.js';
-import { toSearchText, say } from '../../words.js';
+import { comparisonKey, toSearchText, say } from '../../words.js';
 import { openFromUrl, attempt, page, show } from '../page.js';
 import { takeScan } from './proof.js';
 
@@ -67,18 +67,22 @@ async function startCamera() {
 }
 
 /**
- * Finds a seat by its label, or by its id if it has no label.
- * @param {SubmitEvent} event
+ * Finds a seat by its label, or by its id if it has no label. Accents are ignored only if no seat matches with them.
+ * @param {import('../page.js').Seat[]} seats
+ * @param {string} name
  */
+export const findByName = (seats, name) =>
+  seats.find((each) => comparisonKey(nameOf(each)) === comparisonKey(name))
+  ?? seats.find((each) => toSearchText(nameOf(each)) === toSearchText(name));
+
+/** @param {SubmitEvent} event */
 function openTypedSeat(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
-    const matchesName = (/** @type {import('../page.js').Seat} */ each) =>
-      toSearchText(nameOf(each)) === toSearchText(name);
     const seat =
-      [...(page.live?.seats.values() ?? [])].find(matchesName)
-      ?? (await ask('/v1/branches/-/seats')).seats.find(matchesName);
+      findByName([...(page.live?.seats.values() ?? [])], name)
+      ?? findByName((await ask('/v1/branches/-/seats')).seats, name);
     if (seat) {
       openScanned(`/s/${seat.id}`);
     } else {
