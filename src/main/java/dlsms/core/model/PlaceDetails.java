@@ -93,7 +93,7 @@ public record PlaceDetails(
         return screenOutage.filter(outage -> outage.until().isEmpty()).map(ScreenOutage::since);
     }
 
-    /** Returns whether the audit log shows the library-wide details. */
+    /** Returns whether this record has the marker {@link LibraryDetail#AUDITED}. */
     public boolean isAudited() {
         return library.containsKey(LibraryDetail.AUDITED);
     }

@@ -152,9 +152,8 @@ final class AllocationQueue {
     }
 
     /**
-     * Returns the tickets that have a place and one of these statuses. Tickets that got their first place in the
-     * current log entry are not found. That is harmless, because places are assigned only by a round, and a log entry
-     * runs at most one round.
+     * Returns the tickets that have a place and one of these statuses. Only tickets that had a place before the current
+     * log entry are searched. This suffices, because only a round assigns places, and an entry runs at most one round.
      */
     private List<Application> placeHoldersWithStatus(Status... statuses) {
         List<Status> wantedStatuses = List.of(statuses);

@@ -59,8 +59,8 @@ final class Compaction {
     }
 
     /**
-     * Keeps the log entries after {@code appliedIndex} for a follower that is about to receive a snapshot. If entries
-     * are already kept for an earlier transfer to this follower, they stay too, because that transfer may be resumed.
+     * Keeps the log entries after {@code appliedIndex} for a follower that is about to receive a snapshot. If the log
+     * is already pinned for this follower, the older index stays, because an interrupted transfer may be resumed.
      */
     void onSnapshotRequested(NodeId follower, long appliedIndex) {
         long index = Optional.ofNullable(pinsByFollower.get(follower))

@@ -154,8 +154,8 @@ final class Inbox {
     }
 
     /**
-     * Drops the inputs from {@link #addOwnInput} when the Raft instance is discarded. Must be called on the main loop's
-     * thread.
+     * Drops the inputs added by {@link #addOwnInput} when the Raft instance is discarded. Must be called on the main
+     * loop's thread.
      */
     void clearOwnInputs() {
         ownInputs.clear();

@@ -50,7 +50,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     private static final long LIST_HEAP_BYTES = 64;
     private static final long SEAT_HEAP_BYTES = 96;
     private static final long TIMES_HEAP_BYTES = 80;
-    private static final long TAKEN_PERIOD_HEAP_BYTES = 100;
+    private static final long HEAP_BYTES_PER_PERIOD = 100;
     private static final long BRANCH_HEAP_BYTES = 160;
 
     private record Area(String branch, String name) {}
@@ -228,7 +228,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
     private static long heapBytes(Seats.SeatView seat) {
         return SEAT_HEAP_BYTES
                 + seat.times()
-                        .map(times -> TIMES_HEAP_BYTES + times.taken().size() * TAKEN_PERIOD_HEAP_BYTES)
+                        .map(times -> TIMES_HEAP_BYTES + times.taken().size() * HEAP_BYTES_PER_PERIOD)
                         .orElse(0L);
     }
 }

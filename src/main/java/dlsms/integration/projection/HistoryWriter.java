@@ -10,8 +10,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Writes the tables audit_log and notifications. Existing rows are never changed, except to remove the personal data of
- * erased users. Confined to one thread and one transaction.
+ * Writes the tables audit_log and notifications. Existing rows change only when a user is erased, or when
+ * {@link AuditAnonymizer} removes old names and notifications. Confined to one thread and one transaction.
  */
 final class HistoryWriter {
 

@@ -15,7 +15,7 @@ const timeKey = 'dlsms.chosen-time';
  */
 let isSheetEntry = Boolean(history.state?.isSheet);
 
-/** The chosen time as this page last stored it, in JSON. */
+/** The chosen time that was last written to session storage, as JSON. */
 let storedTime = '';
 
 const isSheetOpen = () => Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isAsking || page.chosen));

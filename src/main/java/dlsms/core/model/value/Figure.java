@@ -30,9 +30,9 @@ public enum Figure {
     RESERVED_MINUTES(10),
     /** Sums the minutes in which seats were used. The key is the local hour. */
     USED_MINUTES(11),
-    /** The changes in the number of reserved seats. The key is the minute of the day. */
+    /** The change in the number of reserved seats, for each minute of the day. */
     RESERVED_CHANGES(12),
-    /** The changes in the number of used seats. The key is the minute of the day. */
+    /** The change in the number of used seats, for each minute of the day. */
     USED_CHANGES(13),
     /**
      * Counts each seat's reservations, excluding cancelled ones. The key is the seat's number. Reports use this figure

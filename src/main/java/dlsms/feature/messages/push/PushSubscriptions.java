@@ -26,7 +26,7 @@ public final class PushSubscriptions {
 
     private final Gateway gateway;
     private final Optional<NotificationSender> sender;
-    private final RateLimiter<UserId> testLimiter =
+    private final RateLimiter<UserId> testMessageLimiter =
             new RateLimiter<>(System::nanoTime, BURST_TESTS_MAX, TEST_REFILL_INTERVAL, TRACKED_ACCOUNTS_MAX);
 
     /** @param sender empty if the library sends no push notifications */
@@ -76,7 +76,7 @@ public final class PushSubscriptions {
         return Inputs.check(requireOwnAccount(call, user), requireEnabled(), checkTestRate(user))
                 .then(valid -> readUser(call, user))
                 .thenCompose(result -> result.then(recipient -> {
-                    testLimiter.consume(user);
+                    testMessageLimiter.consume(user);
                     return sender.orElseThrow().sendTest(recipient);
                 }));
     }
@@ -93,7 +93,7 @@ public final class PushSubscriptions {
     }
 
     private Optional<Failure> checkTestRate(UserId user) {
-        long millis = testLimiter.waitMillis(user);
+        long millis = testMessageLimiter.waitMillis(user);
         return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(TEST_LIMIT_NAME, millis));
     }
 

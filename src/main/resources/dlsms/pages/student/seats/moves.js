@@ -117,13 +117,13 @@ export class Moves {
     const left = (this.hall.scrollLeft + x) * zoomRatio - x;
     const top = (this.hall.scrollTop + y) * zoomRatio - y;
     this.isFitted = false;
-    this.hold();
+    this.useBitmapWhileZooming();
     this.apply(newZoom);
     this.hall.scrollTo({ left, top, behavior: 'instant' });
   }
 
   // Lets the browser scale a cached bitmap during zooming, and repaint it sharply afterwards.
-  hold() {
+  useBitmapWhileZooming() {
     this.seats.style.willChange = 'transform';
     clearTimeout(this.sharpen);
     this.sharpen = setTimeout(() => {
