@@ -51,6 +51,12 @@ class KerberosSignInIT {
                 false);
     }
 
+    private static String readAccount(WebNode node) {
+        var account = WebNode.json(node.send(node.byStaff("/v1/users/student:s77")));
+        account.remove("page_language"); // the page saves it in the background, at some time after the sign-in
+        return account.toString();
+    }
+
     @Test
     void kerberosTicketAndPasswordSignInToTheSameAccount() throws Exception {
         try (var directory = new Slapd(Files.createDirectory(folder.resolve("ldap")));
@@ -68,8 +74,7 @@ class KerberosSignInIT {
                 browser.open(apache.uri("/"));
                 browser.press("a[href^='/sign-in/proxy']");
                 browser.find("nav a[aria-current=page]");
-                String account =
-                        node.send(node.byStaff("/v1/users/student:s77")).body();
+                String account = readAccount(node);
                 assertThat(account).contains("\"name\":\"Ada\"", "ldap:///dc");
 
                 browser.press("nav a.to-me");
@@ -83,8 +88,7 @@ class KerberosSignInIT {
                 browser.fill("input[name=password]", FakeDirectory.PASSWORD);
                 browser.press("button.main");
                 browser.find("nav a[aria-current=page]");
-                assertThat(node.send(node.byStaff("/v1/users/student:s77")).body())
-                        .isEqualTo(account);
+                assertThat(readAccount(node)).isEqualTo(account);
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(apache.log(), e);
             }
