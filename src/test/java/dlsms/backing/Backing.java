@@ -48,7 +48,7 @@ public final class Backing {
 
     List<String> beside(Stack stack) {
         try (var plain = RealCluster.start("plain", stack.cluster().nodes().size(), List.of("--sample-data"))) {
-            var sound = Soundness.from(stack);
+            var sound = CorrectnessCheck.from(stack);
             var without = side(plain, settings.rounds());
             var with = side(stack.cluster(), settings.rounds());
             without.warmUp(settings.warmup());
@@ -73,7 +73,7 @@ public final class Backing {
                     mean(backedRates),
                     100 * mean(backedRates) / mean(plainRates));
             var wrong = new ArrayList<>(sound.wrong(with.failures()));
-            wrong.addAll(Soundness.failed(without.failures()));
+            wrong.addAll(CorrectnessCheck.failed(without.failures()));
             return wrong;
         }
     }
@@ -110,7 +110,7 @@ public final class Backing {
     }
 
     List<String> lag(Stack stack) {
-        var sound = Soundness.from(stack);
+        var sound = CorrectnessCheck.from(stack);
         var side = side(stack.cluster(), 1);
         side.warmUp(settings.warmup());
         stack.awaitProjected();
@@ -135,7 +135,7 @@ public final class Backing {
     /** Measures how fast an idle cluster projects the backlog that built up while PostgreSQL was stopped. */
     public List<String> rate() {
         try (var stack = Stack.start("rate", NODES)) {
-            var sound = Soundness.from(stack);
+            var sound = CorrectnessCheck.from(stack);
             var side = side(stack.cluster(), 1);
             side.warmUp(settings.warmup());
             stack.awaitProjected();
@@ -168,7 +168,7 @@ public final class Backing {
     }
 
     List<String> outage(Stack stack) {
-        var sound = Soundness.from(stack);
+        var sound = CorrectnessCheck.from(stack);
         // Allow twice the outage for catching up; after that, the load runs out of free slots.
         var side = side(stack.cluster(), 4);
         side.warmUp(settings.warmup());

@@ -35,7 +35,7 @@ class BackingIT {
 
     /** Asserts that the soundness check reports injected problems. */
     private static void assertFound(Stack stack) {
-        var sound = Soundness.from(stack);
+        var sound = CorrectnessCheck.from(stack);
         var failures = new Failures();
         assertThat(sound.wrong(failures)).isEmpty();
         failures.add(new IllegalStateException("refused"));

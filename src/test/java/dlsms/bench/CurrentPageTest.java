@@ -8,7 +8,7 @@ import dlsms.bench.StudentPage.Request;
 import dlsms.bench.StudentPage.Response;
 import dlsms.bench.StudentPage.SeatChoice;
 import dlsms.browser.Browser;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -64,7 +64,7 @@ class CurrentPageTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void workloadSendsTheSameRequestsAsThePage(boolean isReturning, @TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             alice.node.serveModules();
             String seat = alice.staff(StudentPage.BRANCH_PATH + "/seats", "{\"area\":\"" + AREA + "\"}");
             int lastSeat = isReturning
@@ -89,7 +89,7 @@ class CurrentPageTest {
         }
     }
 
-    private static void visitEarlier(StudentAtPage alice, int lastSeat) {
+    private static void visitEarlier(StudentFixture alice, int lastSeat) {
         alice.signIn("/");
         alice.browser.find(".sheet.any");
         // This call waits until the node has loaded the notices. Until then, the page needs one more request.

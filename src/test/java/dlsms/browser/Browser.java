@@ -191,12 +191,12 @@ public final class Browser implements AutoCloseable {
 
     /** Returns the page's accessibility violations, as reported by axe-core. */
     public List<String> barriers() {
-        return Barriers.of(page);
+        return AccessibilityCheck.of(page);
     }
 
     /** Returns the violations of one axe-core rule in a part of the page. */
     public List<String> barriers(String rule, String css) {
-        return Barriers.check(page, css, rule);
+        return AccessibilityCheck.check(page, css, rule);
     }
 
     /** Saves a screenshot for manual inspection. Maven builds skip screenshots, which saves a minute. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Presses each kind of button on a page and on the screens that follow, and checks every screen for English text, text
- * that is cut off, keyboard access and axe's rules. Texts must be in the {@link MadeUpLanguage}. See also crawl.js.
+ * that is cut off, keyboard access and axe's rules. Texts must be in the {@link PseudoLocale}. See also crawl.js.
  */
 public final class PageCrawler {
 
@@ -51,7 +51,7 @@ public final class PageCrawler {
                     sessionStorage.clear();
                     localStorage.clear();
                     Object.assign(localStorage, { 'dlsms.language': arguments[0], 'dlsms.signed-in': 'yes' });
-                    """, MadeUpLanguage.TAG);
+                    """, PseudoLocale.TAG);
             browser.open(page);
             show(views.getFirst());
             browser.awaitThat("window.testMayWrite = true; return document.dir === 'rtl'");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Starts a node and a browser, assigns them to the test class's fields of the types {@code WebNode}, {@link Browser}
- * and {@code StudentAtPage}, and closes them afterwards. Static fields are set once, before the {@code @BeforeAll}
+ * and {@code StudentFixture}, and closes them afterwards. Static fields are set once, before the {@code @BeforeAll}
  * methods. Instance fields get a new node and browser for each test, before the {@code @BeforeEach} methods.
  */
 @ExtendWith(PageFixtureExtension.class)

@@ -2,7 +2,7 @@ package dlsms.browser;
 
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 /** Implements {@link PageFixture}. */
 final class PageFixtureExtension implements BeforeAllCallback, BeforeEachCallback {
 
-    private static final Set<Class<?>> FIELD_TYPES = Set.of(WebNode.class, Browser.class, StudentAtPage.class);
+    private static final Set<Class<?>> FIELD_TYPES = Set.of(WebNode.class, Browser.class, StudentFixture.class);
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
@@ -50,12 +50,12 @@ final class PageFixtureExtension implements BeforeAllCallback, BeforeEachCallbac
             node.serveModules();
         }
         var browser = new Browser(wanted.width(), wanted.height());
-        var student = new StudentAtPage(node, browser);
+        var student = new StudentFixture(node, browser);
         closedInReverseOrder.put("node and browser", student);
         if (wanted.librarian()) {
             Librarian.signIn(node, browser);
         }
-        var values = Map.of(WebNode.class, node, Browser.class, browser, StudentAtPage.class, student);
+        var values = Map.of(WebNode.class, node, Browser.class, browser, StudentFixture.class, student);
         for (Field field : fields) {
             field.setAccessible(true);
             field.set(context.getTestInstance().orElse(null), values.get(field.getType()));

@@ -105,7 +105,7 @@ class WholeSystemIT {
                         .allMatch(node -> system.metrics(node.id()).contains("\ndlsms_cache_redis_connected 1")));
         walk(sendsToken);
         assertLogged("event=login-refused user=1 from=\"127.0.0.1\" via=127.0.0.1:");
-        try (var watch = new WatchedHealth(system.nginx().grpcPort(), 5)) {
+        try (var watch = new HealthWatcher(system.nginx().grpcPort(), 5)) {
             killLeaderUnderLoad();
             // Only the stream to the killed node may have ended.
             assertThat(watch.ends()).as(watch.ends().toString()).hasSizeLessThanOrEqualTo(1);

@@ -22,7 +22,7 @@ class DailyDrawPageTest {
 
     private static final String ENTER = ".daily .main";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @BeforeEach

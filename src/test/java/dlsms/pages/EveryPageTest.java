@@ -6,7 +6,7 @@ import static dlsms.pages.GreekLibrary.ROOMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.browser.MadeUpLanguage;
+import dlsms.browser.PseudoLocale;
 import dlsms.browser.PageCrawler;
 import dlsms.browser.PageCrawler.View;
 import dlsms.browser.PageFixture;
@@ -40,7 +40,7 @@ class EveryPageTest {
     private static final View DESK = new View(1_280, 820, 100);
     private static final View DESK_LARGE_TEXT = new View(1_280, 820, 200);
 
-    private StudentAtPage fixture;
+    private StudentFixture fixture;
     private WebNode node;
     private Browser browser;
     private GreekLibrary library;
@@ -54,7 +54,7 @@ class EveryPageTest {
                 .toInstant();
         fixture.travelTo(tuesday);
         library = new GreekLibrary(node, tuesday);
-        node.addLanguage(MadeUpLanguage.TAG, MadeUpLanguage.file());
+        node.addLanguage(PseudoLocale.TAG, PseudoLocale.file());
     }
 
     @Test

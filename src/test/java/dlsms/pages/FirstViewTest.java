@@ -20,7 +20,7 @@ class FirstViewTest {
 
     private static final int SEATS = 200;
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
 
     @Test
     void firstViewOfAnAreaStaysWithinTheSizeBudget() throws Exception {
@@ -45,7 +45,7 @@ class FirstViewTest {
      * Returns the compressed size of the seat list. The page gets this list in a stream, whose size it cannot report.
      */
     private static long seatBytes(WebNode node) throws Exception {
-        var request = node.by(WebNode.ALICE, "/v1/branches/" + StudentAtPage.BRANCH + "/seats");
+        var request = node.by(WebNode.ALICE, "/v1/branches/" + StudentFixture.BRANCH + "/seats");
         try (InputStream seats =
                 node.open(request.header("Accept-Encoding", "gzip")).body()) {
             return seats.readAllBytes().length;

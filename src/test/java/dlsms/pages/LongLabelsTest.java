@@ -27,7 +27,7 @@ class LongLabelsTest {
             "A1",
             "Margaret and William Henderson Collaborative Learning and Presentation Room 2.14");
 
-    private static StudentAtPage alice;
+    private static StudentFixture alice;
     private static Browser browser;
 
     @BeforeAll
@@ -83,7 +83,7 @@ class LongLabelsTest {
         browser.await(".item.seat text", "102");
         browser.resize(1_200, 800);
         alice.check("long-editor");
-        alice.open("/hall/codes.html?area=Plan&branch=" + StudentAtPage.BRANCH);
+        alice.open("/hall/codes.html?area=Plan&branch=" + StudentFixture.BRANCH);
         browser.fill("input[name=address]", "https://seats.example.org/\n");
         browser.find(".codes .very-long");
         browser.resize(718, 800); // the printable width of A4
@@ -93,7 +93,7 @@ class LongLabelsTest {
                         + ".some((slip) => slip.scrollHeight > slip.clientHeight)"))
                 .isEqualTo(false);
         browser.tell("Emulation.setEmulatedMedia", Map.of("media", ""));
-        alice.open("/hall?area=Plan&branch=" + StudentAtPage.BRANCH);
+        alice.open("/hall?area=Plan&branch=" + StudentFixture.BRANCH);
         browser.press("button.main");
         browser.find(".floor .seat");
         browser.resize(1_200, 800);

@@ -34,7 +34,7 @@ class ManualPictures {
 
     @Test
     void captureStudentPages() throws Exception {
-        try (var alice = new StudentAtPage(folder, 390, 2);
+        try (var alice = new StudentFixture(folder, 390, 2);
                 var library = onATuesday(alice)) {
             library.liveFor(Duration.ofSeconds(10));
             alice.signIn("/");
@@ -51,7 +51,7 @@ class ManualPictures {
 
     @Test
     void captureStaffPageAndHallScreen() throws Exception {
-        try (var alice = new StudentAtPage(folder, 1_200, 2);
+        try (var alice = new StudentFixture(folder, 1_200, 2);
                 var library = onATuesday(alice)) {
             library.liveFor(Duration.ofSeconds(10));
             library.signInAsLibrarian(alice.browser);
@@ -72,7 +72,7 @@ class ManualPictures {
     }
 
     /** Sets the node's and the browser's clocks to a busy Tuesday morning, regardless of the actual time. */
-    private static SampleLibraryRunner onATuesday(StudentAtPage alice) {
+    private static SampleLibraryRunner onATuesday(StudentFixture alice) {
         ZonedDateTime now = alice.node.testNode.clock.now().atZone(ZoneId.of("Europe/Berlin"));
         Duration ahead = Duration.between(
                 now, now.with(TemporalAdjusters.next(DayOfWeek.TUESDAY)).with(LocalTime.of(10, 2)));

@@ -1,6 +1,6 @@
 package dlsms.pages;
 
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
@@ -43,7 +43,7 @@ class OneTapTest {
 
     private static final String HOLD_WRITES = "if (how.body) await released;";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @BeforeEach

@@ -29,7 +29,7 @@ final class PageSpeed {
 
     /** Prints the load time of an area with 200 seats, on a phone with an empty cache and a slow connection. */
     private static void printFirstViewTime(Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             alice.node.servePagesUnchanged();
             alice.newHalls(200, 200);
             alice.signIn("/");
@@ -63,7 +63,7 @@ final class PageSpeed {
     }
 
     private static void printFrameTimes(Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             alice.node.servePagesUnchanged();
             alice.newHalls(3_000, HALL_SEATS);
             alice.signIn("/");

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @PageFixture
 class PageVersionsTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     private void visitAndStore() {

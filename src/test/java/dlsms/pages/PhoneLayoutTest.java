@@ -40,7 +40,7 @@ class PhoneLayoutTest {
                 && document.elementFromPoint(right - 4, bottom - 4) === seat;
             }).length;""";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
     private Instant noon;
     private final List<Integer> rooms = new ArrayList<>();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PicturePagesTest {
 
-    private static final String BRANCH = "/v1/branches/" + StudentAtPage.BRANCH;
+    private static final String BRANCH = "/v1/branches/" + StudentFixture.BRANCH;
     private static final String FILE = "dialog [type=file]";
 
     /** A script that returns the centre of a seat in ten-thousandths of the picture behind it. */
@@ -59,12 +59,12 @@ class PicturePagesTest {
 
     private static WebNode node;
     private static Browser browser;
-    private static StudentAtPage alice;
+    private static StudentFixture alice;
     private static List<Integer> desks;
 
     @BeforeAll
     static void start() {
-        alice = new StudentAtPage(node, new Browser(390, 780));
+        alice = new StudentFixture(node, new Browser(390, 780));
         alice.staff("/v1/openingHours:set", "{\"time_zone\":\"UTC\"}");
         browser.ask("localStorage.setItem('dlsms.branch', 'Engineering Library')");
         desks = IntStream.range(0, DESKS)
@@ -246,7 +246,7 @@ class PicturePagesTest {
         check(browser, "today-dark");
 
         try (var hall = new Browser(1920, 1080)) {
-            String address = "/hall?branch=" + StudentAtPage.BRANCH + "&area=Atrium";
+            String address = "/hall?branch=" + StudentFixture.BRANCH + "&area=Atrium";
             hall.open(node.uri(address));
             hall.press("button.main");
             assertAt(hall, ".seat[data-seat='" + desks.getFirst() + "'] rect", desk);

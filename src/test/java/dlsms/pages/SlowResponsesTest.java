@@ -47,7 +47,7 @@ class SlowResponsesTest {
             """;
 
     private WebNode node;
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @Test

@@ -194,7 +194,7 @@ class StaffViewStatesTest {
             staff.ok(
                     "POST /v1/reservations",
                     "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s'}"
-                            .formatted(WebNode.BOB, StudentAtPage.FIRST_SEAT, start, start.plusSeconds(1_800)));
+                            .formatted(WebNode.BOB, StudentFixture.FIRST_SEAT, start, start.plusSeconds(1_800)));
         }
         open(READS, "#today");
         awaitLoaded();

@@ -1,7 +1,7 @@
 package dlsms.pages;
 
 import static dlsms.http.WebNode.ALICE;
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @PageFixture
 class StudentPagesTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.http.WebNode;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class SampleLibraryTest {
 
     @Test
     void sampleLibraryIsActiveKeepsTheOriginalDataAndRestartsWithoutDuplicates(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 1_200);
+        try (var alice = new StudentFixture(folder, 1_200);
                 var library = startAt(alice, LocalTime.NOON, 2)) {
             node = alice.node;
             Instant began = library.now();
@@ -66,7 +66,7 @@ class SampleLibraryTest {
 
     @Test
     void atNightCityCampusIsClosedAndTheLawLibraryIsOpen(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390);
+        try (var alice = new StudentFixture(folder, 390);
                 var _ = startAt(alice, LocalTime.of(3, 0), 1)) {
             alice.signIn("/");
             alice.browser.await(".legend", "Closed");
@@ -79,7 +79,7 @@ class SampleLibraryTest {
         }
     }
 
-    private static SampleLibraryRunner startAt(StudentAtPage alice, LocalTime time, int historyDays) {
+    private static SampleLibraryRunner startAt(StudentFixture alice, LocalTime time, int historyDays) {
         Duration ahead = SampleLibraryRunner.untilNext(alice.node, time);
         alice.advanceBrowserClock(ahead);
         return new SampleLibraryRunner(alice.node, historyDays, ahead);

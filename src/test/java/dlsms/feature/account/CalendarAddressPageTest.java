@@ -3,7 +3,7 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.PageFixture;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @PageFixture
 class CalendarAddressPageTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
 
     @Test
     void accountPageOffersAWorkingAddressToCopy() throws Exception {

@@ -16,7 +16,7 @@ import java.util.Map;
 /** The mod_shib daemon, with Debian's default configuration plus the changes that every site must make. */
 final class Shibd implements AutoCloseable {
 
-    private static final Path USUAL = SignInTools.FOLDER.resolve("etc/shibboleth");
+    private static final Path DEFAULT_SETTINGS = SignInTools.FOLDER.resolve("etc/shibboleth");
 
     private static final String SCOPE = """
             <md:Extensions><shibmd:Scope xmlns:shibmd="urn:mace:shibboleth:metadata:1.0">example.org</shibmd:Scope>
@@ -37,7 +37,7 @@ final class Shibd implements AutoCloseable {
      */
     Shibd(Path folder, URI site, String provider, String metadata) throws IOException {
         Path settings = Files.createDirectory(folder.resolve("shibboleth"));
-        try (var files = Files.newDirectoryStream(USUAL)) {
+        try (var files = Files.newDirectoryStream(DEFAULT_SETTINGS)) {
             for (Path file : files) {
                 String text = Files.readString(file).replaceAll("/var/log/[a-z0-9]+", folder.toString());
                 Files.writeString(settings.resolve(file.getFileName()), text);

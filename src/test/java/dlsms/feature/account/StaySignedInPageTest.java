@@ -3,7 +3,7 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.PageFixture;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @PageFixture
 class StaySignedInPageTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
 
     @Test
     void sessionOutlastsANewPasswordAndHolidaysUntilTheStudentSignsOut() throws Exception {

@@ -7,7 +7,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @PageFixture
 class TermsPageTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
     private JsonCalls staff;
 
@@ -41,7 +41,7 @@ class TermsPageTest {
     @Test
     void refusedTapContinuesOnceTheCurrentTermsAreAccepted() {
         publish("Keep quiet.\\nTake your belongings with you when you leave.");
-        alice.signIn("/s/" + StudentAtPage.FIRST_SEAT);
+        alice.signIn("/s/" + StudentFixture.FIRST_SEAT);
         browser.press(".desk button.main");
         browser.await("dialog.terms", "Keep quiet.");
         alice.check("terms");
@@ -120,7 +120,7 @@ class TermsPageTest {
 
         staff.ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
         browser.run("localStorage.setItem('dlsms.language', 'de')");
-        alice.open("/s/" + StudentAtPage.FIRST_SEAT);
+        alice.open("/s/" + StudentFixture.FIRST_SEAT);
         browser.press(".desk button.main");
         browser.await("dialog.terms", "Bitte Ruhe.");
         browser.press("dialog.terms .main");

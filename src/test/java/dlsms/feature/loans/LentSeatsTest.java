@@ -8,7 +8,7 @@ import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that the API, the pages and the reports show a seat on long loan as lent, not as free or broken. */
 class LentSeatsTest {
 
-    private static final String BRANCH = "/v1/branches/" + StudentAtPage.BRANCH;
-    private static final int SEAT = StudentAtPage.FIRST_SEAT;
+    private static final String BRANCH = "/v1/branches/" + StudentFixture.BRANCH;
+    private static final int SEAT = StudentFixture.FIRST_SEAT;
 
     private AllocationFixture term;
     private LocalDate today;
@@ -94,7 +94,7 @@ class LentSeatsTest {
     @Test
     @NeedsBrowser
     void studentStaffAndHallPagesShowLentSeats(@TempDir Path folder) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             Browser browser = alice.browser;
             alice.signIn("/");
             browser.find(".seat.free");
@@ -112,13 +112,13 @@ class LentSeatsTest {
             Librarian.signIn(alice.node, browser);
             staffSeeLoans(alice);
 
-            alice.open("/hall?branch=" + StudentAtPage.BRANCH);
+            alice.open("/hall?branch=" + StudentFixture.BRANCH);
             browser.pressText("Show free seats");
             browser.await(".area", "1 on loan");
         }
     }
 
-    private void staffSeeLoans(StudentAtPage at) {
+    private void staffSeeLoans(StudentFixture at) {
         Browser browser = at.browser;
         browser.set(".menu select.branch", "Engineering Library");
         browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On loan until");

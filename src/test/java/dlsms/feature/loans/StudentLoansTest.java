@@ -9,7 +9,7 @@ import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -26,7 +26,7 @@ class StudentLoansTest {
     private static final String LOAN =
             "{'place_id':%d,'user':'1','first_day':'%s','last_day':'%s','extension_days':%d}";
 
-    private StudentAtPage phone;
+    private StudentFixture phone;
     private Browser browser;
     private StudentLoansPage alice;
     private AllocationFixture library;

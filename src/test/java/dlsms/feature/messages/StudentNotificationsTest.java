@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.All
 class StudentNotificationsTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @AfterEach
@@ -35,7 +35,7 @@ class StudentNotificationsTest {
     @Test
     void waitingUserGetsAPushNotificationThatOpensTheSeat(@TempDir Path folder) throws Exception {
         browser = Browser.withNotifications(390, 780);
-        alice = new StudentAtPage(folder, browser);
+        alice = new StudentFixture(folder, browser);
         alice.node.servePagesUnchanged();
         alice.othersTake(40, Duration.ofHours(1));
         alice.signIn("/");

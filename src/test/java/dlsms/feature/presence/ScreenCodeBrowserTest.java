@@ -4,7 +4,7 @@ import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -16,7 +16,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.PresenceCodes;
 import dlsms.pages.Librarian;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class ScreenCodeBrowserTest {
     private static final String BRANCH = "Engineering Library";
     private static final Duration CODE_ACCEPTED = Duration.ofSeconds(90);
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private WebNode node;
     private Browser browser;
     private String area;

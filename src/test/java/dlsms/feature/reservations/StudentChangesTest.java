@@ -9,7 +9,7 @@ import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.time.DayOfWeek;
@@ -29,7 +29,7 @@ class StudentChangesTest {
     private static final String HALL = "Reading hall";
     private static final int A1 = 51;
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     /** A day that is still in the future if midnight passes during a test. */

@@ -2,13 +2,13 @@ package dlsms.feature.reservations;
 
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tier.Release
 class StudentOffersTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     /** Accepting reserves the offered seat and time, whichever branch and day the page is showing. */

@@ -2,7 +2,7 @@ package dlsms.feature.reservations;
 
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -11,7 +11,7 @@ import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ActionLink;
 import dlsms.pages.Librarian;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class StudentRoomsTest {
     private static final int ROOM = FIRST_SEAT + 1;
     private static final String STARTS = "return [...document.querySelectorAll('[name=start] option')].length === %d";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @BeforeEach
@@ -298,7 +298,7 @@ class StudentRoomsTest {
     }
 
     private ZoneId zone() {
-        return ZoneId.of(read("/v1/branches/" + StudentAtPage.BRANCH + "/openDays")
+        return ZoneId.of(read("/v1/branches/" + StudentFixture.BRANCH + "/openDays")
                 .get("time_zone")
                 .getAsString());
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class ReservationFieldsTest {
 
     private static final Instant NOW = Instant.parse("2026-03-02T08:00:00Z");
-    private static final Reservation USUAL = new Reservation(
+    private static final Reservation PLAIN_RESERVATION = new Reservation(
             new ReservationId(1),
             new UserId(1),
             new SeatId(1),
@@ -39,7 +39,7 @@ class ReservationFieldsTest {
 
     /** One example for each field, keyed by the field's name in the API and in PostgreSQL. */
     private static final Map<String, ReservationDetails> EXAMPLES = Map.ofEntries(
-            Map.entry("first_id", ReservationDetails.movedFrom(USUAL)),
+            Map.entry("first_id", ReservationDetails.movedFrom(PLAIN_RESERVATION)),
             Map.entry("proof", ReservationDetails.DEFAULT.withProof(Optional.of(Proof.GATE))),
             Map.entry(
                     "continued",
@@ -89,18 +89,18 @@ class ReservationFieldsTest {
     @Test
     void everyReservationFieldExistsOnDiskInPostgresAndInTheApi() {
         EXAMPLES.forEach((field, details) -> {
-            Reservation example = USUAL.with(details);
+            Reservation example = PLAIN_RESERVATION.with(details);
             assertThat(ReservationCodec.decode(ReservationCodec.encode(example)))
                     .as("%s in ReservationCodec", field)
                     .isEqualTo(example);
             if (example.hasRoomAnswer()) {
                 assertThat(RecordTable.toJson(example))
                         .as("answers stay out of PostgreSQL")
-                        .isEqualTo(RecordTable.toJson(USUAL));
+                        .isEqualTo(RecordTable.toJson(PLAIN_RESERVATION));
             } else {
                 assertThat(RecordTable.toJson(example).get(field))
                         .as("%s in RecordTable", field)
-                        .isNotEqualTo(RecordTable.toJson(USUAL).get(field));
+                        .isNotEqualTo(RecordTable.toJson(PLAIN_RESERVATION).get(field));
             }
             assertThat(dlsms.wire.v1.Reservation.getDescriptor()
                             .findFieldByName(OTHER_NAMES_IN_API.getOrDefault(field, field)))

@@ -3,7 +3,7 @@ package dlsms.feature.messages.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
-import dlsms.browser.MadeUpLanguage;
+import dlsms.browser.PseudoLocale;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.PersonalNotice;
 import dlsms.feature.messages.SampleLoanMessages;
@@ -178,9 +178,9 @@ class MailWriterTest {
 
     @Test
     void noEnglishRemainsInEmailsOfAnAddedLanguage() throws Exception {
-        String tag = MadeUpLanguage.TAG;
+        String tag = PseudoLocale.TAG;
         var own = Translations.withCustomTexts(
-                Map.of(tag, LanguageFiles.parse(MadeUpLanguage.file().getBytes(StandardCharsets.UTF_8))));
+                Map.of(tag, LanguageFiles.parse(PseudoLocale.file().getBytes(StandardCharsets.UTF_8))));
         var library = new MessageContent.Library(
                 "", "", SampleMessages.LIBRARY.zone(), SampleMessages.LIBRARY.calendarIds(), own);
         Stream<MessageContent> ofSeats = Stream.of(PersonalNotice.Kind.values())

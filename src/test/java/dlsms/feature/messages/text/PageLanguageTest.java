@@ -8,7 +8,7 @@ import dlsms.browser.PageFixture;
 import dlsms.core.model.User;
 import dlsms.core.model.value.UserId;
 import dlsms.http.JsonCalls;
-import dlsms.pages.StudentAtPage;
+import dlsms.pages.StudentFixture;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -24,7 +24,7 @@ class PageLanguageTest {
 
     private static final String SETTINGS = "PATCH /v1/users/1/messageSettings";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests how staff edit seats, plans, opening hours, rules and accounts, on a tablet. */
 @NeedsBrowser
 @PageFixture(width = 768, height = 1024, librarian = true)
-class StaffOfficeTest {
+class StaffEditingTest {
 
     private static final String LOGO = "<svg xmlns='http://www.w3.org/2000/svg' width='96' height='48'>"
             + "<rect width='96' height='48' rx='8' fill='#1d4f91'/></svg>";

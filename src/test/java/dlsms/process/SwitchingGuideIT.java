@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of the switching guide in a shell, and compares the reports with the imported files. */
 @Tier.Release
-class SwitchingIT {
+class SwitchingGuideIT {
 
     private static final Path GUIDE = Path.of("docs/using/switching.md");
     private static final Pattern COMMANDS = Pattern.compile("(?s)```\n(.*?)```");
@@ -50,7 +50,7 @@ class SwitchingIT {
     private void followGuide(int nodes, int spaces, int pastBookings) throws IOException {
         var library = new LibCalExport(spaces, pastBookings);
         Files.createSymbolicLink(folder.resolve("bin"), Path.of("bin").toAbsolutePath());
-        try (var cluster = RealCluster.start("SwitchingIT", nodes, List.of())) {
+        try (var cluster = RealCluster.start("SwitchingGuideIT", nodes, List.of())) {
             variables = Map.of(
                     "DLSMS_NODES",
                     cluster.nodes().stream()

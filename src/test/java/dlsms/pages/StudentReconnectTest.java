@@ -3,7 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.browser.Cable;
+import dlsms.browser.BrowserProxy;
 import dlsms.browser.PageFixture;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Checks that the student pages recover as soon as a lost connection returns. */
 @NeedsBrowser
 @PageFixture
-class StudentComesBackTest {
+class StudentReconnectTest {
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @Test
     void buttonsAreEnabledAgainWhenTheNetworkReturns() throws Exception {
-        try (var cable = new Cable(alice.node.uri("/").getPort())) {
+        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             browser.open(cable.uri("/"));
             alice.signIn("S2021001", "password123");
@@ -46,7 +46,7 @@ class StudentComesBackTest {
     @Test
     @Tier.Release
     void staleSeatsAreMarkedAndRefreshOnReconnect() throws Exception {
-        try (var cable = new Cable(alice.node.uri("/").getPort())) {
+        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             browser.open(cable.uri("/"));
             alice.signIn("S2021001", "password123");
@@ -66,7 +66,7 @@ class StudentComesBackTest {
     @Test
     @Tier.Release
     void seatPageIsDisabledWhileOffline() throws Exception {
-        try (var cable = new Cable(alice.node.uri("/").getPort())) {
+        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             browser.open(cable.uri("/s/40"));
             alice.signIn("S2021001", "password123");
@@ -98,7 +98,7 @@ class StudentComesBackTest {
     @Test
     @Tier.Release
     void pagesShowAnOfflineMessageIfTheServerHangs() throws Exception {
-        try (var cable = new Cable(alice.node.uri("/").getPort())) {
+        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             alice.changeArea("Computer Lab", "{\"name\":\"Robot Lab\"}");
             browser.open(cable.uri("/"));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks for correctness problems during a PostgreSQL measurement, regardless of speed. Not thread-safe. */
-final class Soundness {
+final class CorrectnessCheck {
     private static final String GAPS = "SELECT count(*) FROM audit_log WHERE event = 'Gap'";
 
     /** A changed epoch means that the projection was rebuilt. */
@@ -14,15 +14,15 @@ final class Soundness {
     private final Stack stack;
     private final String rebuilds;
 
-    private Soundness(Stack stack) {
+    private CorrectnessCheck(Stack stack) {
         this.stack = stack;
         this.rebuilds = value(REBUILDS);
     }
 
     /** Records the baseline. PostgreSQL and the projection must be running. */
-    static Soundness from(Stack stack) {
+    static CorrectnessCheck from(Stack stack) {
         stack.awaitProjected();
-        return new Soundness(stack);
+        return new CorrectnessCheck(stack);
     }
 
     /** Waits until PostgreSQL has caught up, and returns one line for each problem. */

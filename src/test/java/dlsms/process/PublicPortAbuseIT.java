@@ -40,9 +40,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a node keeps serving other clients while one address sends 20,000 malformed calls and 20,000 watches. */
 @Tier.Release
-class StrangersIT {
+class PublicPortAbuseIT {
 
-    private static final int EACH = 20_000;
+    private static final int REQUESTS_PER_KIND = 20_000;
     private static final int PER_SECOND = 2_000;
     private static final Duration PAUSE_BETWEEN_CALLS = Duration.ofMillis(5);
     private static final int CONNECTIONS = 20;
@@ -92,7 +92,7 @@ class StrangersIT {
             phase("warm-up", () -> ask(3_000));
             var before = phase("before", () -> ask(3_000));
             var malformed = phase("malformed", () -> send(i -> malformed(strangers.get(i % CONNECTIONS))));
-            await().until(() -> ended.get() == CONNECTIONS + EACH);
+            await().until(() -> ended.get() == CONNECTIONS + REQUESTS_PER_KIND);
             var watches = phase("watches", () -> send(i -> watch(strangers.get(i % CONNECTIONS))));
             assertThat(metric("dlsms_grpc_watches_open")).isBetween(1.0, 128.0);
             assertThat(metric("dlsms_grpc_takes_calls")).isEqualTo(1);
@@ -140,7 +140,7 @@ class StrangersIT {
     private List<Long> send(Sending sending) {
         var sender = Thread.ofPlatform().start(() -> {
             long start = System.nanoTime();
-            for (int i = 0; i < EACH; i++) {
+            for (int i = 0; i < REQUESTS_PER_KIND; i++) {
                 LockSupport.parkNanos(start + i * (1_000_000_000L / PER_SECOND) - System.nanoTime());
                 sending.send(i);
             }

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the axe-core accessibility check, skipping screens that have already passed in this JVM. */
-final class Barriers {
+final class AccessibilityCheck {
 
     private static final String AXE = Page.resource("/axe.min.js");
 
@@ -34,7 +34,7 @@ final class Barriers {
     /** The hashes of the screens that had no violations. */
     private static final Set<UUID> PASSED = ConcurrentHashMap.newKeySet();
 
-    private Barriers() {}
+    private AccessibilityCheck() {}
 
     static List<String> of(Page page) {
         UUID screen = screen(page);

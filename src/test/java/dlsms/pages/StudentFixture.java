@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A fixture with a browser for the student Alice, and a single node of its own. */
-public final class StudentAtPage implements AutoCloseable {
+public final class StudentFixture implements AutoCloseable {
 
     /** The first seat of the area that the page shows first. */
     public static final int FIRST_SEAT = 38;
@@ -33,19 +33,19 @@ public final class StudentAtPage implements AutoCloseable {
 
     private boolean isClosed;
 
-    public StudentAtPage(Path folder, int width) throws Exception {
+    public StudentFixture(Path folder, int width) throws Exception {
         this(folder, width, 1);
     }
 
-    StudentAtPage(Path folder, int width, double pixelRatio) throws Exception {
+    StudentFixture(Path folder, int width, double pixelRatio) throws Exception {
         this(folder, new Browser(width, width < 700 ? 780 : 900, pixelRatio));
     }
 
-    public StudentAtPage(Path folder, Browser browser) throws Exception {
+    public StudentFixture(Path folder, Browser browser) throws Exception {
         this(WebNode.withSampleData(folder.resolve("node")), browser);
     }
 
-    public StudentAtPage(WebNode node, Browser browser) {
+    public StudentFixture(WebNode node, Browser browser) {
         this.node = node;
         this.browser = browser;
     }

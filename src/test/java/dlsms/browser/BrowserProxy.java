@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A TCP proxy between the browser and a node, which tests can disconnect to simulate a network failure. */
-public final class Cable implements AutoCloseable {
+public final class BrowserProxy implements AutoCloseable {
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> ends = ConcurrentHashMap.newKeySet();
@@ -17,7 +17,7 @@ public final class Cable implements AutoCloseable {
     private volatile boolean isPulled;
     private volatile boolean isDeaf;
 
-    public Cable(int port) throws IOException {
+    public BrowserProxy(int port) throws IOException {
         this.port = port;
         Thread.startVirtualThread(this::accept);
     }

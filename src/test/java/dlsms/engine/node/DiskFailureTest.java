@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a node whose disk hangs, fails or is full gives up leadership and recovers without a restart. */
-class SickDiskTest {
+class DiskFailureTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int SECOND = 40; // in ticks

@@ -1,6 +1,6 @@
 package dlsms.pages;
 
-import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static dlsms.pages.StudentFixture.FIRST_SEAT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that the student pages offer only what works, and claim nothing that the server hasn't said. */
 @NeedsBrowser
 @PageFixture(height = 844)
-class TruePagesTest {
+class StudentPageAccuracyTest {
 
     /** Holds back or fails the reads that {@link #setReads} selects, also after a reload. */
     private static final String NETWORK = """
@@ -41,7 +41,7 @@ class TruePagesTest {
     private static final String CLAIMS =
             "(?is).*\\b(no reservations|no seats|no other|not found|none|nothing|no one)\\b.*";
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @BeforeEach

@@ -10,12 +10,12 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Opens health watch streams through nginx, which spreads them over the nodes. */
-final class WatchedHealth implements AutoCloseable, StreamObserver<HealthCheckResponse> {
+final class HealthWatcher implements AutoCloseable, StreamObserver<HealthCheckResponse> {
     private final Queue<String> ends = new ConcurrentLinkedQueue<>();
     private final ManagedChannel channel;
 
     /** @param watches the number of streams to open */
-    WatchedHealth(int port, int watches) {
+    HealthWatcher(int port, int watches) {
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
         for (int i = 0; i < watches; i++) {

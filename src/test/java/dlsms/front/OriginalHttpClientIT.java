@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the HTTP requests of the original system's clients with curl, through nginx, against five nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tier.All
-class RestWalkIT {
+class OriginalHttpClientIT {
     private static final String CURL = "/usr/bin/curl";
     private static final int STUDENTS = 10;
     private static final int ATTEMPTS_MAX = 4;
@@ -112,7 +112,7 @@ class RestWalkIT {
         words.addAll(List.of("--write-out", "\n%{http_code}"));
         Answer answer = run(words);
         for (int attempt = 1; answer.status() == 503 && attempt < ATTEMPTS_MAX; attempt++) {
-            System.out.println("RestWalkIT repeats " + path + " after " + answer);
+            System.out.println("OriginalHttpClientIT repeats " + path + " after " + answer);
             answer = run(words);
         }
         return answer;

@@ -16,7 +16,7 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
  * number, because jqwik would then generate other inputs from the same seed. jqwik finds this hook through
  * META-INF/services.
  */
-public final class ShortRuns implements AroundTryHook {
+public final class TryLimitHook implements AroundTryHook {
 
     @Override
     public PropagationMode propagateTo() {
@@ -30,7 +30,7 @@ public final class ShortRuns implements AroundTryHook {
         if (tries == Property.TRIES_NOT_SET || !result.isSatisfied()) {
             return result;
         }
-        Store<Integer> passed = Store.getOrCreate(ShortRuns.class, Lifespan.PROPERTY, () -> 0);
+        Store<Integer> passed = Store.getOrCreate(TryLimitHook.class, Lifespan.PROPERTY, () -> 0);
         passed.update(count -> count + 1);
         return TryExecutionResult.satisfied(passed.get() >= Tier.repetitions(tries));
     }

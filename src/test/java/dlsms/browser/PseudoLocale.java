@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
  * A right-to-left language with long words. It spells each English word in Hebrew letters and doubles the vowels, which
  * makes it about 40 % longer. Brackets around each text distinguish it from data.
  */
-public final class MadeUpLanguage {
+public final class PseudoLocale {
 
     /** ISO 639 reserves this tag for local use. */
     public static final String TAG = "qaa";
 
     private static final Pattern PLACEHOLDER_OR_LETTER = Pattern.compile("\\{\\{\\w+}}|[A-Za-z]");
 
-    private MadeUpLanguage() {}
+    private PseudoLocale() {}
 
     /** Returns the content of the language file. */
     public static String file() {

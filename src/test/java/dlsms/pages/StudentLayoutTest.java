@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the layout of the student pages at every screen size, in every language, and with unusual names. */
 @NeedsBrowser
-class StudentLooksTest {
+class StudentLayoutTest {
 
     private static final String HALL = "Reading hall";
 
     @TempDir
     private Path folder;
 
-    private static void furnish(StudentAtPage alice) {
+    private static void furnish(StudentFixture alice) {
         alice.furnish(HALL);
         for (int seat : List.of(51, 55, 56, 60)) {
             alice.othersTake(seat, Duration.ofHours(3));
@@ -30,7 +30,7 @@ class StudentLooksTest {
         alice.staff("/v1/bookingRules:set", "{\"away_minutes\":30,\"minutes_max\":240}");
     }
 
-    private static void checkAllPages(StudentAtPage alice, String name) {
+    private static void checkAllPages(StudentFixture alice, String name) {
         var browser = alice.browser;
         alice.showArea(HALL);
         alice.check(name + "-plan");
@@ -61,7 +61,7 @@ class StudentLooksTest {
     @ValueSource(ints = {360, 768, 1280})
     @Tier.Release
     void pagesFitEveryScreenWidth(int width) throws Exception {
-        try (var alice = new StudentAtPage(folder, width)) {
+        try (var alice = new StudentFixture(folder, width)) {
             furnish(alice);
             alice.open("/");
             alice.browser.find("input");
@@ -77,7 +77,7 @@ class StudentLooksTest {
     @ValueSource(strings = {"de", "zh"})
     @Tier.Release
     void pagesWorkInDarkModeAndInEveryLanguage(String language) throws Exception {
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             furnish(alice);
             alice.browser.goDark();
             alice.open("/");
@@ -92,7 +92,7 @@ class StudentLooksTest {
     void markupInNamesIsShownAsText() throws Exception {
         String nasty = "<script>document.title='x'</script> \"'&amp; 👩‍🎓 ";
         String name = nasty + "x".repeat(200 - nasty.codePointCount(0, nasty.length()));
-        try (var alice = new StudentAtPage(folder, 360)) {
+        try (var alice = new StudentFixture(folder, 360)) {
             alice.newSeat("Z <b>\"'👩‍🎓 " + "w".repeat(80), "<i>'\"👩‍🎓 " + "m".repeat(8), 1_000, 1_000, "quiet");
             alice.rename(name);
             alice.changeSeat(38, "{\"label\":\"<i>'\\\"&\"}");
@@ -120,7 +120,7 @@ class StudentLooksTest {
                 + "{\"kind\":\"WALL\",\"x\":200,\"y\":100,\"width\":8600,\"height\":7600,\"text\":\"Room <b>\"},"
                 + "{\"kind\":\"LABEL\",\"x\":3500,\"y\":1500,\"width\":1000,\"height\":400,\"text\":\"Lift\"},"
                 + "{\"kind\":\"TABLE\",\"x\":600,\"y\":1600,\"width\":2800,\"height\":600}]}}";
-        try (var alice = new StudentAtPage(folder, 390)) {
+        try (var alice = new StudentFixture(folder, 390)) {
             furnish(alice);
             alice.changeArea(HALL, plan);
             alice.signIn("/");

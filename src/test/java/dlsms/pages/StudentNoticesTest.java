@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 /** Checks that what the student pages say is accurate, and disappears when it is no longer true. */
 @NeedsBrowser
 @PageFixture
-class StudentNewsTest {
+class StudentNoticesTest {
 
     /** A group room outside the branch that the page shows first. */
     private static final int ROOM = 1;
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
     private AllocationFixture library;
     private Instant midnight;

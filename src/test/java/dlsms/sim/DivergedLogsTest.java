@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Tests diverged logs: a leader and one follower have entries that the majority never saw. Messages from that period
  * must have no effect later. Random runs rarely reach this state.
  */
-class LogsThatGrewApartTest {
+class DivergedLogsTest {
     private record Said(NodeId from, Envelope envelope) {}
 
     private final List<Said> said = new ArrayList<>();

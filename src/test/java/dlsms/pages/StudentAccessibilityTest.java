@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the student pages on a first visit, with a small plan, large text, landscape mode and a screen reader. */
 @NeedsBrowser
 @PageFixture
-class StudentAccessTest {
+class StudentAccessibilityTest {
 
     private static final String HALL = "Reading hall";
 
@@ -29,7 +29,7 @@ class StudentAccessTest {
 
     private static final Set<String> WHOLE = Set.of("button", "link", "heading", "combobox", "textbox", "image");
 
-    private StudentAtPage alice;
+    private StudentFixture alice;
     private Browser browser;
 
     @Test

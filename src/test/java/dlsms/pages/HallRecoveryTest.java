@@ -3,7 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.browser.Cable;
+import dlsms.browser.BrowserProxy;
 import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that an unattended hall screen recovers from outages, upgrades and expired tokens. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 720)
-class HallComesBackTest {
+class HallRecoveryTest {
 
     /** A script that advances the page's clock by two minutes. */
     private static final String TIME_PASSES = """
@@ -36,7 +36,7 @@ class HallComesBackTest {
 
     @Test
     void hallScreenRecoversAfterOutages() throws Exception {
-        try (var cable = new Cable(node.uri("/").getPort())) {
+        try (var cable = new BrowserProxy(node.uri("/").getPort())) {
             browser.open(cable.uri("/hall?branch=Main%20Library"));
             browser.press("button.main");
             browser.await(".area strong", "15");

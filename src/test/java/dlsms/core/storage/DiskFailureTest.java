@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests failure and recovery on a full disk, using a real file system of a few megabytes. Runs only as root. */
-class SickDiskTest {
+class DiskFailureTest {
 
     private static final NodeId SELF = new NodeId("n1");
     private static final Optional<HardState> NO_STATE = Optional.empty();

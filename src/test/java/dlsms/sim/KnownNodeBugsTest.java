@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * Regression tests for bugs of other Raft implementations that involve a disk, a crash or a whole node. {@code
  * KnownRaftBugsTest} covers the pure Raft bugs and explains the numbers. All invariants are checked throughout.
  */
-class OthersBugsOfNodesTest {
+class KnownNodeBugsTest {
 
     // Verified to fail with COMMITTED_ON_MAJORITY if SimulatedDisk.write defers the log batch until the next sync.
     @Test
